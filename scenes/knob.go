@@ -31,12 +31,13 @@ type Knob struct {
 
 	at   int // line number in the file
 	stop int // line number of the stop that shows the knob's effect
-	// since is the mark from which the knob's values are measured, and sinceText says what happens at that mark. If
-	// since is empty, the values are measured from the start of the race.
+	// since names the script's mark from which the knob's durations are measured, and sinceText says what happens at
+	// that mark. If since is empty, the durations are measured from the script's line "race".
 	since, sinceText string
-	// seed is the seed of the runs that are shown while the handle is dragged, or 0 if the scene names none.
+	// seed is the seed of the runs that are shown while the learner drags the knob, or 0 if the scene names none.
 	seed uint64
-	// dragSettings has, by variant, the extra settings that the variant needs for the handle to have any effect.
+	// dragSettings has the extra settings that a variant needs so that dragging the knob affects its run. The key is
+	// the variant's id.
 	dragSettings map[string][]trace.Setting
 }
 
@@ -225,8 +226,8 @@ func (k *Knob) readReal(text string) error {
 	return nil
 }
 
-// completeKnob adds the setting for random draws, which dragged runs need. It returns an error if the knob's first or
-// last value gives an invalid cluster.
+// completeKnob adds the setting "random-draws" to a scene with a knob, because the runs that are shown during a drag
+// need it. It returns an error if the knob's first or last value gives an invalid cluster.
 func (p *parser) completeKnob() error {
 	k := p.scene.Knob
 	if k == nil {
@@ -243,8 +244,8 @@ func (p *parser) completeKnob() error {
 	return nil
 }
 
-// KnobStop returns the number of the stop to show while the knob is dragged. That is the first stop with a reason, or
-// else the stop above the line "knob".
+// KnobStop returns the number of the stop to show while the learner drags the knob. That is the first stop that
+// explains why the run ends as it does (see Reason), or else the stop above the line "knob".
 func (r *Run) KnobStop() int {
 	if n, _ := r.Reason(); n > 0 || r.Scene.Knob == nil {
 		return n
@@ -252,7 +253,8 @@ func (r *Run) KnobStop() int {
 	return 1 + slices.IndexFunc(r.Stops, func(s Stop) bool { return s.Line == r.Scene.Knob.stop })
 }
 
-// KnobRace is like Race, but the race begins at the mark from which the knob's values are measured.
+// KnobRace is like Race. But if the knob measures its durations from a mark of the script, the returned race begins at
+// that mark.
 func (r *Run) KnobRace() (Race, bool) {
 	race, found := r.Race()
 	if k := r.Scene.Knob; k != nil && k.since != "" {
@@ -261,8 +263,8 @@ func (r *Run) KnobRace() (Race, bool) {
 	return race, found
 }
 
-// KnobFollowsChanges reports whether the knob's variant has the same settings as one of the scene's changes. The
-// learner should then see the changes before the knob.
+// KnobFollowsChanges reports whether the knob's runs use one of the fixes that the lesson proposes (see Changes), and
+// not the default variant's settings. The learner should then see those fixes before the knob.
 func (s *Scene) KnobFollowsChanges() bool {
 	if s.Knob == nil {
 		return false
@@ -272,7 +274,8 @@ func (s *Scene) KnobFollowsChanges() bool {
 	return !hasItsSettings(s.Variants[0]) && slices.ContainsFunc(s.Changes(), hasItsSettings)
 }
 
-// Changes returns the variants that can be tried beside the default one.
+// Changes returns the variants that a learner can try as fixes and compare with the default variant. It leaves out
+// those that are marked Aside.
 func (s *Scene) Changes() []Variant {
 	if s.IsDrill() { // A drill's other variant is the same run, with the fault revealed.
 		return nil

@@ -109,7 +109,8 @@ type parseError struct {
 
 func (e *parseError) Error() string { return e.withPosition(e.Text) }
 
-// unexcused returns err, or nil if err is a mistake that was reported already and that the parser should read past.
+// unexcused returns nil if err is a mistake that an earlier parse of the same file has reported, and otherwise err.
+// This lets the parser read on and find the file's next mistake.
 func (p *parser) unexcused(err error) error {
 	if e, ok := errors.AsType[*parseError](err); ok && p.excused[proofread.Mistake(e.Mistake)] {
 		return nil

@@ -64,8 +64,8 @@ func (r *runner) awaitNamedStop(s *stop) {
 	r.watchNamedStops()
 }
 
-// watchNamedStops records the awaited named stops whose conditions hold now. A named stop counts only after those above
-// it in the script.
+// watchNamedStops records the named stops whose conditions hold now. They are met in the order of the script, so a stop
+// that is still awaited holds up those below it.
 func (r *runner) watchNamedStops() {
 	for len(r.awaitedStops) > 0 && r.meets(r.awaitedStops[0].conditions) {
 		s := r.awaitedStops[0]
@@ -147,8 +147,9 @@ func (r *Run) WithNamedStops() *Run {
 	return &whole
 }
 
-// keepNumberedEvents moves named stops to earlier events where they would otherwise displace a numbered stop from its
-// event. A numbered stop still moves if there are too few events between it and the previous numbered stop.
+// keepNumberedEvents adjusts the events at which the stops are shown, so that adding named stops does not move the
+// numbered ones. Each stop needs an event of its own, so a named stop moves to an earlier event to make room. Only if
+// there are too few events for that does a numbered stop move to a later one.
 func (r *Run) keepNumberedEvents(events []trace.EventID) {
 	own := r.numbered.StopEvents()
 	for i := len(events) - 1; i >= 0; i-- {

@@ -41,8 +41,9 @@ type Quantity struct {
 	Kind     QuantityKind
 	From, To string // the marks between which MessageRate and MarkedTime are measured
 	Label    string // the text before the figure; if empty, the kind's default label is used
-	IsPrice  bool   // true for a cost of the change, false for the effect that the change aims at
-	line     int
+	// IsPrice is true if the quantity is a cost of the variant, and false if it is what the variant aims to improve.
+	IsPrice bool
+	line    int
 }
 
 // Of returns the quantity's value in a run, in microseconds or messages per second. It returns 0 if the run has no such
@@ -63,9 +64,9 @@ func (q Quantity) Of(r Result) int64 {
 	return int64(times[q.Kind])
 }
 
-// EndsInGivingUp reports whether the quantity's value in a run only measures a client's timeout. That is assumed if the
-// run timed out, the value is the duration of its slowest request, and the value is just over a whole number of
-// seconds, as deadlines are.
+// EndsInGivingUp reports whether the quantity's value in a run is merely the time after which a client gave up. It
+// assumes so if the run timed out, the value is the duration of the slowest request, and the value is just over a whole
+// number of seconds, as deadlines are.
 func (q Quantity) EndsInGivingUp(r Result) bool {
 	const second, noticedWithin = 1_000_000, 10_000
 	took := trace.Time(q.Of(r))

@@ -22,8 +22,9 @@ type Race struct {
 // Racer is one of the two events whose order decides how a run ends. The run can go wrong if the race's first racer
 // wins.
 type Racer struct {
-	Text  string
-	Event trace.EventID // the event by which the racer had happened, or NoEvent if it never happens
+	Text string
+	// Event is the trace's event at which the racer was found to have happened, or NoEvent if it never happens.
+	Event trace.EventID
 	At    trace.Time
 }
 
@@ -144,7 +145,8 @@ func (p *parser) racer(text string) (*raceLine, error) {
 	return &raceLine{expect: *racer, kind: racerLine}, nil
 }
 
-// danger parses the text of a line "danger", which says what holds until the second racer happens.
+// danger parses the text of a line "danger". The text describes the risky state that lasts until the second of the
+// race's two competing events happens.
 func (p *parser) danger(text string) (*raceLine, error) {
 	if text == "" {
 		return nil, errors.New("danger: want TEXT, which says what holds until the second racer happens")
@@ -213,8 +215,9 @@ func (l *raceLine) nodeName() string {
 	return l.leaseOf
 }
 
-// closeOutcomes is called before each command. Once the race has an outcome, it stops watching for the other outcomes,
-// because they would be effects of the later commands and not of the race.
+// closeOutcomes is called before each command of the script. If one of the race's lines "outcome" has come true, it
+// stops watching those that have not. If they came true later, that would be due to the later commands and not to the
+// race.
 func (r *runner) closeOutcomes() {
 	hasHappened := func(l watchedLine) bool { return l.isOutcome() && l.met != trace.NoEvent }
 	if slices.ContainsFunc(r.race, hasHappened) {
@@ -252,8 +255,8 @@ func (r filler) fillRace(run *Run, watched []watchedLine) {
 	slices.SortStableFunc(run.race.Outcomes, func(a, b RaceOutcome) int { return int(a.Event - b.Event) })
 }
 
-// drawnRacer adds to a racer the exact events that met its conditions. The sequence diagram traces the causes of those
-// events.
+// drawnRacer converts one of a race's two competing events to the form that the sequence diagram draws. It adds the
+// exact trace events that met the line's conditions, because the diagram follows their causes.
 func (w watchedLine) drawnRacer(t *trace.Trace, racer Racer) query.Racer {
 	out := query.Racer{Text: racer.Text, Node: w.node, At: racer.At, Event: racer.Event, IsLease: w.leaseOf != ""}
 	for i, c := range w.conditions {
@@ -271,8 +274,8 @@ func (w watchedLine) drawnRacer(t *trace.Trace, racer Racer) query.Racer {
 	return out
 }
 
-// Sequence returns the run's KnobRace with all the data that a sequence diagram needs. The result has no racers unless
-// the scene names two.
+// Sequence returns the data for a sequence diagram of the run's race, that is, of the two events whose order decides
+// how the run ends. If the scene does not name two such events, only the result's Trace is set.
 func (r *Run) Sequence() query.Race {
 	race, found := r.KnobRace()
 	if !found {

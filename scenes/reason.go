@@ -37,9 +37,12 @@ func (p *parser) reason(l line, key, text string) (err error) {
 	return nil
 }
 
-// explain sets out.Reason to the first of the stop's reasons that holds now, and returns the points of the stop. A
-// missed stop with a reason is drawn at the event that met the reason's conditions. It loses its points that have
-// labels or come from its conditions, because they describe what did not happen.
+// explain sets out.Reason to the first of the stop's explanations whose conditions hold now, and returns what the
+// stop's picture should point at.
+//
+// If the run missed the stop and an explanation holds, the picture shows the event that met the explanation's
+// conditions, and points at what they match. Of the stop's own lines "point", only those without a label are kept then,
+// because a label would describe something that did not happen.
 func (r *runner) explain(s *stop, out *Stop) []stopsubject.Resolved {
 	i := slices.IndexFunc(s.reasons, func(why reason) bool {
 		return (line{variants: why.variants}).in(r.variant.ID) && why.instead != out.Occurred && r.meets(why.conditions)

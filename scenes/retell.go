@@ -12,10 +12,11 @@ import (
 
 // Retelling is a run that a user steered by hand, and that is to be saved as a lesson.
 type Retelling struct {
-	Head    string   // a scene file that creates the run's cluster, up to and including the line "-- script --"
-	Run     *Run     // the steered run, whose Journal and End become the script
-	Lesson  *Run     // the scripted run that the user started from; its stops are kept if they occurred in Run
-	Moments []Moment // the events that were narrated after those stops, in order
+	Head   string // a scene file that creates the run's cluster, up to and including the line "-- script --"
+	Run    *Run   // the steered run, whose Journal and End become the script
+	Lesson *Run   // the scripted run that the user started from; its stops are kept if they occurred in Run
+	// Moments are the narrated events that follow the stops kept from Lesson, in order. They become further stops.
+	Moments []Moment
 }
 
 // Moment is an event of a run, with the sentence that narrated it.
@@ -99,7 +100,9 @@ func (t Retelling) verify(text string) error {
 	return nil
 }
 
-// recordLine records that a line which began at the given position has just been run, if a Retelling may copy it.
+// recordLine records that the script has just executed a mark, a let or a stop, starting at the position from. A
+// Retelling may copy such lines when the user saves the run as a lesson. Other lines, and the runs of a hunt, are not
+// recorded.
 func (r *runner) recordLine(l *line, from engine.Position) {
 	mayBeCopied := l.mark != "" || l.let != nil || l.isStop()
 	if r.hunted || !mayBeCopied {
@@ -111,7 +114,7 @@ func (r *runner) recordLine(l *line, from engine.Position) {
 	})
 }
 
-// interpreter implements retell.Interpreter with a parser and a runner of the same scene.
+// interpreter implements scriptwriter.Interpreter with a parser and a runner of the same scene.
 type interpreter struct {
 	parser *parser
 	runner *runner

@@ -16,9 +16,9 @@ type Role struct {
 // Roles lists the roles of a run, in the order of the script.
 type Roles []Role
 
-// Swapped returns the first role that belongs to a different node than in the lesson's run, and the node that has the
-// role in the lesson. It ignores a node's second name: in a run without an election, "the next leader" is the old
-// leader.
+// Swapped compares a run's roles with those in the lesson's own run. It returns the first role that a different node
+// has, and the node that has it in the lesson. Only each node's first role is compared. For example, in a run without
+// an election the old leader is also "the next leader", which is no swap.
 func (all Roles) Swapped(lesson Roles) (role Role, inLesson trace.NodeID, swapped bool) {
 	for i, role := range all {
 		k := slices.IndexFunc(lesson, func(other Role) bool { return other.Name == role.Name })

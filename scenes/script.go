@@ -85,8 +85,9 @@ type stop struct {
 	skips      [][]string // the variants of each line "skip"
 	reasons    []reason
 	quotes     []trace.LogLine
-	verdicts   []taskVerdict // judge a learner's own move at the task before this stop
-	questions  []*question   // at most one for each variant
+	// verdicts judge the result if the previous stop asks for a command and the learner gives a different one.
+	verdicts  []taskVerdict
+	questions []*question // at most one for each variant
 }
 
 // prose is a paragraph beside a stop, for some variants or for all.
@@ -295,8 +296,8 @@ func (p *parser) command(l *line, verb, rest string) error {
 	return p.validate(c)
 }
 
-// validate checks a command. Only a run tells which node a let names, so the command passes if it would with a master or
-// with a tablet server in that place.
+// validate checks a command's verb and arguments. A name from a line "let" stands for a node that is unknown until the
+// scene runs. So the command passes if it is valid with either a master or a tablet server in place of such names.
 func (p *parser) validate(c engine.Command) error {
 	err := p.cluster.Validate(p.bound(c, p.firstOfKind(trace.Master)))
 	if err != nil && p.cluster.Validate(p.bound(c, p.firstOfKind(trace.TabletServer))) == nil {
@@ -431,8 +432,9 @@ func (p *parser) placeholders(text string) error {
 	}
 }
 
-// needsLet reports whether a name is a role or a replica that cannot be looked up in a finished trace. A placeholder
-// can refer to such a node only by a name from "let".
+// needsLet reports whether a placeholder in a caption cannot use a name directly, so that the script must first name
+// the node with "let". That holds for replicas, and for the roles that cannot be looked up in a finished trace, such as
+// "paused".
 func (p *parser) needsLet(name string) bool {
 	if _, isReplica := vocab.ParseReplicaName(name); isReplica {
 		return true

@@ -33,7 +33,8 @@ type shown struct {
 	dim, inbox   bool
 	omit         query.Omitted
 	names        *query.Names
-	// drawn is the event that the picture shows; moved is how many events later StopEvents places the stop.
+	// drawn is the event that the stop's picture shows. The player may halt some events later, because each stop needs
+	// an event of its own (see StopEvents). moved is the number of those events.
 	drawn, moved trace.EventID
 }
 
@@ -49,7 +50,8 @@ func (s Stop) Focus() query.Focus {
 // Lanes reports whether the stop is about timing, so that even the Learn layout shows the lanes of events.
 func (s Stop) Lanes() bool { return s.shown.lanes }
 
-// noteMoves records in each stop how many events StopEvents places it after the event that its picture shows.
+// noteMoves records in each stop how many events lie between the one that its picture shows and the one at which the
+// player halts for it (see StopEvents).
 func (r *Run) noteMoves() {
 	for i, event := range r.StopEvents() {
 		r.Stops[i].shown.moved = event - r.Stops[i].shown.drawn

@@ -73,8 +73,9 @@ func (s *stop) resolvePoints(variant string, resolve func(string) (trace.NodeID,
 	return stopsubject.Resolve(points, resolve)
 }
 
-// subjects sets the subjects of a stop, with the cursor at the event that its picture shows. The argument before is
-// the event of the previous stop's picture. If none of its points is found, the stop points at its node.
+// subjects stores in a stop what its picture points at. The cursor is at the event that the picture shows, and before
+// is the event of the previous stop's picture. If the trace has nothing that matches the given points, the picture
+// points at the stop's node.
 func (r filler) subjects(c *trace.Cursor, s *Stop, points []stopsubject.Resolved, before trace.EventID) {
 	found := stopsubject.Finder{Marks: r.marks, Group: r.group, Fill: r.filled}.Subjects(c, points, before)
 	if found == nil && s.Node != 0 {

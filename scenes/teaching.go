@@ -39,7 +39,8 @@ func (p *parser) completeTeaching() error {
 	return nil
 }
 
-// withOpening returns a copy of the scene whose default variant is Opens, or nil if the scene has no line "opens".
+// withOpening returns a copy of the scene in which the variant named by the line "opens" is the default. It returns nil
+// if there is no such line, or if that variant is the default already.
 func (s *Scene) withOpening() *Scene {
 	i := slices.IndexFunc(s.Variants, func(v Variant) bool { return v.ID == s.Opens })
 	if i < 1 {
@@ -63,15 +64,15 @@ func (s *Scene) AsTaught() *Scene {
 // Cure returns the id of the variant that the button Step leads to after the lesson. It returns "" if the learner
 // chooses among all variants.
 func (s *Scene) Cure() string {
-	// The cure applies to the variant Opens, which is not this scene's default.
+	// The line "cure" names a fix for the variant in the line "opens", so it applies only while that is the default.
 	if s.Opens != "" && s.Opens != s.DefaultVariant {
 		return ""
 	}
 	return s.cure
 }
 
-// KnobIsOnPath reports whether the button Step leads to the scene's knob. If the lesson ends with its Cure, Step omits
-// a knob whose runs use one of the changes.
+// KnobIsOnPath reports whether a learner who keeps pressing Step reaches the scene's knob. Step skips the knob if the
+// lesson ends with one fixed variant (see Cure) and the knob's runs already use one of the lesson's fixes.
 func (s *Scene) KnobIsOnPath() bool {
 	return s.Knob != nil && (s.Cure() == "" || !s.KnobFollowsChanges())
 }

@@ -40,8 +40,8 @@ func (p *parser) turn(l *line, rest string) error {
 	return p.validate(c)
 }
 
-// turn returns the learner's task for a line "your-turn". It returns nil for any other command, in a hunt, and if the
-// last stop was missed or already has a task.
+// turn converts a line "your-turn" to the command that the last stop asks the learner to give. It returns nil for any
+// other line, in a hunt, and if the last stop was missed or already asks for a command.
 func (r *runner) turn(l line) *Turn {
 	last := len(r.stops) - 1
 	stopCanTakeTask := last >= 0 && r.stops[last].Occurred && r.stops[last].Turn == nil
@@ -65,8 +65,8 @@ func (r *runner) turn(l line) *Turn {
 	return t
 }
 
-// assignTask gives a task to the last numbered stop. If a named stop follows that stop, it gets the task too, because
-// the learner is asked there.
+// assignTask makes the last numbered stop ask the learner for the command t. If named stops follow that stop, the last
+// of them gets t too, because a learner who sees named stops is asked there.
 func (r *runner) assignTask(t Turn) {
 	r.stops[len(r.stops)-1].Turn = new(t)
 	if last := len(r.added) - 1; last >= 0 && r.added[last].after == len(r.stops) {

@@ -37,7 +37,8 @@ func (s *Scene) linesOf(variant string) (lines []*line) {
 	return lines
 }
 
-// verdictIsKnown reports whether the rest of the script can change neither a role nor whether the run is bad.
+// verdictIsKnown reports whether a run can end early, given the remaining lines of its script. It can once it is
+// settled whether the run is bad, and no line "let" is left to name a node.
 func (r *runner) verdictIsKnown(rest []*line) bool {
 	switch {
 	case slices.ContainsFunc(rest, func(l *line) bool { return l.let != nil }):

@@ -37,7 +37,8 @@ func (r *runner) waitFor(s *stop) error {
 // allWarnings returns the warnings of a run that has ended.
 func (r *runner) allWarnings(t *trace.Trace) []Warning {
 	all := r.warnings
-	if r.seedIsOwn() { // With another seed, a run may rightly lack a named stop.
+	// Warn of missed named stops only with the scene's own seed. Another seed may rightly miss them.
+	if r.seedIsOwn() {
 		all = append(all, r.missedStops...)
 	}
 	vocabulary := r.scene.vocabulary()

@@ -10,7 +10,8 @@ import (
 	"tabletop/scenes/internal/condition"
 )
 
-// Finder looks up the subjects of points in the trace of a finished run.
+// Finder searches the trace of a finished run for the things that a stop's picture points at, such as a message or a
+// node.
 type Finder struct {
 	Marks map[string]trace.Time
 	Group trace.GroupID // the main raft group
@@ -18,9 +19,9 @@ type Finder struct {
 	Fill func(c *trace.Cursor, text string) string
 }
 
-// Subjects returns the subjects of a stop's points at the cursor. Some conditions of a stop only check that an earlier
-// state still holds. So the subject of a condition counts only if the condition came true after the event before, or if
-// the stop would otherwise have no subject.
+// Subjects returns what a stop's picture points at, given the stop's Points and a cursor at the picture's event. The
+// argument before is the event of the previous stop's picture. A Point from a negated condition, or from a condition
+// that was true already at that event, is used only if the stop has nothing else to point at.
 func (f Finder) Subjects(c *trace.Cursor, points []Resolved, before trace.EventID) []query.Subject {
 	var fresh, older []query.Subject
 	for _, p := range points {
@@ -40,7 +41,8 @@ func (f Finder) Subjects(c *trace.Cursor, points []Resolved, before trace.EventI
 	return fresh
 }
 
-// find returns the subject of a point at the cursor, and the event that brought the subject into its current state.
+// find returns the node, message or other subject that p describes, as of the cursor. The result made is the event that
+// brought the subject into its current state.
 func (f Finder) find(c *trace.Cursor, p Resolved) (s query.Subject, made trace.EventID, found bool) {
 	t := c.Trace()
 	s = query.Subject{Kind: p.Kind, Node: p.From, Peer: p.To, Index: p.Index, Measured: p.Measured}
@@ -86,8 +88,8 @@ func (f Finder) find(c *trace.Cursor, p Resolved) (s query.Subject, made trace.E
 	return s, c.Event(), true
 }
 
-// findMessage returns the message that met the point's condition or, for a line "point", the latest message that
-// matches.
+// findMessage returns the message that p describes. If p comes from a stop's condition, that is the message that met
+// the condition. If p comes from a line "point", it is the latest message that matches.
 func (f Finder) findMessage(c *trace.Cursor, p Resolved) (s query.Subject, made trace.EventID, found bool) {
 	t, send := c.Trace(), c.Event()
 	made = send
@@ -153,8 +155,8 @@ func answerSent(t *trace.Trace, o trace.Operation) trace.EventID {
 	return trace.NoEvent
 }
 
-// findCell completes the subject s with the cells that match the point's key. An absent cell is a subject too. It is
-// shown on its usual shelf, unless the point names a shelf.
+// findCell completes the subject s with the cell that p names. A cell is a value that a node keeps on its disk or in
+// its memory. If the node lacks the cell, the picture points at the place where the cell would be.
 func findCell(c *trace.Cursor, p Resolved, s query.Subject) (_ query.Subject, made trace.EventID, found bool) {
 	t := c.Trace()
 	cells := condition.Cells(c.Node(p.From), p.Shelf, p.Name, t.Text)

@@ -11,7 +11,8 @@ import (
 	"tabletop/scenes/internal/condition"
 )
 
-// Point describes a subject of a stop, independently of any run.
+// Point describes something that a stop's picture should point at, such as a node or a message. It uses the names in
+// the scene file, so it is independent of any run.
 type Point struct {
 	Line       int      // line number in the scene file; 0 if the point comes from a condition
 	Variants   []string // the variants to which the line applies; empty for all
@@ -20,9 +21,10 @@ type Point struct {
 	Shelf      string // "disk", "memory", or "" for both
 	Name       string // the beginning of a message's or an entry's name, or the key of a cell
 	Index      uint64 // a position in the raft log, or the number of a tablet
-	Since      string // the mark from which messages or an outage count; may be empty
-	Label      string // the author's text for the subject, with its placeholders
-	Measured   query.Measured
+	// Since optionally names a mark of the script. Earlier messages are ignored, and an outage is measured from there.
+	Since    string
+	Label    string // the author's text for the subject, with its placeholders
+	Measured query.Measured
 	// Condition is the condition from which the point was derived. It is nil for a line "point".
 	Condition *condition.Condition
 }
@@ -76,8 +78,8 @@ func Parse(words []string) (Point, bool) {
 	return Point{Kind: of, Node: words[1]}, n == 1 && of != query.NoSubject
 }
 
-// Of returns a point at whatever a condition matches. A negated condition, or one without a specific subject, points at
-// its node.
+// Of returns a Point that describes the message, value or other thing that a stop's condition is about. If the
+// condition is negated, or is about no such thing, the Point describes the condition's node.
 func Of(c *condition.Condition) Point {
 	if c.Not || c.Subject == query.NoSubject {
 		return Point{Kind: query.NodeSubject, Node: c.Node, Condition: c}
@@ -96,13 +98,14 @@ func Of(c *condition.Condition) Point {
 	return p
 }
 
-// Resolved is a point with the nodes that its names referred to when the run reached the stop.
+// Resolved is a Point whose node names, such as "leader", were looked up when the run reached the stop.
 type Resolved struct {
 	Point
 	From, To trace.NodeID // the nodes for Node and Peer; 0 matches any node
 }
 
-// Resolve looks up the nodes of some points. It drops a point that names a role which no node has now.
+// Resolve looks up the nodes that each Point names. It leaves out a Point if it names a role, such as "leader", that no
+// node has now.
 func Resolve(points []Point, resolve func(name string) (trace.NodeID, error)) (all []Resolved) {
 	for _, p := range points {
 		from, _ := resolve(p.Node)

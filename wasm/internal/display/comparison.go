@@ -67,8 +67,9 @@ func (d *Display) Beside() *Pane { return &d.beside.Pane }
 // paneTitle returns the heading above one of two compared runs, which describes its variant.
 func paneTitle(run *scenes.Run) string { return strings.TrimSuffix(run.Variant.Text, ".") }
 
-// halts returns the times of two runs' stops, in order. If both runs have a stop and no other stop comes in between,
-// the later time is used for both.
+// halts returns the times at which the player halts when it shows two runs, which are the times of their stops in
+// order. If both runs reach the same stop of the script, with no other stop in between, the player halts only at the
+// later time.
 func halts(own, other *scenes.Run) []trace.Time {
 	at, beside := runs.StopTimes(own), runs.StopTimes(other)
 	all := append(append([]trace.Time{}, at...), beside...)
@@ -84,8 +85,8 @@ func halts(own, other *scenes.Run) []trace.Time {
 	return all
 }
 
-// Pace returns the times at which the player halts, and how far it must play to cover the other run. Both are zero
-// without a comparison.
+// Pace returns what the player needs while two runs are compared: the times at which to halt, and the end of the second
+// run. Both are zero if only one run is shown.
 func (d *Display) Pace() (halts []trace.Time, end trace.Time) {
 	c := d.beside
 	if c == nil {

@@ -28,16 +28,21 @@ type Display struct {
 	lastDescribed *protocol.Latest
 	timeline      *view.Timeline // nil until a live run has been drawn
 	viewerChoice
-	race          racePicture
-	asked         trace.NodeID // the paused node whose reading order the learner wants to set; 0 for none
-	size          draw.Point   // the stage's size in CSS pixels
-	area          draw.Rect    // where the lanes or the timeline are on the canvas; empty if they do not fit
-	leastLabel    float32      // the smallest size of a label; see view.Model
-	zoom          view.Zoom
-	horizon       trace.Time   // the live run's horizon when the lanes were last scaled
-	seen          trace.Time   // the latest time that the viewer has seen
-	marked        bool         // whether the marks of the client history are shown
-	inTrial       bool         // whether a knob or a cure is shown, whose stop gives the learner no task
+	race racePicture
+	// asked is the paused node for which the learner wants to choose which waiting message it reads first; 0 for none.
+	asked      trace.NodeID
+	size       draw.Point // the stage's size in CSS pixels
+	area       draw.Rect  // where the lanes or the timeline are on the canvas; empty if they do not fit
+	leastLabel float32    // the smallest size of a label; see view.Model
+	zoom       view.Zoom
+	// horizon is where the time axis of a live run ended when the lanes were last scaled.
+	horizon trace.Time
+	seen    trace.Time // the latest time that the viewer has seen
+	// marked says whether the lanes show the notes from an imported client history, such as the start of a test phase.
+	marked bool
+	// inTrial is true while the knob screen or the cure screen shows another run of the lesson. The stops of such a run
+	// ask the learner for no command.
+	inTrial       bool
 	hinted        *scenes.Turn // the task for which the learner has asked for a hint
 	alwaysHints   bool
 	numberedOnly  bool // whether a talk leaves out the named stops
@@ -168,7 +173,7 @@ func (d *Display) ShowChecks() {
 	d.lanes.Rescale(view.NewAxis(d.horizon, nil, 0, 1))
 }
 
-// ShowMarks shows or hides the marks of the client history.
+// ShowMarks shows or hides the notes from an imported client history, such as the start of a test phase.
 func (d *Display) ShowMarks(on bool) {
 	d.marked, d.model.Marks = on, nil
 	if on {

@@ -16,9 +16,10 @@ import (
 
 // viewerChoice is what the viewer has chosen to look at. It overrides the focus of the lesson's stops.
 type viewerChoice struct {
-	chosen     *query.Show // the chosen diagram; nil to follow the lesson
-	opened     bool        // whether the click that selected a master hit its disk or its memory
-	selectedAt int         // the stop at which the node was selected; at other stops the selection is not in focus
+	chosen *query.Show // the chosen diagram; nil to follow the lesson
+	// opened says that the viewer selected a Kudu master by clicking its disk or memory, which also shows its log.
+	opened     bool
+	selectedAt int // the stop at which the node was selected; at other stops the selection is not in focus
 }
 
 // ChooseDiagram shows the diagram that a text names. An empty text returns the choice to the lesson.
@@ -98,7 +99,8 @@ func nodeNamed(t *trace.Trace, name string) trace.NodeID {
 	return trace.NodeID(1 + slices.IndexFunc(t.Nodes(), func(n trace.Node) bool { return n.Name == name }))
 }
 
-// lessonFocus returns what a run's own stops say to look at, and the event after which changes are highlighted.
+// lessonFocus returns what the picture should show according to the stop that the player is at or moving to. The result
+// since is the event of the previous stop, so that the picture can highlight what has changed. It may be nil.
 func lessonFocus(run *runs.Content, p *player.Player) (f query.Focus, since *trace.EventID) {
 	n := p.StopInSight()
 	switch b, _ := p.Branch(); {
@@ -106,11 +108,13 @@ func lessonFocus(run *runs.Content, p *player.Player) (f query.Focus, since *tra
 		return f, nil
 	case n == 0: // Lay out the opening like the first stop.
 		return run.Stops[0].Focus().Opening(), nil
-	case run.Growing() && run.Stops[n-1].Line == 0: // After a takeover, keep the last scripted stop's diagram.
+	// The user has taken the lesson over, so this stop is not from the script. Keep the last scripted stop's diagram.
+	case run.Growing() && run.Stops[n-1].Line == 0:
 		for _, stop := range slices.Backward(run.Stops[:n]) {
 			if stop.Line != 0 {
 				f = stop.Focus()
-				if f.Diagram == query.BeliefsDiagram && !showsCatalog(run) { // Beliefs showed one node at one moment.
+				// The beliefs diagram was about one node at one moment, so switch to a diagram of the whole cluster.
+				if f.Diagram == query.BeliefsDiagram && !showsCatalog(run) {
 					f.Diagram = query.LogDiagram
 					if vocab.TraitsOf(run.Trace).Ring {
 						f.Diagram = query.RingDiagram
@@ -127,7 +131,8 @@ func lessonFocus(run *runs.Content, p *player.Player) (f query.Focus, since *tra
 	return run.Stops[n-1].Focus(), since
 }
 
-// showsCatalog reports whether a run is drawn as Kudu, whose masters show their disks and memories by themselves.
+// showsCatalog reports whether a run is drawn as a Kudu cluster. In that picture each master shows its catalog on disk
+// and in memory, without the viewer having to ask.
 func showsCatalog(run *runs.Content) bool {
 	return vocab.TraitsOf(run.Trace).Catalog && run.Scene.Omitted()&query.OmitCatalog == 0
 }
@@ -162,7 +167,8 @@ func (d *Display) setFocus(p *Pane) {
 	case pinned != nil:
 		f.Nodes = pinned
 	case selected == 0 || f.Only || int(selected) > len(run.Trace.Nodes()):
-	case f.Diagram.GivesRoles(): // Selecting a node must not make it the coordinator.
+	// This diagram draws the nodes in focus in roles such as coordinator, so a click must not change the focus.
+	case f.Diagram.GivesRoles():
 	case f.Diagram == query.MapDiagram && run.Trace.Node(selected).Kind != trace.Master:
 		f.Nodes = append(slices.Clip(f.Nodes), selected)
 	default:
@@ -221,7 +227,8 @@ func (d *Display) DiagramText() []string {
 // pictureText describes the state that the picture shows, and what the picture highlights.
 func (p *Pane) pictureText() []string {
 	m, layout, lines := p.picture.model, p.picture.layout, []string{}
-	m.Focus.Nodes = p.model.Focus.Nodes // Of the masters that are open, describe the one that was clicked.
+	// Several masters may be drawn with their contents. Describe the one that the viewer has clicked.
+	m.Focus.Nodes = p.model.Focus.Nodes
 	switch {
 	case m.Focus.Omit&query.OmitState != 0 && m.Mode != view.Belief: // The picture shows no state, only highlights.
 	// The values diagram hides roles, terms and logs, so describe those in sentences.

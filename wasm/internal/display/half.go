@@ -5,12 +5,14 @@ import (
 	"tabletop/render/view"
 )
 
-// half holds a display's role on the cure screen, which has two displays. The display of the changed run draws both.
+// half says which half of the cure screen a display shows. That screen has one display for the original run and one for
+// the run with a fix. The second display draws both halves.
 type half struct {
 	paired   bool
 	original *Display    // the original run's display; nil in that display itself
 	brief    *view.Brief // the subjects that both pictures show
-	turned   bool        // whether a narrow stage shows the original run
+	// turned is true if a stage that fits only one run shows the original run, and not the one with the fix.
+	turned bool
 }
 
 // leastPairWidth is the smallest stage width, in CSS pixels, at which two pictures fit.
@@ -43,21 +45,24 @@ func (d *Display) drawHalves(l *draw.List) {
 	}
 }
 
-// PairWith makes this display the changed half of a cure, and another one the original's half.
+// PairWith sets up the cure screen: d shows the run with a fix, and original is reset to show the run without it. With
+// originalInFront, a stage that fits only one run shows the original.
 func (d *Display) PairWith(original *Display, brief *view.Brief, originalInFront bool) {
 	*original = Display{size: d.size, leastLabel: d.leastLabel, reducedMotion: d.reducedMotion}
 	original.half = half{paired: true, brief: brief}
 	d.half = half{paired: true, brief: brief, original: original, turned: originalInFront}
 }
 
-// BeginTrial prepares for the run of a knob or a cure, which is shown without what the viewer has chosen to look at.
+// BeginTrial prepares the display for the knob screen or the cure screen, which show other runs of the lesson. It
+// switches to the Learn layout, and clears the viewer's choice of diagram and node.
 func (d *Display) BeginTrial() {
 	d.learn, d.inTrial = true, true
 	d.viewerChoice = viewerChoice{}
 	d.Deselect()
 }
 
-// EndTrial shows the run of a knob or a cure alone, like any other run.
+// EndTrial leaves the mode of the knob screen or the cure screen. The run that was shown there stays on the stage,
+// alone, like any other run.
 func (d *Display) EndTrial() {
 	if !d.inTrial {
 		return

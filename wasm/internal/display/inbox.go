@@ -8,7 +8,8 @@ import (
 	"tabletop/wasm/internal/inspect"
 )
 
-// AskOrderAt names the paused node whose order of reading the learner has asked to set, 0 for none.
+// AskOrderAt records that the learner wants to choose which waiting message a paused node reads first. Node 0 clears
+// that.
 func (d *Display) AskOrderAt(node trace.NodeID) { d.asked = node }
 
 // showRacers makes a picture show the two messages that wait at a paused node, if the learner is to choose their order.
@@ -27,7 +28,8 @@ func showRacers(m *view.Model, asked trace.NodeID) {
 		m.About, m.At, m.Focus.Subjects = &now, t.TimeOf(now), nil
 		for _, item := range in.Racers() {
 			racer := query.Subject{Kind: query.MessageSubject, Node: item.Sender, Peer: node, Event: item.Send}
-			if item.Connects { // Only a handshake waits, whose own label would not say what it is for.
+			// Only a connection handshake waits, so label it with what the sender wants to say once it is connected.
+			if item.Connects {
 				racer.Words = "“" + inspect.ItemWords(m.State(), item) + "”"
 			}
 			m.Focus.Subjects = append(m.Focus.Subjects, racer)

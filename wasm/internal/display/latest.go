@@ -8,9 +8,9 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// latest describes the last small step of a live run at the cursor. It returns nil if the news covers a later change. A
-// message is described only while it is in flight, because the sentence about a lost retry would otherwise stay for
-// good.
+// latest describes the most recent minor event of a live run, such as a vote or a stored entry, as of the cursor. It
+// returns nil if the narration's news already describes something later. A message is described only while it is in
+// flight, because the sentence about a lost retry would otherwise stay for good.
 func (d *Display) latest() *protocol.Latest {
 	if d.run.Narrator == nil {
 		return nil
@@ -32,8 +32,9 @@ func (d *Display) latest() *protocol.Latest {
 	return nil
 }
 
-// describeChange describes a change. If previous describes the same change, it is reused, because the node's role may
-// have changed since.
+// describeChange puts a minor event of a live run, such as a vote, into a sentence. If previous is about the same
+// event, it is returned as it is. A new sentence would use the node's present role, which may have changed since the
+// event.
 func (d *Display) describeChange(c inspect.Change, previous *protocol.Latest) *protocol.Latest {
 	if previous != nil && previous.Event == protocol.EventNumber(c.Event) {
 		return previous

@@ -17,12 +17,13 @@ import (
 // picture is what a pane draws on the stage. Its model is a copy, which may be a few events away from the player's
 // position.
 type picture struct {
-	model    view.Model
-	layout   view.Layout
-	scale    float32   // the factor by which the layout is magnified
-	lanes    draw.Rect // the area of the lanes beside the nodes, divided by lanesScale; usually empty
-	pointed  trace.NodeID
-	recalled int // a stop that is drawn whatever the player's position; 0 for none
+	model   view.Model
+	layout  view.Layout
+	scale   float32   // the factor by which the layout is magnified
+	lanes   draw.Rect // the area of the lanes beside the nodes, divided by lanesScale; usually empty
+	pointed trace.NodeID
+	// recalled is the number of a stop to draw in place of the player's position, as on a closing card; 0 for none.
+	recalled int
 
 	from    view.Layout // where the nodes glide from
 	glided  float32     // how much of the glide is done, from 0 to 1
@@ -48,7 +49,8 @@ func (d *Display) compose() {
 	d.player.SetPace(nil)
 	switch {
 	case d.Learning():
-		m.Name = "" // In Learn, the caption names the view.
+		// In the Learn layout the caption says what is shown, so the picture needs no name.
+		m.Name = ""
 		d.markTargets(m)
 		d.player.SetPace(d.slowsFor)
 		d.player.SetLingering(d.lingers)
@@ -102,8 +104,8 @@ func (d *Display) pictureModel(p *Pane) *view.Model {
 	return m
 }
 
-// focusKudu keeps the stop's own focus in a Kudu picture, whatever is selected. A click opens a master's log until the
-// next stop.
+// focusKudu sets what a Kudu picture shows. Selecting a node does not change which nodes the lesson's stop has in
+// focus. A click on a master's disk or memory shows that master's log until the next stop.
 func (d *Display) focusKudu(p *Pane, m *view.Model) {
 	if m.Mode != view.Belief && d.selection() == 0 {
 		m.Selected = 0
@@ -122,8 +124,9 @@ func (d *Display) focusKudu(p *Pane, m *view.Model) {
 	}
 }
 
-// stopOfStory returns the stop to draw at a lesson's opening: the last of the early stops that the lesson's story
-// replaces. It is 0 after the opening.
+// stopOfStory returns the stop to draw beside a lesson's introduction. A lesson may skip its first stops and tell of
+// them in the introduction, and the result is the last of those. It is 0 if none is skipped, and once the player has
+// left the introduction.
 func (p *Pane) stopOfStory() int {
 	if p.player.StopInSight() > 0 || p.run.Growing() || p.run.PathEnd() == 0 {
 		return 0

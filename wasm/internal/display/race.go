@@ -77,7 +77,8 @@ func (d *Display) drawStage(l *draw.List) {
 	l.Points = append(l.Points, race.Points...)
 }
 
-// RaceTrack returns where the diagram has its handle, and the size of the stage.
+// RaceTrack returns the area of the race diagram in which the viewer can drag the slider that moves one event in time.
+// It also returns the size of the stage.
 func (d *Display) RaceTrack() (view.RaceTrack, draw.Point) {
 	d.drawnRace()
 	return d.race.track, d.size

@@ -44,7 +44,8 @@ func (d *Display) currentTimeline() *view.Timeline {
 	run := view.TimelineRun{Trace: d.run.Trace, SetUpUntil: d.run.SetUp.Until, Wrong: d.run.Illegal}
 	for i, action := range d.run.Journal {
 		command := action.Command
-		// A run that was saved as a sandbox has its faults in the script, and they are still worth a mark.
+		// The timeline omits the commands that only set the cluster up. But it marks faults among them, because a saved
+		// sandbox has the user's faults in its script.
 		onlySetsUp := i < d.run.SetUp.Actions && fault.Named(command.Verb) == nil
 		if !onlySetsUp && !isRequest(d.run.Trace, action) {
 			run.Actions = append(run.Actions, view.TimelineAction{At: action.At, Verb: command.Verb, Args: command.Args})

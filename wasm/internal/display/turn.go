@@ -20,7 +20,7 @@ func (d *Display) Task() *scenes.Turn {
 	if b, _ := d.player.Branch(); b.Stops[n-1] != d.player.Cursor().Event() {
 		return nil
 	}
-	// From the path's last stop, Step leads to the ending.
+	// Ask for no command on a closing card, or at the last stop that Learn shows, from which Step leads to the ending.
 	if d.picture.recalled > 0 || d.Learning() && n == d.run.PathEnd() {
 		return nil
 	}
@@ -30,7 +30,8 @@ func (d *Display) Task() *scenes.Turn {
 	return d.run.Stops[n-1].Turn
 }
 
-// LeaveOutNamedStops says that the viewer is shown only numbered stops, so each of those keeps its own task.
+// LeaveOutNamedStops tells the display whether the viewer is shown only numbered stops. If so, a numbered stop asks the
+// learner for its command itself, instead of leaving that to a named stop after it.
 func (d *Display) LeaveOutNamedStops(on bool) { d.numberedOnly = on }
 
 func (d *Display) describeTurn() *protocol.Turn {
@@ -81,8 +82,8 @@ func (d *Display) targets(turn *scenes.Turn) []trace.NodeID {
 	return clients[max(named, 0):min(len(clients), max(named, 0)+1)]
 }
 
-// dragged reports whether a task is done by drawing a line across the stage. With tablet servers it is not, because no
-// straight line cuts off a single master.
+// dragged reports whether the learner gives the requested command by drawing a line across the stage. That holds for
+// partitions, except in a cluster with tablet servers, where no straight line cuts off a single master.
 func (d *Display) dragged(turn *scenes.Turn) bool {
 	return divides(turn.Command) && len(d.model.State().NodesOf(trace.TabletServer)) == 0
 }
@@ -116,7 +117,7 @@ func (d *Display) IsTurn(text string) bool {
 	row := fault.Named(want.Verb)
 	namesOnlyNodes := len(turn.Nodes) == len(want.Args)
 	if row != nil && row.Args.MoreNodes && namesOnlyNodes {
-		// A menu acts on one node, so any of the turn's nodes stands for all of them.
+		// The requested command may name several nodes, but a menu acts on one. So accept any subset of those nodes.
 		isOther := func(node string) bool { return !slices.Contains(want.Args, node) }
 		return len(given.Args) > 0 && !slices.ContainsFunc(given.Args, isOther)
 	}

@@ -67,8 +67,8 @@ func At(c *trace.Cursor, node trace.NodeID) Inbox {
 	return in
 }
 
-// choices returns the items that are worth reading first: higher terms and requests, and then the rest. It includes
-// handshakes only if nothing else waits.
+// choices returns the waiting items that a learner might want the node to read first. Those with a higher term or a
+// client's request come before the rest. Handshakes are included only if nothing else waits.
 func (in Inbox) choices() []Item {
 	var weighty, rest []Item
 	for _, item := range in.Items {
@@ -84,8 +84,8 @@ func (in Inbox) choices() []Item {
 	return append(weighty, rest...)
 }
 
-// Racers returns the two items that compete to be read first, or fewer: the latest request if one waits, and then the
-// most important others.
+// Racers returns up to two waiting items that compete to be read first when the node resumes. The first is the latest
+// client request, if one waits. The others are picked by the highest Kind.
 func (in Inbox) Racers() []Item {
 	all := slices.Clone(in.choices())
 	slices.SortStableFunc(all, func(a, b Item) int { return int(b.Kind) - int(a.Kind) })
@@ -96,7 +96,8 @@ func (in Inbox) Racers() []Item {
 	return all[:min(len(all), 2)]
 }
 
-// IsChoice reports whether a client waits for the node alone, and something else could be read before its request.
+// IsChoice reports whether the learner should choose which message the paused node reads first. That is so if a client
+// waits for this node alone, and another sender's message competes with the client's request.
 func (in Inbox) IsChoice() bool { return in.Blocks && len(in.Racers()) == 2 }
 
 // Request returns the latest request that waits.
@@ -157,8 +158,8 @@ func roleOf(c *trace.Cursor, node trace.NodeID) (role trace.Role, term uint64) {
 	return trace.Role(g.Role.V), g.Term.V
 }
 
-// operationOf returns the Invoke of the request that a client's message serves. It is NoEvent for a server's message,
-// and for a workload, whose requests the user does not wait for.
+// operationOf returns the Invoke event of the user's request to which a message belongs. It returns NoEvent if the
+// message is from a server, or belongs to a background workload.
 func operationOf(t *trace.Trace, send trace.EventID) trace.EventID {
 	sender := t.Events[send].Node
 	if client := t.Node(sender); client.Kind != trace.Client || client.ID == kudu.WorkloadClient {

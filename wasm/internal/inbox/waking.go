@@ -68,7 +68,8 @@ func (w Waking) hasRead(sender trace.NodeID) bool {
 	return slices.ContainsFunc(w.Read, func(r Reading) bool { return r.Sender == sender })
 }
 
-// noteMessage records the first message from a sender that is at least as important as the sender's item in the inbox.
+// noteMessage records that the resumed node has read a sender's item of the inbox. An item stands for all of that
+// sender's waiting messages. It counts as read at the first message whose Kind is at least the item's.
 func (w *Waking) noteMessage(atResume *trace.Cursor, read trace.EventID) {
 	t := atResume.Trace()
 	send := t.Events[read].Cause
@@ -112,15 +113,16 @@ func (w *Waking) noteRequest(atResume *trace.Cursor, read trace.EventID) {
 	}
 }
 
-// noteLeftOver records a client's message that belongs to no awaited request, if the message was in the inbox.
+// noteLeftOver records that the resumed node has read a client's message which is not part of the request being
+// followed. It does nothing unless that message is an item of the inbox.
 func (w *Waking) noteLeftOver(read, send trace.EventID) {
 	if i := slices.IndexFunc(w.Items, func(item Item) bool { return item.Send == send }); i >= 0 {
 		w.Read = append(w.Read, Reading{Item: w.Items[i], Event: read})
 	}
 }
 
-// noteStepDown records the message whose higher term made the node step down. That message replaces its sender's
-// earlier reading.
+// noteStepDown records the message whose higher term made the resumed node step down. In w.Read, that message replaces
+// any earlier one from the same sender.
 func (w *Waking) noteStepDown(atResume *trace.Cursor, stepDown trace.EventID) {
 	t := atResume.Trace()
 	send := query.MessageOf(t, stepDown)
@@ -149,8 +151,9 @@ func (w Waking) Question() (Reading, bool) {
 	return w.find(func(r Reading) bool { return r.Kind == Request && r.Invoke == w.Invoke })
 }
 
-// Rival returns the reading that the request has raced with: the one that deposed the node, or else the first other one
-// that matters. There is no rival while a higher term is still unread.
+// Rival returns the message that competed with the client's request to be read first. That is the message that made the
+// node step down, or else the first other one that it read and that Matters. In the second case, Rival returns false
+// while a message with a higher term is still unread.
 func (w Waking) Rival() (Reading, bool) {
 	if news, ok := w.News(); ok {
 		return news, true
@@ -161,8 +164,9 @@ func (w Waking) Rival() (Reading, bool) {
 	return w.find(func(r Reading) bool { return r.Invoke != w.Invoke && w.Matters(r.Item) })
 }
 
-// Racers returns the inbox's racers, each with the event that read it, or NoEvent if it is unread. They include the
-// item that deposed the node, or else the one that was put first.
+// Racers returns up to two messages that competed to be read first at the resume, each with the event that read it, or
+// NoEvent. If there are two, one is the message that made the node step down or, failing that, the one that the resume
+// command put first.
 func (w Waking) Racers() []Reading {
 	var all []Reading
 	for _, item := range w.Inbox.Racers() {
@@ -189,16 +193,16 @@ func (w Waking) readingOf(item Item) Reading {
 	return Reading{Item: item, Event: trace.NoEvent}
 }
 
-// Unread returns the items that the node has not read yet. It leaves out handshakes, because no message may follow
-// them.
+// Unread returns the inbox items that the node has not read yet. It leaves out bare handshakes, because their senders
+// might never send a message.
 func (w Waking) Unread() []Item {
 	return slices.DeleteFunc(slices.Clone(w.Items), func(item Item) bool {
 		return item.Kind == Handshake || w.hasRead(item.Sender)
 	})
 }
 
-// Matters reports whether an item is worth a learner's attention. If a request races with a higher term, only requests,
-// higher terms and the item that the learner put first matter.
+// Matters reports whether an inbox item is worth a learner's attention. Usually every item is. But if both a request
+// and a higher term waited, only requests, higher terms and the item that the learner put first are.
 func (w Waking) Matters(item Item) bool {
 	_, asked := w.Request()
 	newsWaits := slices.ContainsFunc(w.Items, func(item Item) bool { return item.Term != 0 })
@@ -214,7 +218,7 @@ func (w Waking) Decided() bool {
 	return len(w.Read) > 0 && len(w.Unread()) == 0
 }
 
-// ChangedBy reports whether a later event can add to the waking.
+// ChangedBy reports whether a later event could change w, so that Wake must be called again.
 func (w Waking) ChangedBy(e trace.Event) bool {
 	if e.Kind == trace.Receive {
 		return e.Node == w.Node && !w.hasRead(e.Peer)

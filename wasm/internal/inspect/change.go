@@ -120,7 +120,7 @@ func Happened(t *trace.Trace, id trace.EventID) string {
 	_, slow := query.SlowSync(t, id)
 	switch text := vocab.WithoutVerb(t.Text(e.Text)); {
 	case slow:
-	// The note begins with a verb, and not with a node.
+	// The note's text does not begin with a node's name, so put the name of the node that recorded it in front.
 	case e.Kind == trace.Note && t.Lookup(strings.Split(text, " ")[0]) == 0:
 		return nameOf(t, e.Node) + " " + text + "."
 	case e.Kind == trace.Note && vocab.TraitsOf(t).Ring: // What gossip tells a node about another need not be true.

@@ -76,7 +76,8 @@ func promptOf(t *trace.Trace, id trace.EventID) trace.EventID {
 	if e.Prov != trace.Simulated || vocab.KindOf(t, e) != vocab.FullReport {
 		return query.MessageOf(t, e.Cause)
 	}
-	// The report waits for the next heartbeat, so the trace does not link it to the master's answer that called for it.
+	// A tablet server sends a full report when a master asks for one, but only with its next heartbeat. The trace does
+	// not link the two, so search backwards for the master's last answer to a report.
 	for before := id - 1; before >= 0; before-- {
 		read := &t.Events[before]
 		receivesMessage := read.Kind == trace.Receive && read.Cause != trace.NoEvent
@@ -145,8 +146,8 @@ func Step(t *trace.Trace, id trace.EventID) protocol.Step {
 	return s
 }
 
-// isCommanded reports whether an event is a command, or a command's direct effect on a process. If such an event has a
-// reason, the reason describes the whole command.
+// isCommanded reports whether an event is a command, or a pause, resume, crash or start that a command caused. If the
+// engine has recorded a reason for such an event, that text describes the whole command.
 func isCommanded(e trace.Event) bool {
 	switch e.Kind {
 	case trace.Pause, trace.Resume, trace.Crash, trace.Start:

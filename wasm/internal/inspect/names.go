@@ -91,7 +91,8 @@ func renameMessage(s query.State, send trace.EventID, m *protocol.Message) {
 	}
 	fields := map[string]string{}
 	for name, value := range m.Fields {
-		if !strings.HasSuffix(name, "index") { // A number of four digits may look like an id.
+		// Skip log indexes, because a number of four digits could be mistaken for a tablet's id.
+		if !strings.HasSuffix(name, "index") {
 			value = withTabletNames(s, value)
 		}
 		fields[withTabletNames(s, name)] = value

@@ -35,7 +35,8 @@ type Run struct {
 	hasher   *trace.Hasher
 	seen     int // how many events observe has seen
 	monitor  *check.Monitor
-	lastStep int // how many events there were before the last step or command that produced any
+	// lastStep is the index of the first event of the latest simulation step or command that produced events.
+	lastStep int
 	failure  error
 }
 
@@ -125,7 +126,7 @@ func (r *Run) record(c engine.Command, before int) {
 // Reach runs to a position, or to the limit.
 func (r *Run) Reach(p engine.Position) { r.Until(p, func() bool { return false }) }
 
-// Until is Reach, but ends early after a step that makes done true.
+// Until runs the cluster up to the position p, or to the run's limit. It returns early once done returns true.
 func (r *Run) Until(p engine.Position, done func() bool) {
 	p.At = min(p.At, MaxTime)
 	r.catchRaftPanic(func() {

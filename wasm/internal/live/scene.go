@@ -27,14 +27,15 @@ const (
 	lessonMode  = "# With the next line the page opens at the end and runs on, instead of playing the stops.\n# " + sandboxMode
 )
 
-// Lesson is like Scene, but adds stops: the script's stops that the run has reached, and then one for each moment. The
-// page plays the file as a lesson. If the stops cannot be written, Lesson returns what Scene does, with a comment that
-// says why.
+// Lesson writes a live run as a scene file that the page plays as a lesson. The file has the script's stops that the
+// run has reached, and then a stop for each narrated event in moments. If the stops cannot be written, Lesson returns
+// what Scene does, with a comment that says why.
 func Lesson(run, script *scenes.Run, moments []scenes.Moment) string {
 	var (
-		text  string
-		err   error
-		guard Run // A run that ended in a raft panic panics again when it is retold.
+		text string
+		err  error
+		// Writing the file replays the run, so a raft panic that ended the run happens again and must be caught.
+		guard Run
 	)
 	guard.catchRaftPanic(func() {
 		text, err = scenes.Retelling{Head: head(run, lessonMode), Run: run, Lesson: script, Moments: moments}.File()

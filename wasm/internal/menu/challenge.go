@@ -11,8 +11,9 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// needed returns shortcuts for the actions on a node that a challenge's guide uses and that have does not contain. An
-// action that takes a second node is offered once for each node, so that the menu does not give away the right one.
+// needed returns the extra shortcuts that a node's menu needs so that the learner can solve a challenge. They are the
+// actions that the challenge's guide uses, apart from those in have. An action that takes a second node is offered once
+// for each node, so that the menu does not give away the right one.
 func (t Table) needed(id string, have []protocol.Shortcut) (all []protocol.Shortcut) {
 	if t.Challenge == nil {
 		return nil
@@ -52,7 +53,8 @@ func (t Table) needed(id string, have []protocol.Shortcut) (all []protocol.Short
 func (t Table) Advised(a scenes.Advice) (protocol.Shortcut, bool) {
 	all := t.Common(a.Node)
 	for i, n := range t.Cursor.Trace().Nodes() {
-		// "Reconnect all nodes" is only in the menu of a server that is cut off.
+		// If the advice names no node, search every server's menu. For example, "Reconnect all nodes" is only in the
+		// menu of a server that is cut off.
 		if a.Node == "" && n.Kind != trace.Client {
 			all = append(all, t.Common(t.Cursor.Trace().Node(trace.NodeID(i+1)).ID)...)
 		}

@@ -69,7 +69,8 @@ func (t Table) Common(id string) []protocol.Shortcut {
 	return append(t.needed(id, all), all...)
 }
 
-// WorksWithRows reports whether the learner's buttons are about rows and tablet servers, and not about the catalog.
+// WorksWithRows reports whether the learner's request buttons write and read rows on Kudu's tablet servers. If not, in
+// Kudu they create and open tables on the masters.
 func (t Table) WorksWithRows() bool { return t.Challenge == nil && t.offerFor(sim.WriteRow).Name != "" }
 
 // Requests returns a client's Write and Read shortcuts, and Local read if the system has one. An empty client means the
@@ -94,7 +95,8 @@ func (t Table) Requests(client, server string) (all []protocol.Shortcut) {
 			all = append(all, s)
 		}
 	}
-	// A row goes where its tablet is. Only a table can be created at a chosen master, which matters when two claim to lead.
+	// A request for rows cannot be sent to a chosen server, because the tablet decides where it goes. So a server's
+	// menu has requests only for a master that claims to lead in a sandbox: the user can create a table there.
 	if t.WorksWithRows() && server != "" && !(t.Sandbox && t.claimsToLead(t.Cursor.Trace().Lookup(server))) {
 		return nil
 	}
@@ -165,7 +167,8 @@ func (t Table) ReadAt(server string) string {
 	return shortcut(read, "").Command
 }
 
-// choose sets the argument whose fixed choices include value, and reports whether there is such an argument.
+// choose sets one of the action's arguments to value: the first whose fixed list of choices includes that value. It
+// reports whether there is such an argument.
 func choose(a protocol.Action, value string) bool {
 	i := slices.IndexFunc(a.Args, func(arg protocol.Argument) bool {
 		return arg.Closed && slices.ContainsFunc(arg.Choices, func(c protocol.Choice) bool { return c.Value == value })

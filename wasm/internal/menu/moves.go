@@ -23,8 +23,9 @@ const (
 	HealMove = "heal-partition"
 )
 
-// askStaleMaster offers to ask a master for a table that it lacks. It does so if the master believes that it leads, but
-// is paused, cut off or already replaced.
+// askStaleMaster returns a shortcut that provokes a stale read: a client asks this master for a table that the master
+// does not know. The shortcut is offered only if the master believes that it leads, but is paused, cut off or already
+// replaced.
 func (t Table) askStaleMaster(node trace.NodeID) []protocol.Shortcut {
 	tr := t.Cursor.Trace()
 	if !t.Free || tr.Node(node).Kind != trace.Master {
@@ -62,9 +63,8 @@ func (t Table) claimsToLead(node trace.NodeID) bool {
 	return known && role == trace.Leader
 }
 
-// missingTable returns the newest table that the leader has and a master lacks. For a paused master, a table that is
-// still being created counts too. For a running master it does not, because that master may itself be holding the
-// request.
+// missingTable returns the newest table that the leader has and the given master lacks, or "". If that master is
+// paused, a table that is still being created counts too. A running master might be the very one that is creating it.
 func (t Table) missingTable(master trace.NodeID) string {
 	known := t.State.Tables(master, trace.Disk)
 	leader, _ := t.State.Leader(t.Group)
@@ -120,7 +120,8 @@ func (t Table) withPartitionHeal(actions []protocol.Action, link protocol.Target
 	whole := actions[i]
 	whole.Verb, whole.Help = HealMove, "make all links of this partition healthy again"
 	if commands := t.Healing(link.Node, link.Peer); len(commands) == 1 {
-		// A lesson recognizes the engine's own command as the learner's turn, and can add it to its script.
+		// If one engine command heals the partition, offer that command. A lesson can then recognize it as the one that
+		// the learner was asked to give, and can add it to its script.
 		whole.Verb, whole.Args = commands[0].Verb, []protocol.Argument{}
 	}
 	actions[i].Label, actions[i].Submenu = "Heal only this link", moreMenu

@@ -39,12 +39,13 @@ type workloadState struct {
 	notFound bool         // whether the last request failed because its table does not exist
 	replica  trace.NodeID // the last tablet server that a request went to
 	master   trace.NodeID // the last master that the client asked for the tablet's leader
-	sentBack bool         // whether that master has named the same server again
+	// sentBack says that the client asked that master, and was sent to the tablet server that it had just tried.
+	sentBack bool
 	lastCall trace.Time
 	troubled bool // whether an outage has begun whose end has not been announced
 	cause    cause
-	// isExplained says that the sentence about the series' outage depends on the server, and must be updated when that
-	// changes.
+	// isExplained says that the narration has explained this series' outage by the state of the server that the client
+	// waits for. The explanation must be updated when the client turns to another server.
 	isExplained bool
 }
 
@@ -189,8 +190,9 @@ func (n *Narrator) endCall(id trace.EventID) {
 	n.cluster.changed = n.cluster.changed || workload.troubled
 }
 
-// judgeOutages reports the workloads' outages as facts. It returns the outages of stalled groups instead, because the
-// sentence about the group includes them.
+// judgeOutages adds a fact to the news for each outage of a workload's requests. If the outage is due to a raft group
+// without a leader or a majority, it is returned instead, by group, so that the sentence about that group can include
+// it.
 func (n *Narrator) judgeOutages() map[*group][]cost {
 	c := &n.clients
 	for _, open := range c.calls {
@@ -251,11 +253,13 @@ func (c *cluster) groupOf(series *service.Series) *group {
 func (n *Narrator) explainOutage(f *fact, g *group, workload *workloadState) {
 	c, client, server := &n.cluster, f.series.Client, workload.server
 	workload.isExplained = true
-	// A master that answers holds a write up only for a moment, so the trouble is still with the last tablet server.
+	// The client is asking a master where the tablet is, and that master answers at once. So blame the last tablet
+	// server that the client tried.
 	if workload.replica != 0 && c.answersAsMaster(server, client) && !workload.lost {
 		server = workload.replica
 	}
-	// Kudu's client leaves a server at once if that refuses the connection or does not lead. A store's client stays.
+	// Kudu's client moves on at once from a server that refuses the connection or does not lead. The client of the
+	// key-value store keeps asking the same server.
 	movesOn := vocab.TraitsOf(n.trace).Catalog
 	staysInMinority := g.members != nil && (g.members[server].leads() || !movesOn) && !c.reachesMajority(g, server)
 	switch {
@@ -318,8 +322,9 @@ func (n *Narrator) explainReferral(f *fact, g *group, workload *workloadState) {
 	f.causes = append(f.causes, cause{what: cutOff, node: master})
 }
 
-// announceEndOfOutage adds an outage's cost to the fact that ended it, such as an election. If there is no such fact,
-// it announces the end separately.
+// announceEndOfOutage tells the viewer how long an outage lasted and how many requests failed. It adds that to the news
+// of the election or the regained majority that ended the outage. If there is no such news, it announces the end
+// separately.
 func (n *Narrator) announceEndOfOutage(g *group, series *service.Series, ended service.Outage) {
 	price := cost{series: series, over: true, length: ended.Length(), failed: ended.Failed}
 	for _, it := range n.news.items {
@@ -334,7 +339,7 @@ func (n *Narrator) announceEndOfOutage(g *group, series *service.Series, ended s
 	f := fact{topic: topic{kind: served, series: series}, event: series.Requests[ended.Last].End, costs: []cost{price}}
 	workload := n.clients.workloads[series]
 	f.causes = known(workload.cause)
-	// Over a slow link every request is an outage. If none failed, the fact outlasts the next outage, so that the
-	// headline does not flicker.
+	// Over a slow link every request counts as a short outage. So if no request failed, this news stays even when the
+	// next outage begins. Otherwise the headline would flicker.
 	n.announce(f, func() bool { return !g.lacksMajority && (ended.Failed == 0 || !workload.troubled) })
 }

@@ -153,7 +153,8 @@ func (c *cluster) readEvent(id trace.EventID) {
 func (c *cluster) readFetch(g *group, id trace.EventID) {
 	e := &c.trace.Events[id]
 	m := &g.members[e.Node]
-	// A new tablet's leader may reach a member before the master's order does. That copy repairs nothing.
+	// A new tablet's leader may reach a server before the master has told that server to create its replica. The copy
+	// that follows is not a repair, so it is not narrated.
 	if g.hasVoter(e.Node) && !m.founded && !g.weakened {
 		return
 	}

@@ -38,7 +38,9 @@ func (n *Narrator) updateHealth(g *group) {
 	isStarting := n.step.at == 0 // The nodes of a new cluster start one after the other.
 	if before.lacksMajority && !g.lacksMajority && !isStarting {
 		g.loss = cause{}
-		explains := func(m cause) bool { return m.node == c.recovery.node } // A cut and its healing both have no node.
+		// The last recovery explains the regained majority if it concerns a missing voter. A network cut and its
+		// healing both have node 0, so they match too.
+		explains := func(m cause) bool { return m.node == c.recovery.node }
 		if slices.ContainsFunc(before.missing, explains) {
 			g.loss = c.recovery
 		}
@@ -52,8 +54,8 @@ func (n *Narrator) updateHealth(g *group) {
 	}
 }
 
-// isStalled reports whether a group cannot serve for a reason that has a sentence of its own. An election that takes
-// the lead from a working leader has none, because it is over within milliseconds.
+// isStalled reports whether a group cannot serve because it lacks a majority, or has lost its leader for a known cause.
+// An election that merely replaces a working leader does not count, because it is over within milliseconds.
 func (g *group) isStalled() bool { return g.lacksMajority || g.leader == 0 && g.loss.what != noCause }
 
 func (n *Narrator) judgeLeadership(g *group, costs []cost) {
@@ -65,7 +67,8 @@ func (n *Narrator) judgeLeadership(g *group, costs []cost) {
 		})
 	case g.isStalled():
 		f := fact{topic: topic{kind: leaderless, group: g.name}, costs: costs}
-		if f.isLastingHarm() && slices.Contains(g.missing, g.loss) { // Until then the fault itself is the headline.
+		// Name the cause only once the outage has lasted a while. Until then the headline already tells of that fault.
+		if f.isLastingHarm() && slices.Contains(g.missing, g.loss) {
 			f.causes = known(g.loss)
 		}
 		n.confirm(f)
@@ -85,7 +88,7 @@ func (n *Narrator) judgeStaleLeaders(g *group) {
 			f.causes = []cause{{what: paused, node: node}}
 		case !c.linked(node, g.elected):
 			f.causes = []cause{{what: cutOff, node: node}}
-		// The old leader will probably hear of the election soon.
+		// Wait half a second before calling the old leader stale, because it will probably hear of the election soon.
 		case n.news.find(f.topic) == nil && n.step.at < g.electedAt+second/2:
 			n.judgeAt(g.electedAt + second/2)
 			continue
@@ -218,7 +221,8 @@ func (n *Narrator) judgeSilentServers() {
 	}
 }
 
-// judgeMemories follows the registrations that refill the memory of a restarted master.
+// judgeMemories tells the viewer how many tablet servers have registered again with each restarted master, and
+// announces when all have.
 func (n *Narrator) judgeMemories() {
 	c := &n.cluster
 	for i := range c.nodes {

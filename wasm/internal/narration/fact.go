@@ -36,7 +36,7 @@ const (
 	slowSync
 	taskWithoutLeader
 
-	// These kinds normally appear only in the second line.
+	// These kinds normally appear only in the line of narration below the headline.
 	outage
 	staleLeader
 	voteRefused // the event is the refusal, and peer is the leader if there is one
@@ -59,7 +59,8 @@ func (k kind) isAftermath() bool {
 
 func (k kind) makesHeadline() bool { return k < outage }
 
-// topic identifies a fact while its details change.
+// topic is the key of a fact in the news. Two facts with the same topic are versions of the same news, whose details
+// may differ.
 type topic struct {
 	kind    kind
 	group   groupName
@@ -84,9 +85,10 @@ type fact struct {
 	lostWork  bool         // whether the node is a client whose workload has ended with its crash
 	emptyDisk bool         // whether the node has lost its disk since it last ran
 	again     bool         // whether the elected node was also the last leader, or the started node has run before
-	unnoticed bool         // whether a workload ran undisturbed during a tablet copy
-	wasStale  bool         // whether the node still believed that it led when a fault hit it
-	led, held []groupName  // the groups that the node led, and those it followed, when a fault hit it
+	// unnoticed says that a workload ran during a tablet copy, and had no outage.
+	unnoticed bool
+	wasStale  bool        // whether the node still believed that it led when a fault hit it
+	led, held []groupName // the groups that the node led, and those it followed, when a fault hit it
 }
 
 // groupName is how the picture names a raft group. The group of the masters, or of a store's members, has only an id.

@@ -36,7 +36,8 @@ type member struct {
 	term    uint64
 	config  *config
 
-	motive   cause      // why the node last campaigned, unless its election timer was the reason
+	// motive is why the node last campaigned. It is zero if the node's election timer simply ran out.
+	motive   cause
 	answered trace.Time // when the leader last heard from the node, or began to wait for it
 	givenUp  bool       // whether the leader counts the node as failed
 	copy     *tabletCopy
@@ -78,9 +79,10 @@ type retry struct {
 // health says how well a raft group can work.
 type health struct {
 	config
-	leader        trace.NodeID   // the elected leader; 0 unless it runs and reaches a majority
-	working       []trace.NodeID // the voters that the leader reaches, or else the most that any voter reaches
-	missing       []cause        // why each of the other voters does not work
+	leader trace.NodeID // the elected leader; 0 unless it runs and reaches a majority
+	// working lists the voters that the leader reaches. Without a leader, it is the largest set that one voter reaches.
+	working       []trace.NodeID
+	missing       []cause // why each of the other voters does not work
 	lacksMajority bool
 }
 
@@ -167,7 +169,8 @@ func (c *cluster) absence(g *group, v voter) causeKind {
 	return lacksReplica
 }
 
-// lossOfLeader returns why the node that was elected last does not work as the leader.
+// lossOfLeader returns why the group's last elected leader can no longer lead, such as a crash or a network cut. It
+// returns the zero cause if no reason is known.
 func (c *cluster) lossOfLeader(g *group) cause {
 	for _, missing := range g.missing {
 		if missing.node == g.elected {

@@ -14,7 +14,7 @@ import (
 const (
 	// lastingTime is how long an outage must last to take the headline. An ordinary failover is over sooner.
 	lastingTime = 2 * second
-	// interruptionTime is how long a fresh event may keep a lasting harm out of the headline.
+	// interruptionTime is the longest time for which fresh news may replace an ongoing outage as the headline.
 	interruptionTime = 3 * second
 )
 
@@ -27,8 +27,9 @@ func (f *fact) isLastingHarm() bool {
 	return f.kind == noMajority || slices.ContainsFunc(f.costs, func(c cost) bool { return c.lasting })
 }
 
-// shownHeadline returns the fact to show as the headline, or nil if there is none. That is the worst lasting harm,
-// unless the latest news is fresh and matters to the user or to clients.
+// shownHeadline returns the fact to show as the headline, or nil if there is none. Normally that is the latest news. If
+// an outage has lasted a while, the worst such outage is shown instead. Only a user's action, or news that clients
+// notice, may interrupt that for a moment.
 func (n *Narrator) shownHeadline() *fact {
 	latest := n.news.headline
 	if !slices.Contains(n.news.items, latest) {
@@ -85,7 +86,9 @@ func (c *cluster) remedyFor(g *group) remedy {
 		switch c.absence(g, v) {
 		case wiped:
 			continue
-		case opening, lacksReplica: // A tombstoned replica still votes, and a leader would send it a copy.
+		// Give no advice, because the group may recover by itself: even a tombstoned replica votes, and a leader would
+		// send it a copy.
+		case opening, lacksReplica:
 			return remedy{}
 		case crashed, paused, notStarted:
 			down = append(down, v.node)

@@ -121,8 +121,9 @@ func (l *layout) mentions(f *fact) bool {
 	return slices.Contains(l.headline.facts, f) || slices.Contains(l.aside.facts, f)
 }
 
-// layOut fills both lines. Every harm is described with its cause, however long that makes the lines. Any remaining
-// space goes to the remedies, and then to one other story.
+// layOut distributes the narration's sentences over the headline and the line below it. Every ongoing outage is
+// described with its cause, however long that makes the lines. Any remaining space goes to advice on how to recover,
+// and then to one other piece of news.
 func (w wording) layOut(b *bulletin, headline *fact) *layout {
 	l, first := &layout{}, storyOf(headline, b.facts)
 	l.headline.add(w.sentence(first), first)
@@ -150,7 +151,9 @@ func (w wording) layOut(b *bulletin, headline *fact) *layout {
 	return l
 }
 
-// completeHarms makes the headline name all affected requests, since a phone shows little else, and adds the remedies.
+// completeHarms extends a headline that tells of an outage. It also names there the requests that only the second line
+// mentions, because a phone shows little but the headline. Then it adds advice on how to recover, to whichever line has
+// room.
 func (w wording) completeHarms(l *layout) {
 	if others := l.aside.facts.costs(); len(others) > 0 {
 		l.headline.add(w.requests(others)+" "+presentCost(others)+" too.", nil)

@@ -53,9 +53,9 @@ type Narrator struct {
 	lingering  []trace.EventID
 	examples   [purposes]int // how many messages of each purpose have been slowed since the last command
 
-	// listsNews says that the news is added to the highlights, which begins once a client keeps writing to tablets.
-	// Highlights are a run's numbered stops, which links may name, so all other runs keep the highlights of earlier
-	// releases.
+	// listsNews says that news items are also added to the highlights. It becomes true at a client's first request to a
+	// tablet. It stays false in all other runs, because links name highlights by number, and more highlights would
+	// break the links of earlier releases.
 	listsNews bool
 }
 
@@ -83,7 +83,8 @@ func (n *Narrator) CatchUp() {
 	n.trace = n.run.Trace()
 	n.cluster.trace = n.trace
 	n.clients.log.Read(n.trace)
-	// An engine that changes something without an event attaches the change to the last one.
+	// The engine attaches a change of state that has no event to the previous event. So read the last known event
+	// again, in case it has gained such changes.
 	if n.step.last != trace.NoEvent {
 		n.readEffects(n.step.last)
 		n.judgeIfDue()

@@ -26,11 +26,14 @@ type news struct {
 	heldUntil trace.Time
 	move      trace.EventID // the first event of the user's last action
 	due       trace.Time    // when judge must run again, even if nothing in the cluster has changed
-	marked    []topic       // the recurring topics at which Step has stopped since the user's last action
+	// marked lists the recurring news at which Step has stopped since the user's last action, so that it stops only
+	// once.
+	marked []topic
 }
 
-// item is a fact with its status in the news. It is either a condition, which each call of judge must confirm, or an
-// occurrence, which lasts while holds is true and at most until the user's next action.
+// item is a fact with its status in the news. There are two sorts. A condition, such as a lost majority, lasts as long
+// as each call of judge confirms it. An occurrence, such as an election, lasts while holds returns true, and usually
+// ends with the user's next action.
 type item struct {
 	*fact
 	holds     func() bool // nil for a condition
@@ -89,7 +92,8 @@ func (n *Narrator) until(end trace.Time) func() bool {
 	}
 }
 
-// announce adds an occurrence, in place of any earlier one on its topic.
+// announce adds something that has just happened to the news, in place of any earlier fact with the same topic. The
+// fact stays only while holds returns true. Nothing is announced during the scene's script.
 func (n *Narrator) announce(f fact, holds func() bool) {
 	n.cluster.changed = true
 	if n.isScripted() {
@@ -104,7 +108,8 @@ func (n *Narrator) announce(f fact, holds func() bool) {
 	*it = item{fact: &f, holds: holds, since: n.step.at, isNew: true, awaits: f.kind.makesHeadline()}
 }
 
-// confirm adds a condition to the news, or keeps it there and updates its details.
+// confirm adds an ongoing state, such as a lost majority, to the news, or updates its details there. Such a fact is
+// dropped as soon as a call of judge does not confirm it.
 func (n *Narrator) confirm(f fact) *item {
 	it := n.news.find(f.topic)
 	if it == nil {
@@ -160,15 +165,16 @@ func (n *Narrator) lasts(it *item) bool {
 		return false
 	}
 	worth := recentTime
-	if it.kind == deposed || it.kind == truncated { // These would keep the cluster's present state out of the second line.
+	// Drop these facts sooner, because they would leave no room in the second line for the cluster's present state.
+	if it.kind == deposed || it.kind == truncated {
 		worth = 2 * readingTime
 	}
-	// A request stays, because a later check may find that its answer was wrong.
+	// A user's action never expires, because a later check may find that the answer to a request was wrong.
 	return n.news.isInHeadline(it) || it.kind.isMove() || n.until(it.since+worth)()
 }
 
-// byUrgency puts facts that wait for the headline first. Facts that have been the headline come after those that appear
-// only in the second line.
+// byUrgency orders the items of the news. Those that wait to become the headline come first. Those that have had their
+// turn as the headline come after all others, except for news of a degraded group, which is last.
 func byUrgency(a, b *item) int {
 	rank := func(it *item) int {
 		switch {
@@ -243,8 +249,8 @@ func (w *news) turnOf(next *item) trace.Time {
 	return w.heldUntil
 }
 
-// substitute picks a headline when the last one has stopped being true and nothing new has happened. The user's last
-// action is old by then, so it is picked only if nothing else is left.
+// substitute picks another item as the headline when the last headline has stopped being true and nothing new has
+// happened. It picks the user's last action only if nothing else is left, because that action is old by then.
 func (w *news) substitute() *item {
 	i := slices.IndexFunc(w.items, func(it *item) bool { return it.kind.makesHeadline() && !it.kind.isMove() })
 	if i < 0 {

@@ -28,8 +28,9 @@ func (n *Narrator) SlowsAfter(event trace.EventID) bool {
 	return len(n.slowed) > 0 && n.slowed[len(n.slowed)-1] > event
 }
 
-// markPace records whether a message slows time down. With followed, the message belongs to an exchange that the viewer
-// sees step by step.
+// markPace decides whether a message is shown in slow motion, and records that. A prominent message is slowed if
+// followed is true, which means that the viewer sees its whole exchange step by step. It is also slowed if it is one of
+// the first few examples of its purpose, such as copying a tablet.
 func (n *Narrator) markPace(send trace.EventID, followed bool) {
 	purpose := n.purposeOf(send)
 	isExample := purpose != noPurpose && n.examples[purpose] < examplesShown

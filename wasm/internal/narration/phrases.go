@@ -135,7 +135,8 @@ func (w wording) because(causes []cause) string {
 	return ", because " + list(clauses)
 }
 
-// requests names some kinds of request, in the plural. It uses no pronoun, which a listener would take for a server.
+// requests names the kinds of request that some outages affect, such as "Reads and writes". It never returns "They",
+// which someone who hears the text would take to mean servers.
 func (w wording) requests(costs []cost) string {
 	var kinds []string
 	var tablets []groupName

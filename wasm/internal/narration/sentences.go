@@ -10,7 +10,7 @@ import (
 	"tabletop/wasm/internal/inspect"
 )
 
-// sentence describes a story, with its cause and its cost.
+// sentence puts a group of similar facts into words, with their cause and their effect on clients' requests.
 func (w wording) sentence(s story) string {
 	f, node := s[0], w.name(s[0].node)
 	switch f.kind {
@@ -96,7 +96,8 @@ func (w wording) fault(f *fact) string {
 	if len(roles) == 0 {
 		return text
 	}
-	if e.Kind == trace.Command { // A command's caption ends with the clients, so "It" would be ambiguous.
+	// The caption of a command ends by naming the clients, so repeat the node's name: "It" would be ambiguous.
+	if e.Kind == trace.Command {
 		return fmt.Sprintf("%s %s %s.", text, node, roles[0])
 	}
 	return text + " It " + strings.Join(roles, ", and ") + "."

@@ -14,8 +14,8 @@ import (
 // Change is a position in a live run at which Step stops.
 type Change struct {
 	inspect.Change
-	// InNews says that the news describes the change. Any other change is a small step, such as a vote, which Sentence
-	// describes.
+	// InNews says that the narration's news describes what happened here. If it is false, the event is a minor one,
+	// such as a vote, and the method Sentence describes it.
 	InNews bool
 }
 
@@ -132,7 +132,8 @@ var smallSteps = []trace.Kind{
 	trace.Wipe, trace.Command,
 }
 
-// weight rates how well an event describes its step. It is 0 if Step does not stop for the event.
+// weight rates an event as the one to describe when the button Step stops. Of the events of one node at one instant,
+// the one with the highest weight is described. The weight is 0 if the event is no reason to stop.
 func (n *Narrator) weight(id trace.EventID, followed bool) int {
 	t, e := n.trace, &n.trace.Events[id]
 	inTablet := e.Group != 0 && e.Group != n.cluster.main.name.id
@@ -192,7 +193,8 @@ var highlighted = []trace.Kind{
 // campaigns for ever.
 const campaignsShown = 3
 
-// rank rates how well an event would serve as its step's highlight. It is 0 if the event makes no highlight.
+// rank rates an event as an entry in the list of what has happened. Of the events of one node at one instant, the one
+// with the highest rank is listed. The rank is 0 if the event is not worth listing.
 func (n *Narrator) rank(id trace.EventID) int {
 	t, e := n.trace, &n.trace.Events[id]
 	switch {

@@ -11,10 +11,11 @@ type timerKind uint8
 
 const (
 	noTimer timerKind = iota
-	// These repair a tablet. They outrank the others, even if they run out later.
+	// When one of these timers runs out, a tablet's repair advances. They are shown in preference to the others, even
+	// if they run out later.
 	replacementTimer
 	copyTimer
-	// These change only what a node believes.
+	// When one of these timers runs out, a node only changes its view of a server, and nothing is repaired.
 	presumedDeadTimer
 	givingUpTimer
 )
@@ -62,7 +63,8 @@ func (n *Narrator) nextTimer() timer {
 	return next
 }
 
-// concernsAllReplicas reports whether each of a server's replicas has a timer like the next one, at about the same time.
+// concernsAllReplicas reports whether every replica on next.server has a timer of the same kind as next, which runs out
+// at about the same time.
 func (c *cluster) concernsAllReplicas(next timer, all []timer) bool {
 	const together = 10 * second
 	for _, g := range c.groups {
@@ -109,7 +111,8 @@ func (c *cluster) timersOf(g *group, now trace.Time) (all []timer) {
 			t.kind = givingUpTimer
 		}
 		switch {
-		case g.leader == 0: // The next leader counts from its election, which is about to happen.
+		// A leader is about to be elected, and it will count the server's silence from its election.
+		case g.leader == 0:
 			t.at = now + second + c.timeToGiveUp(g, server)
 		case !m.givenUp:
 		case t.kind == replacementTimer && g.retry.master == c.main.leader && g.retry.at > now:

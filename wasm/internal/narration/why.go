@@ -37,7 +37,8 @@ func (n *Narrator) explainHeadline(b *bulletin, here trace.EventID, out *protoco
 			faultSteps = appendNew(faultSteps, inspect.Step(n.trace, id))
 		}
 	}
-	// A harm is a lasting state. The faults explain it, and the causes of the event at which it began do not.
+	// An ongoing outage is explained by the faults behind it. So drop the rules and causes of the single event at which
+	// it began.
 	if b.headline.isHarm() && len(faultSteps) > 0 {
 		out.Rules, out.Chain = []string{}, nil
 	}

@@ -14,7 +14,8 @@ import (
 func (n *Navigator) Address() address.Address {
 	a := address.Address{Open: n.session.Opening(), Screen: n.shown, Answers: n.answers, Choice: n.choice}
 	a.Answers.Guesses = n.guessesByNumber()
-	if n.trial != nil { // Name the lesson's own run, so that Back finds it after a reload.
+	// A knob or a cure shows another run. Name the lesson's own run, so that Back finds it after a reload.
+	if n.trial != nil {
 		a.Open = n.trial.opening
 	}
 	if n.shown.Kind.OfRun() {
@@ -57,8 +58,8 @@ func (n *Navigator) StopAddress() address.Address {
 	return n.byPartAlone(a)
 }
 
-// byPartAlone removes the run from the address of a title card or of a talk's incident. Only the part's number can open
-// those.
+// byPartAlone removes the run from an address if a course's title card or one of its incidents from logs is shown.
+// Those have no scene to name, and are opened by their part's number in the course.
 func (n *Navigator) byPartAlone(a address.Address) address.Address {
 	switch {
 	case n.shown.Kind == screen.Card:
@@ -72,8 +73,8 @@ func (n *Navigator) byPartAlone(a address.Address) address.Address {
 // Link reads an address. The page fetches the files that it names, opens its run, and then sends the intent "address".
 func Link(fragment string) protocol.Link {
 	a, problems := address.Parse(fragment)
-	// A cure is compared with the default variant, so open that. Keep the variant if there are commands, which belong
-	// to its run.
+	// The cure screen compares a variant with the default variant, so open the default one. But if the address has
+	// commands of the user's, keep its variant, because they belong to that variant's run.
 	if a.Screen.Kind == screen.Cure && a.Screen.Variant == a.Open.Variant && len(a.Open.Acts) == 0 {
 		a.Open.Variant = ""
 	}
@@ -123,7 +124,8 @@ func (n *Navigator) goToAddress(fragment string) error {
 
 // takeAnswers stores the answers of an address, after checking them as it would check clicks.
 func (n *Navigator) takeAnswers(a screen.Answers) error {
-	// Links from earlier releases may name as a change the variant that is now the lesson's default.
+	// The variant that is now the lesson's default may once have been one of its fixes. If an old link names it as
+	// tried or chosen, ignore that.
 	isOpening := func(variant string) bool { return variant == n.scene().Opens && variant == n.scene().DefaultVariant }
 	a.Tried = slices.DeleteFunc(a.Tried, isOpening)
 	if isOpening(a.Chosen) {

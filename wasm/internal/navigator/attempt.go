@@ -1,6 +1,6 @@
 package navigator
 
-// attempt plays the learner's own move at a task.
+// attempt plays what happens if the learner gives a command of their own instead of the one that a stop asks for.
 func (n *Navigator) attempt(move string, animate bool) error {
 	return n.keepingAnswers(animate, func() error { return n.session.BeginAttempt(move, animate) })
 }

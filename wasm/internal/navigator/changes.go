@@ -18,8 +18,8 @@ type variantOf struct {
 	id    string
 }
 
-// isListed reports whether the page has listed the scene's changes itself, as it does for a search result or an
-// incident.
+// isListed reports whether the page has said which of the open scene's variants to offer as fixes, with the intent
+// "list-changes". It does so for scenes that are made from a search result or an incident.
 func (n *Navigator) isListed() bool {
 	_, listed := n.listed[n.scene().Text]
 	return listed
@@ -36,7 +36,7 @@ func (n *Navigator) changesOrOnlyOne() screen.Screen {
 	return screen.Screen{Kind: screen.Cure, Variant: append(sc.Changes(), sc.Variants[1])[0].ID}
 }
 
-// candidates returns the variants that can be shown beside the original.
+// candidates returns the ids of the variants that the learner can try as fixes, beside the original run.
 func (n *Navigator) candidates() []string {
 	sc := n.scene()
 	if listed, ok := n.listed[sc.Text]; ok {
@@ -49,8 +49,9 @@ func (n *Navigator) candidates() []string {
 	return all
 }
 
-// cures returns the changes with which the lesson's own seed no longer goes wrong. That decides only which screens Step
-// shows. The verdict on a change comes from counting many seeds.
+// cures returns the variants that fix the lesson's failure with the lesson's own seed, apart from those that the scene
+// marks as luck. The result decides only which screens Step shows. What the page says about a variant comes from
+// counting many seeds.
 func (n *Navigator) cures() []string {
 	all := n.candidates()
 	if len(all) == 0 || n.session.Status().Rehearsal || !n.goesWrong(n.scene().DefaultVariant) {
@@ -73,8 +74,8 @@ func (n *Navigator) goesWrong(variant string) bool {
 	return n.wrong[key]
 }
 
-// changes splits the candidates into those to offer and those that make things worse. A change is worse if it turns the
-// timeout of a lesson that has a cure into a wrong answer.
+// changes splits the variants that the learner can try into those to offer as fixes and those that make things worse. A
+// variant is worse if it turns the lesson's timeout into a wrong answer, although some variant cures the timeout.
 func (n *Navigator) changes() (offered, worse []string) {
 	sc := n.scene()
 	curesTimeout := sc.Variants[0].Outcome == check.Timeout && len(n.cures()) > 0
@@ -99,7 +100,8 @@ func (n *Navigator) checkChange(variant string) error {
 	return err
 }
 
-// try plays a variant alone.
+// try plays a variant's run by itself, and not beside the original run. If the variant is one of the lesson's proposed
+// fixes, try records that the learner has tried it.
 func (n *Navigator) try(variant string, animate bool) error {
 	err := n.changeRun(animate, func() error { return n.session.Try(variant, animate) })
 	if err == nil && n.checkChange(variant) == nil {
@@ -114,8 +116,9 @@ func (n *Navigator) noteTried(variant string) {
 	}
 }
 
-// updateChoice makes the shown cure the chosen change if Step and Back would otherwise skip it. When "Which change
-// helps?" is shown again, it clears a choice that was no cure.
+// updateChoice keeps answers.Chosen, the variant that the learner picked as a fix, in line with the screen. If the cure
+// screen shows a variant that Step and Back would skip, that variant becomes answers.Chosen. On the screen "Which
+// change helps?", answers.Chosen is cleared unless it fixes the failure.
 func (n *Navigator) updateChoice() {
 	switch {
 	case n.shown.Kind == screen.Cure && !slices.Contains(n.outline().ChangesOnTheWay(), n.shown.Variant):
@@ -165,7 +168,7 @@ func (n *Navigator) describeChange(variant string) protocol.Change {
 	name := compare.BadName(sc, variant, after)
 	failsAlike := before.Bad() > 0 && name == compare.BadName(sc, sc.DefaultVariant, before)
 	switch {
-	// The scene has no failure that could be named.
+	// Neither this variant nor the default one fails, so there is no failure to name in the verdict.
 	case !out.Bad && sc.BadText(variant) == "" && sc.Variants[0].Outcome == check.Clean:
 		out.Verdict = "No failure"
 	case !out.Bad && n.isLuck(variant):
@@ -180,8 +183,8 @@ func (n *Navigator) describeChange(variant string) protocol.Change {
 	return out
 }
 
-// compared returns the word to put before the name of the bad runs, such as "Fewer", for a change that does not remove
-// them all.
+// compared returns "Fewer", "More" or "Still", to say how a variant affects a failure that it does not remove. The word
+// goes before the failure's name, as in "Fewer wrong answers".
 func compared(i impact.Impact) string {
 	switch i {
 	case impact.Helps, impact.Partly:

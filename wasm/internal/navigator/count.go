@@ -11,10 +11,10 @@ import (
 	"tabletop/wasm/internal/seedcache"
 )
 
-// sweepSeeds is how many seeds are run for the share that Details shows beside the seed.
+// sweepSeeds is how many seeds the Details layout runs, to show what share of them end like the lesson's run.
 const sweepSeeds = 1000
 
-// demand returns the counts that the screen shows.
+// demand returns which runs must be simulated, and with how many seeds, for the statistics on the current screen.
 func (n *Navigator) demand() seedcache.Demand {
 	status, sc := n.session.Status(), n.scene()
 	// Start counting the knob's runs at the last stop, so that they are ready when the knob is shown.
@@ -48,7 +48,8 @@ func (n *Navigator) knobDemand(values []string) seedcache.Demand {
 	return d
 }
 
-// curvesDemand returns the counts at each of the knob's values, without and with the change that is shown.
+// curvesDemand returns the runs to simulate for the cure screen's plot of how often runs go wrong. They cover each of
+// the knob's values, without and with the fix that is shown.
 func (n *Navigator) curvesDemand() seedcache.Demand {
 	k := n.scene().Knob
 	d := n.knobDemand(k.Values)
@@ -80,7 +81,8 @@ func (n *Navigator) sweepDemand() seedcache.Demand {
 	return seedcache.Demand{Scene: n.scene(), Options: []scenes.Options{o}, Runs: sweepSeeds, Idle: true}
 }
 
-// NextJob returns seeds that the screen lacks, nil when all are counted or in one of the running jobs.
+// NextJob returns the next range of seeds to simulate for the statistics on the screen. It returns nil if every seed
+// that is needed is done, or belongs to one of the running jobs.
 func (n *Navigator) NextJob(running ...*protocol.Job) *protocol.Job {
 	return n.counter.NextJob(n.demand(), running)
 }
@@ -107,8 +109,8 @@ func (n *Navigator) counted(job *protocol.Job) error {
 	return err
 }
 
-// KeptPicture reports whether the stage needs no repainting after the last intent or count. Without a graphics card,
-// painting takes a core from the workers.
+// KeptPicture reports whether the last intent or batch of counted seeds left the stage unchanged, so that the page can
+// skip repainting. Without a graphics card, painting takes a core from the workers that count seeds.
 func (n *Navigator) KeptPicture() bool { return n.keptPicture }
 
 // Census returns how many of the seeds run so far end as the original run does. It is nil unless the run is scripted,

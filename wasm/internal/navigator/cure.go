@@ -10,8 +10,8 @@ import (
 	"tabletop/wasm/internal/session"
 )
 
-// stageCure puts the two runs of a cure on the stage. It returns the screen, adjusted to the stage's width and to
-// whether the race can be dragged.
+// stageCure puts the original run and the run with the fix to.Variant on the stage. It returns the screen to, with
+// Original and Dragged cleared where they do not apply to this stage or lesson.
 func (n *Navigator) stageCure(to screen.Screen, animate bool) (screen.Screen, error) {
 	t, err := n.newTrial(to.Kind)
 	if err != nil {
@@ -22,8 +22,8 @@ func (n *Navigator) stageCure(to screen.Screen, animate bool) (screen.Screen, er
 	}
 	isRace := n.isRaceCure(to.Variant)
 	to.Original = to.Original && (isRace || !n.session.Display.ShowsBoth())
-	// The draggable run has only the knob's settings. A viewer who has changed the lesson's settings keeps those until
-	// they drag.
+	// Runs that follow the knob's slider ignore the viewer's own settings. So a viewer who has changed a setting sees
+	// runs with that setting until they first drag the slider.
 	hasOwnSettings := len(t.lesson.Run().Changed()) > 0 && n.answers.Handle == ""
 	to.Dragged = to.Dragged && to.Seed == 0 && !hasOwnSettings && drag.Cures(n.scene(), to.Variant)
 	options, err := n.optionsOfCure(to)
@@ -42,8 +42,8 @@ func (n *Navigator) stageCure(to screen.Screen, animate bool) (screen.Screen, er
 	return to, nil
 }
 
-// optionsOfCure returns the options of a cure's two runs: those at the race's handle if it is dragged, or else the
-// lesson's.
+// optionsOfCure returns the options of the two runs on the cure screen, without and with the fix. If to.Dragged is set,
+// the runs use the value of the knob's slider. Otherwise they are based on the lesson's own options.
 func (n *Navigator) optionsOfCure(to screen.Screen) (o session.PairOptions, err error) {
 	original := n.scene().DefaultVariant
 	if to.Dragged {
@@ -63,8 +63,8 @@ func (n *Navigator) countsOf(variant string) compare.Counts {
 	return n.counter.Of(n.scene(), n.optionsOfChange(variant, 0), compare.PairRuns)
 }
 
-// shareOtherwise returns the share of bad runs under the lesson's own settings. It is nil if changes are counted under
-// those settings anyway.
+// shareOtherwise returns how many of a variant's runs go wrong under the lesson's own settings. This is an extra figure
+// for scenes that compare their fixes under special settings, so it is nil for all other scenes.
 func (n *Navigator) shareOtherwise(variant string) *protocol.Share {
 	if n.conditionsOfChanges() == "" {
 		return nil
@@ -108,7 +108,8 @@ func (n *Navigator) describeCure() *protocol.Pair {
 		Of:         compare.PairRuns,
 	}
 	out.Original.Race, out.Changed.Race = racesOfCure(pair.Original, pair.Changed)
-	if n.session.Status().Rehearsal { // The usual title could be taken to mean the logs.
+	// The scene was made from logs, so the usual title could be taken to mean the real incident.
+	if n.session.Status().Rehearsal {
 		out.Original.Title = "Simulated without a change"
 	}
 	for _, p := range prices {

@@ -10,8 +10,8 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// decide answers the lesson's decision with a variant, and goes to the decision's stop. With goOn it also takes the
-// next step.
+// decide carries out the learner's choice at the stop where a lesson asks how the run should go on. It switches to the
+// chosen variant, and goes to that stop. With goOn it also takes the next step.
 func (n *Navigator) decide(variant string, goOn, animate bool) error {
 	d, stop := n.session.Run().Decision()
 	switch {
@@ -33,8 +33,9 @@ func (n *Navigator) decide(variant string, goOn, animate bool) error {
 	return n.press(stepButton, "", animate)
 }
 
-// asksDecision reports whether the viewer is asked to make the lesson's decision. The order of a race is not asked if
-// the viewer will drag it after the last stop, because they might miss the failure. A talk can ask for it all the same.
+// asksDecision reports whether the lesson asks the viewer to choose how the run goes on. If the choice is the order of
+// two racing events, and the viewer will get a slider for that order after the last stop, it is not asked: the viewer
+// might choose the harmless order and miss the failure. A talk can ask for it all the same.
 func (n *Navigator) asksDecision() bool {
 	d, stop := n.lessonRun().Decision()
 	if d == nil || !n.mayAsk(stop) {
@@ -62,7 +63,8 @@ func (n *Navigator) describeDecision() *protocol.Decision {
 	return out
 }
 
-// hasChosenOrder reports whether the order of a race was asked in this part of a talk, and answered.
+// hasChosenOrder reports whether the audience of a talk has chosen which of two racing events comes first, in the
+// lesson that is being shown.
 func (n *Navigator) hasChosenOrder() bool {
 	d, _ := n.lessonRun().Decision()
 	_, answered := n.takenWays[n.partNumber()]
@@ -70,21 +72,23 @@ func (n *Navigator) hasChosenOrder() bool {
 	return isRace && answeredInTalk && n.asksDecision()
 }
 
-// takesHarmlessWay reports whether the audience has chosen an order in which nothing goes wrong, while the default
-// order fails.
+// takesHarmlessWay reports whether a talk's audience has put two racing events in an order in which nothing goes wrong,
+// while the lesson's default order fails.
 func (n *Navigator) takesHarmlessWay() bool {
 	isOtherWay := n.shown.Kind == screen.Stop && n.takesOtherWay() && n.hasChosenOrder()
 	return isOtherWay && !n.session.Run().Bad && n.goesWrong(n.scene().DefaultVariant)
 }
 
-// takeHarmfulWay goes back to the decision, and plays the default order from there.
+// takeHarmfulWay shows the failure to an audience that chose the harmless order of two racing events. It goes back to
+// the stop where they chose, and plays the default variant from there.
 func (n *Navigator) takeHarmfulWay(animate bool) error {
 	err := n.decide(n.scene().DefaultVariant, true, animate)
 	n.replayed = n.session.Run()
 	return err
 }
 
-// replaysHarmfulWay reports whether the lesson has gone on from its decision by takeHarmfulWay.
+// replaysHarmfulWay reports whether the stage shows the failing run that takeHarmfulWay started, and the player has
+// left the stop where the audience chose.
 func (n *Navigator) replaysHarmfulWay() bool {
 	run, status := n.session.Run(), n.session.Status()
 	_, stop := run.Decision()
@@ -92,8 +96,8 @@ func (n *Navigator) replaysHarmfulWay() bool {
 	return n.shown.Kind == screen.Stop && n.replayed == run && hasLeft
 }
 
-// order makes one of two racers, 0 or 1, come first. The race is at a paused node of a live run, or at a lesson's
-// decision.
+// order makes one of two competing events come first, and racer is that event's index, 0 or 1. The events are either
+// two messages that wait at a paused node of a live run, or those whose order a lesson asks the learner to choose.
 func (n *Navigator) order(racer *int, animate bool) error {
 	d, stop := n.session.Run().Decision()
 	isRace := d != nil && d.Race
@@ -122,7 +126,8 @@ func (n *Navigator) hasTwoRacers() bool {
 	return waking != nil && len(waking.Racers) == 2
 }
 
-// waysByWinner returns the two variants of a race's decision. Index i is the variant in which racer i wins.
+// waysByWinner returns the two variants of a decision about the order of two racing events. Element i is the variant in
+// which event i comes first.
 func (n *Navigator) waysByWinner(d *scenes.Decision) [2]string {
 	secondWins := func(variant string) bool {
 		run, err := n.scene().Run(n.optionsWith(variant, 0))

@@ -94,7 +94,8 @@ func (n *Navigator) withSeed(a screen.DrillAnswer) drill.Answer {
 
 func (n *Navigator) incident() drill.Incident { return n.scene().DrillSet().Of(n.session.Run().Seed) }
 
-// incidentsLeft returns how many more of the open drill's incidents the course leads through.
+// incidentsLeft returns how many incidents of the open drill follow this one in the course. Each seed of a drill is one
+// incident.
 func (n *Navigator) incidentsLeft() int {
 	last := n.scene().DrillSet().CourseSeeds()
 	if !n.scene().IsDrill() || n.session.Run().Seed >= last {

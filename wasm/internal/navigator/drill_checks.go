@@ -10,7 +10,8 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// check makes one of the drill's checks, and shows what it finds.
+// check records that the learner has made one of a drill's diagnostic checks, and goes to the stop that shows its
+// result.
 func (n *Navigator) check(stop int) error {
 	if err := n.noteCheck(stop); err != nil {
 		return err
@@ -31,8 +32,8 @@ func (n *Navigator) noteCheck(stop int) error {
 	return nil
 }
 
-// notePassedChecks marks all checks up to the shown one as made, if the viewer did not pick the shown check. That happens
-// when Details, a script or a link has moved through the run in time order.
+// notePassedChecks handles a viewer who reached a drill's diagnostic check without picking it, as happens when Details,
+// a script or a link moves through the run in time order. It records all checks up to the shown one as made.
 func (n *Navigator) notePassedChecks() {
 	if n.shown.Kind != screen.Check {
 		return

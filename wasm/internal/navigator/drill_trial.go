@@ -28,8 +28,8 @@ func (n *Navigator) prepareDrillTrial(a screen.DrillAnswer) error {
 	return nil
 }
 
-// drillDemand returns the counts that test the learner's change. Once those show that it does not help, it returns the
-// counts for the recommended change.
+// drillDemand returns the runs to simulate in order to test the fix that the learner picked in a drill. Once those show
+// that the fix does not help, it returns the runs that test the recommended fix.
 func (n *Navigator) drillDemand() seedcache.Demand {
 	answer := n.withSeed(n.answers.Drill)
 	if n.needsUsefulChange(answer) {
@@ -57,8 +57,8 @@ func (n *Navigator) trialCounts(answer drill.Answer, variant string) compare.Cou
 	return n.counter.Of(n.drillTrials[answer], scenes.Options{Variant: variant}, drill.Runs)
 }
 
-// effectOf compares a change's runs with the unchanged runs of the learner's own trial. It is empty until all runs are
-// counted.
+// effectOf says how the fix in a drill's answer affects the number of bad runs. The baseline is always the runs without
+// a fix that were counted for the learner's own answer. The result is empty until all runs are counted.
 func (n *Navigator) effectOf(answer drill.Answer) drill.Effect {
 	without := n.trialCounts(n.withSeed(n.answers.Drill), drill.Unchanged)
 	with := without

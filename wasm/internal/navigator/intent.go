@@ -115,15 +115,16 @@ func (n *Navigator) forward(x protocol.Intent) error {
 	return nil
 }
 
-// keepsAttempt reports whether an intent leaves the run of a learner's own move on the stage.
+// keepsAttempt applies while the stage shows the result of a command that the learner gave instead of the requested
+// one. It reports whether that run stays on the stage when the intent is carried out.
 func (n *Navigator) keepsAttempt(x protocol.Intent) bool {
 	isAnyScreens := slices.Contains([]string{"counted", "inspect", "marks", "show", "belief"}, x.Type)
 	endsMotion := x.Type == "next" && x.Animate && n.session.Status().Moving
 	return isAnyScreens || endsMotion || n.keepsScreen(x)
 }
 
-// leaveAttemptFor returns to the task, and carries out an intent from there. For Back, returning to the task is the
-// whole move.
+// leaveAttemptFor leaves the run in which the learner tried a command of their own, and returns to the stop that asked
+// for a command. It then carries out the intent, unless the intent was only to go back.
 func (n *Navigator) leaveAttemptFor(x protocol.Intent) error {
 	if err := n.endAttempt(); err != nil || x.Type == "previous" || x.Type == "back" {
 		return err
@@ -224,8 +225,9 @@ func decodeKeepLogs(n *Navigator, x protocol.Intent) error {
 	return n.session.Library.Keep(x.Scene, *x.Logs)
 }
 
-// decodeListChanges records which variants of the scene in Text are changes. The scene of a search result or an
-// incident has other variants too.
+// decodeListChanges records which variants of a scene to offer as fixes. x.Text is the scene's source, and x.List has
+// the variants' ids. A scene made from a search result or an incident needs this, because not all of its variants are
+// fixes.
 func decodeListChanges(n *Navigator, x protocol.Intent) error {
 	n.listed[x.Text] = x.List
 	return nil

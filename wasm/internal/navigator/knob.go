@@ -14,8 +14,9 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// stageKnob puts the knob's run on the stage. A dragged knob shows the run at the handle's position. Otherwise it shows
-// a typical run at to.Value, and the returned screen has that value in the knob's own spelling.
+// stageKnob puts a run on the stage for the knob screen, where the learner varies one setting. With to.Dragged, the run
+// uses the slider's value. Otherwise it uses to.Value, with to.Seed or a typical seed, and the returned screen has that
+// value spelled as in the knob's list.
 func (n *Navigator) stageKnob(to screen.Screen) (screen.Screen, error) {
 	t, err := n.newTrial(to.Kind)
 	if err != nil {
@@ -49,7 +50,7 @@ func (n *Navigator) stageKnob(to screen.Screen) (screen.Screen, error) {
 	return to, nil
 }
 
-// draggedOptions returns the options of a variant's run at the position of the race's handle.
+// draggedOptions returns the options of a variant's run, with the knob's setting at the value of its slider.
 func (n *Navigator) draggedOptions(variant string, to screen.Screen) (scenes.Options, error) {
 	race, err := n.dragged()
 	if err != nil {
@@ -63,8 +64,9 @@ func (n *Navigator) countsAt(value string) compare.Counts {
 	return n.counter.AtKnob(n.scene(), n.scene().Knob.Options(value))
 }
 
-// typicalSeed returns the seed of a run that ends as most counted runs do, and whose nodes have the lesson's roles. If
-// there is none yet, it counts a few more seeds, so that the nodes do not change roles when later counts arrive.
+// typicalSeed returns the seed of a run that ends as most runs at this value of the knob do. It prefers a run in which
+// the same nodes have the same roles as in the lesson. If none is known yet, it first runs a few more seeds, so that
+// the picture does not swap nodes when later results arrive.
 func (n *Navigator) typicalSeed(value string, lesson scenes.Roles) uint64 {
 	const mostAtOnce = 30
 	demand := n.knobDemand([]string{value})

@@ -61,13 +61,15 @@ func (n *Navigator) ending(status session.Status) (e screen.Ending) {
 		return e
 	}
 	e.Asks = len(sc.Changes()) > 1 || n.isListed() && len(sc.Changes()) > 0
-	// Finding the cures runs every variant, so it waits until the ending if the learner will be asked to choose first.
+	// Finding out which variants fix the failure takes a run of each. If the learner will first be asked "Which change
+	// helps?", that can wait until the lesson's ending.
 	if n.shown.Kind.EndsLesson() || !e.Asks {
 		offered, worse := n.changes()
 		e.Changes = append(offered, worse...)
 		e.Cures = n.cures()
 	}
-	if cure != "" { // The lesson ends with its own cure, whatever else was tried.
+	// The scene's line "cure" names the fix that ends the lesson, whatever else the learner has tried.
+	if cure != "" {
 		e.Cures = []string{cure}
 	}
 	return e
@@ -91,14 +93,15 @@ const (
 	backButton
 )
 
-// press does what the button Step or Back does. An empty unit means the player's own.
+// press does what the button Step or Back does. The unit says how far to move, such as "stop". If it is empty, the
+// player's current unit is used.
 func (n *Navigator) press(b button, unit string, animate bool) error {
 	if status := n.session.Status(); n.shown.Kind.OfRun() && status.Moving && !status.Playing {
 		if err := n.stop(true); err != nil {
 			return err
 		}
-		// An animated Step only completes the motion, so that the viewer can read that stop. Back, and a script's step,
-		// move on from there.
+		// The player was still moving to a stop, and has now jumped there. For an animated Step that is all, so that
+		// the viewer can read the stop. Back, and a step without animation, move on from there.
 		if b == stepButton && animate {
 			return nil
 		}
@@ -255,8 +258,8 @@ func (n *Navigator) stageIncident(to screen.Screen) error {
 	return nil
 }
 
-// showRunAlone switches to the default screen of the run on the stage. If that is a knob's or a cure's run, it becomes
-// the lesson.
+// showRunAlone leaves any special screen, and shows the run that is on the stage in the ordinary way. If the knob
+// screen or the cure screen had put that run there, it replaces the lesson's own run.
 func (n *Navigator) showRunAlone() {
 	if n.shown.Kind == screen.Card {
 		n.choice.Part = 0

@@ -19,28 +19,34 @@ import (
 
 // Navigator carries out intents. An intent that fails leaves the screen and the answers as they were.
 type Navigator struct {
-	session   *session.Session
-	shown     screen.Screen
-	answers   screen.Answers
-	layout    screen.Layout // the layout that the viewer has chosen
-	trial     *trial        // nil unless a knob or a cure is shown
-	aside     *setAside
-	choice    address.Choice
-	onlyPart  bool                // whether the address names one part of a talk, which an embed does not leave
-	takenWays map[int]string      // the variant that the audience has chosen, by the number of the part
+	session *session.Session
+	shown   screen.Screen
+	answers screen.Answers
+	layout  screen.Layout // the layout that the viewer has chosen
+	trial   *trial        // nil unless a knob or a cure is shown
+	aside   *setAside
+	choice  address.Choice
+	// onlyPart says that the address selects a single part of a talk. In an embedded page, Step and Back stay in it.
+	onlyPart bool
+	// takenWays has the variant that was chosen at a lesson's decision, by the number of the lesson's part in the
+	// course.
+	takenWays map[int]string
 	packed    scenes.PackedCourse // a trainer's course; zero if there is none
 
-	course      syllabus.Course
-	lessons     []string            // the ids of the lessons in a trainer's course
-	listed      map[string][]string // the changes of a search result or an incident, by the text of its scene
-	wrong       map[variantOf]bool  // whether each variant goes wrong with the scene's own seed
+	course  syllabus.Course
+	lessons []string // the ids of the lessons in a trainer's course
+	// listed has the variants to offer as fixes in scenes made from a search result or an incident, by the scene's
+	// text.
+	listed      map[string][]string
+	wrong       map[variantOf]bool // whether each variant goes wrong with the scene's own seed
 	drillTrials map[drill.Answer]*scenes.Scene
 	counter     seedcache.Counter
 
 	race        *drag.Race        // the race of the scene whose knob was shown last
 	diagram     *view.RaceDiagram // the race diagram on the stage; nil for none
 	showsWaking bool              // whether the viewer has asked for the diagram of a live run's race
-	replayed    *scenes.Run       // the harmful run that is shown after the audience chose the harmless order
+	// replayed is the failing run that is shown to an audience after it chose the harmless order of two racing events.
+	replayed *scenes.Run
 
 	reply       protocol.Reply // the reply to the intent that is being carried out
 	err         string         // the error of the last intent
@@ -64,7 +70,8 @@ func (n *Navigator) isOpen() bool { return n.session.Run() != nil }
 
 func (n *Navigator) scene() *scenes.Scene { return n.session.Run().Scene }
 
-// changeRun moves or changes the session's run, and then shows that run's own screen.
+// changeRun calls change, which moves the session's player or replaces its run. It then switches to the default screen
+// for the resulting run.
 func (n *Navigator) changeRun(animate bool, change func() error) error {
 	before := n.identity()
 	if err := n.session.Apply(animate, change); err != nil {
@@ -112,7 +119,7 @@ func (n *Navigator) setVariant(variant string) error {
 	return n.changeRun(false, func() error { return n.session.SetVariant(variant) })
 }
 
-// stop completes a motion, and leaves the screen as it is.
+// stop ends the player's current movement, and leaves the screen as it is.
 func (n *Navigator) stop(animate bool) error {
 	return n.session.Apply(animate, func() error {
 		n.session.Stop()

@@ -7,7 +7,8 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// showsOnlyChosen reports whether an audience sees a talk that lists the stops at which to ask questions.
+// showsOnlyChosen reports whether only the questions that a talk's author has listed are asked. That is so if the talk
+// has such a list, and one of its parts is being presented or embedded.
 func (n *Navigator) showsOnlyChosen() bool {
 	hasAudience := n.layout.Present || n.layout.Embed
 	return n.packed.NamesPrompts && hasAudience && n.isOpen() && n.partNumber() > 0
@@ -52,7 +53,8 @@ func (n *Navigator) describePrompt() *protocol.Prompt {
 	}
 	question := run.Stops[stop-1].Question
 	isAnswered := question.Decided <= run.Stops[min(max(n.pathEnd(), stop), len(run.Stops))-1].Event
-	if n.learning() && !isAnswered && !n.showsOnlyChosen() { // The answer would come after the last stop that is shown.
+	// Skip a question whose answer would come only after the last stop that is shown.
+	if n.learning() && !isAnswered && !n.showsOnlyChosen() {
 		return nil
 	}
 	guess, guessed := n.answers.Guesses[stop]

@@ -14,9 +14,11 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// This file decides when the stage shows a race's diagram, and moves the diagram's handle.
+// This file decides when the stage shows a sequence diagram of two racing events. It also handles the diagram's slider,
+// with which the viewer changes their order.
 
-// dragged returns the race of the open scene's knob.
+// dragged returns the drag.Race of the open scene, which gives the run for each position of the knob's slider. The
+// result is cached.
 func (n *Navigator) dragged() (*drag.Race, error) {
 	if n.race != nil && n.race.Scene == n.scene() {
 		return n.race, nil
@@ -26,7 +28,7 @@ func (n *Navigator) dragged() (*drag.Race, error) {
 	return race, err
 }
 
-// positionOn returns the position of the race's handle on a dragged screen.
+// positionOn returns the duration at which the knob's slider stands on the given screen.
 func (n *Navigator) positionOn(to screen.Screen, race *drag.Race) (trace.Time, error) {
 	switch {
 	case to.Far:
@@ -37,8 +39,8 @@ func (n *Navigator) positionOn(to screen.Screen, race *drag.Race) (trace.Time, e
 	return race.Scene.Knob.Position(n.answers.Handle)
 }
 
-// drag moves the handle of the knob or of the cure that is shown. Anywhere else it opens the knob.
-// Without a value the handle stays where it was last.
+// drag sets the knob's slider to a value, or leaves it where it was if value is empty. It then shows the resulting run:
+// on the cure screen if that is shown and supports the slider, and otherwise on the knob screen.
 func (n *Navigator) drag(value string) error {
 	k := n.scene().Knob
 	if k == nil {
@@ -128,7 +130,8 @@ func (n *Navigator) diagramOfKnob(run *scenes.Run) *view.RaceDiagram {
 	return &d
 }
 
-// isRaceCure reports whether a change is shown in the diagram of the lesson's race, and not as two pictures.
+// isRaceCure reports whether the cure screen shows a variant as a sequence diagram of two racing events, and not as two
+// pictures of the cluster. It does if both that variant and the default one name such events.
 func (n *Navigator) isRaceCure(change string) bool {
 	sc := n.scene()
 	return sc.HasRacers(sc.DefaultVariant) && sc.HasRacers(change)
@@ -153,8 +156,8 @@ func (n *Navigator) diagramOfCure() *view.RaceDiagram {
 	return &d
 }
 
-// diagramOfDecision returns a diagram of the two racers without their order, if the viewer is asked to choose the
-// order.
+// diagramOfDecision returns the diagram for a stop that asks the viewer which of two racing events comes first. The
+// diagram shows both events and hides their order. It is nil if the lesson does not ask that.
 func (n *Navigator) diagramOfDecision() *view.RaceDiagram {
 	run := n.session.Run()
 	d, _ := run.Decision()

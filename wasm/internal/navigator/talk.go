@@ -16,8 +16,8 @@ import (
 
 // This file moves through the parts of a trainer's course.
 
-// partNumber returns the number of the course's part that is shown, from 1, or 0 for none. A whole lesson counts as its
-// part even if it was not opened through the course.
+// partNumber returns the position of what is shown among the parts of a trainer's course, from 1, or 0 for none. If a
+// lesson was opened directly, and the course has that whole lesson as a part, it returns that part's number.
 func (n *Navigator) partNumber() int {
 	if n.choice.Part > 0 || n.choice.Stops != nil || !n.isOpen() {
 		return n.choice.Part
@@ -56,7 +56,8 @@ func (n *Navigator) chosenStops() (positions []int) {
 	return positions
 }
 
-// chosenCures returns the cures that the course's part selects, unless a link ends the part before its last stop.
+// chosenCures returns the fixes that the course lists to be shown after the current lesson. It returns nil if the link
+// selects stops that end earlier than the course's own selection.
 func (n *Navigator) chosenCures() []string {
 	p := n.part()
 	if n.choice.Stops != nil && p.Stops != nil && slices.Max(n.choice.Stops) < slices.Max(p.Stops) {
@@ -72,8 +73,8 @@ func (n *Navigator) pathEnd() int {
 	return n.session.Run().PathEnd()
 }
 
-// isEndless reports whether a clicker should skip the run, because it has no last stop. A speaker who has taken over a
-// lesson can still step through it, unless the clicker belongs to a slide deck.
+// isEndless reports whether a presenter's clicker should skip a live run, because the run has no last stop. That holds
+// for a sandbox. It holds for a lesson that the speaker has taken over only if the page is inside a slide deck.
 func (n *Navigator) isEndless() bool {
 	return n.shown.Kind == screen.Live && (n.scene().Sandbox || n.layout.Deck)
 }
@@ -119,7 +120,8 @@ func (n *Navigator) enter(number int, atEnd bool) error {
 	}
 	p := n.packed.Parts[number-1]
 	open := intent.Opening{Scene: p.Lesson}
-	if !atEnd { // Going back into a part keeps its decision. Beginning the part again asks again.
+	// Entering a part at its start asks the lesson's decision again. Stepping back into it keeps the earlier choice.
+	if !atEnd {
 		delete(n.takenWays, number)
 	}
 	open.Variant = n.takenWays[number]
@@ -160,13 +162,14 @@ func (n *Navigator) showLastScreen() error {
 	return nil
 }
 
-// takeChoice applies the part and the stops that an address selects, once its run is open. If the address names no
-// position, it goes to the first selected stop.
+// takeChoice applies what an address selects from a course or a lesson: the number of a part, and a list of stops. It
+// is called once the address's run is open. If the address names no position, it goes to the first selected stop.
 func (n *Navigator) takeChoice(a *address.Address) error {
 	number, parts := a.Choice.Part, n.packed.Parts
 	n.choice = address.Choice{Theme: a.Choice.Theme, Stops: a.Choice.Stops}
-	// A link to a single part either selects stops, or names a later part without a position. A talk's own file opens at
-	// part 1, and the addresses that the page writes during a talk have a position.
+	// Guess whether the link is meant to show just one part of the talk. It is if it selects stops, or names a part
+	// after the first without a position. A whole talk opens at part 1, and the addresses that the page writes during a
+	// talk have a position.
 	selectsStops := number > 0 && a.Choice.Stops != nil
 	namesLaterPart := number > 1 && a.Seek == nil && a.Screen.Kind == ""
 	n.onlyPart = selectsStops || namesLaterPart

@@ -12,8 +12,9 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// talkCaption returns the talk's own caption for a stop, or "". That caption was written for the default run. It also
-// applies to a stop that another option of the decision shares, but it might be false for any other run.
+// talkCaption returns the caption that a talk's author has written for a stop, or "". The author wrote it for the
+// default variant, so it is not used where it might be false: at a missed stop, or in another variant. The exception is
+// a variant chosen at the lesson's decision, for the stops that it shares with the default one.
 func (n *Navigator) talkCaption(stop int) string {
 	caption, run := n.part().Captions[strconv.Itoa(n.numberInTalk(stop))], n.session.Run()
 	if caption == "" || stop > len(run.Stops) || n.session.Attempt() != nil {

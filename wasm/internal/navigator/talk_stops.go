@@ -9,7 +9,8 @@ import (
 // A talk names stops by their numbers in the default variant. Another variant of the lesson's decision numbers its
 // stops differently, so stops are matched by their lines in the scene file.
 
-// takesOtherWay reports whether a course's part is shown with another option of its decision than the default one.
+// takesOtherWay reports whether a course shows a lesson in a variant that the lesson's decision offers instead of the
+// default variant.
 func (n *Navigator) takesOtherWay() bool {
 	if n.part().Lesson == "" {
 		return false
@@ -57,7 +58,8 @@ func stopsOfWay(run *scenes.Run, chosen []int) (stops []int) {
 		if next := slices.IndexFunc(run.Stops[i:], func(s scenes.Stop) bool { return numberOf(s) > 0 }); next >= 0 {
 			after = numberOf(run.Stops[i+next])
 		}
-		// A stop that only this variant has is shown if the talk covers the place where the variants differ.
+		// The default variant lacks this stop, so the talk cannot have selected it. Show it if the selected stops cover
+		// the place where the two variants differ.
 		goesThrough := slices.ContainsFunc(chosen, func(number int) bool { return before < number && number < after }) ||
 			slices.Contains(chosen, before) && slices.Max(chosen) > before
 		if goesThrough && !stop.Skipped {

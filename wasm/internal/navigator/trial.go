@@ -35,7 +35,8 @@ func (n *Navigator) newTrial(kind screen.Kind) (*trial, error) {
 	t.roles = t.lesson.Run().Roles
 	isOtherVariant := t.lesson.Run().Variant.ID != n.scene().DefaultVariant
 	if d, stop := t.lesson.Run().WithoutNamedStops().Decision(); d != nil && isOtherVariant {
-		// Knobs and cures follow the default variant, so ignore the roles that were assigned after the learner's decision.
+		// The learner chose another variant at the lesson's decision, but the knob and cure screens are based on the
+		// default one. So ignore the roles that nodes were given after the decision.
 		t.roles = slices.DeleteFunc(slices.Clone(t.roles), func(r scenes.Role) bool { return r.Stops >= stop })
 	}
 	t.opening.Beside = "" // A trial ends any comparison.
@@ -61,13 +62,14 @@ func (n *Navigator) optionsWith(variant string, seed uint64) scenes.Options {
 	return o
 }
 
-// optionsOfChange is like optionsWith, but adds the settings under which the scene counts and shows its changes.
+// optionsOfChange is like optionsWith, but adds any special settings under which the scene compares its proposed fixes.
 func (n *Navigator) optionsOfChange(variant string, seed uint64) scenes.Options {
 	o, _ := compare.Setup(n.scene(), n.optionsWith(variant, seed))
 	return o
 }
 
-// conditionsOfChanges says how the settings of optionsOfChange differ from the lesson's. It is empty if they do not.
+// conditionsOfChanges returns a sentence about the special settings under which the scene compares its proposed fixes.
+// It is empty if the scene compares them under the lesson's own settings.
 func (n *Navigator) conditionsOfChanges() string {
 	_, sentence := compare.Setup(n.scene(), n.optionsWith("", 0))
 	return sentence

@@ -47,7 +47,7 @@ func (n *Navigator) View() protocol.View {
 		Learn:      !o.Layout.Details,
 		Switchable: !n.needsDetails() && n.shown.Kind != screen.Results && n.shown.Kind != screen.Card,
 		Step:       step.Action != screen.Stay,
-		// The surrounding page may not be a slide deck.
+		// Disable Back if it would only leave for the surrounding page, which might not be a slide deck.
 		Back:     back.Action != screen.Stay && back.Action != screen.ExitToDeck,
 		Progress: o.Progress(n.lessonPath()),
 		Path:     n.lessonPath(),
@@ -64,12 +64,14 @@ func (n *Navigator) View() protocol.View {
 		Question: n.describeQuestion(),
 		Checks:   n.describeChecks(),
 	}
-	if attempt := n.session.Attempt(); attempt != nil { // Step and Back continue from the attempt's task.
+	// The result of the learner's own command is shown. Step and Back continue from the stop that asked for a command.
+	if attempt := n.session.Attempt(); attempt != nil {
 		o.Run.InSight = attempt.Task
 		out.Step, out.Back, out.Progress = true, true, o.Progress(n.lessonPath())
 		step = screen.Move{Action: screen.StepByStop}
 	}
-	if step.Action == screen.FinishStep { // Announce the next screen even while a cure is still moving.
+	// Step would only finish an animation. Look past that, so that the page can already say which screen comes next.
+	if step.Action == screen.FinishStep {
 		o.Run.Moving = false
 		step = o.Step()
 	}

@@ -12,18 +12,22 @@ type Knob struct {
 	Bars    []Bar  `json:"bars"`
 	Label   string `json:"label"`   // the text that is written before a value
 	Caption string `json:"caption"` // the sentence that asks the learner to drag; may be empty
-	// Conditions says how the knob's runs differ from the lesson's run, and where the real counts come from.
+	// Conditions is a text that says how the knob's runs differ from the lesson's run, and which real cluster was
+	// measured for comparison.
 	Conditions string `json:"conditions"`
 	BadName    string `json:"bad_name"`
-	RealName   string `json:"real_name,omitempty"`   // the real cluster whose counts appear in Bar.Real
-	With       string `json:"with,omitempty"`        // the part of Conditions that applies to all counted runs
-	OtherRoles string `json:"other_roles,omitempty"` // the part of Conditions that applies only to the shown run
-	CostName   string `json:"cost_name,omitempty"`   // the name of what Bar.CostUs measures, if costs are charted
-	Of         int    `json:"of"`                    // how many runs a bar has when it is complete
-	Sentence   string `json:"sentence"`              // a sentence about the outcome of the shown run
-	Bad        bool   `json:"bad"`                   // whether the shown run goes wrong
-	Chosen     bool   `json:"chosen"`                // whether the viewer picked the seed; if not, a typical run is shown
-	Other      uint64 `json:"other"`                 // the seed of a run with the opposite outcome; 0 if none is known
+	RealName   string `json:"real_name,omitempty"` // the real cluster whose counts appear in Bar.Real
+	// With is the sentence of Conditions that describes the special settings of all the knob's runs.
+	With string `json:"with,omitempty"`
+	// OtherRoles is the sentence of Conditions that warns if the shown run gives roles to other nodes than the lesson.
+	OtherRoles string `json:"other_roles,omitempty"`
+	CostName   string `json:"cost_name,omitempty"` // the name of what Bar.CostUs measures, if costs are charted
+	// Of is how many runs are counted at each value of the knob, once counting is complete.
+	Of       int    `json:"of"`
+	Sentence string `json:"sentence"` // a sentence about the outcome of the shown run
+	Bad      bool   `json:"bad"`      // whether the shown run goes wrong
+	Chosen   bool   `json:"chosen"`   // whether the viewer picked the seed; if not, a typical run is shown
+	Other    uint64 `json:"other"`    // the seed of a run with the opposite outcome; 0 if none is known
 }
 
 // Bar counts how many runs go wrong at one value of a knob. The runs use the seeds from 1 upwards.
@@ -45,19 +49,25 @@ type Share struct {
 // Pair describes the cure screen, which shows a run with a change beside the original run. The rest of the State
 // describes the changed run.
 type Pair struct {
-	Original   Side   `json:"original"`
-	Changed    Side   `json:"changed"`
-	Sentence   string `json:"sentence"`
-	Parts      int    `json:"parts"` // the first stop at which the runs differ, 0 for none
-	Parting    string `json:"parting"`
-	Price      string `json:"price"`       // what the change costs, as text; empty while that is not known
-	Assumes    string `json:"assumes"`     // what the change relies on that no run measures
-	Conditions string `json:"conditions"`  // how the two runs differ from the lesson's run
-	Arranged   string `json:"arranged"`    // the settings under which all seeds are counted, as text
-	OtherRoles string `json:"other_roles"` // a warning if other nodes have the lesson's roles in the shown runs
-	Shown      string `json:"shown"`       // "both", or "original" or "changed" if only one run is shown
-	Chosen     bool   `json:"chosen"`      // whether the viewer picked the seed
-	Of         int    `json:"of"`          // how many runs a side has when it is complete
+	Original Side   `json:"original"`
+	Changed  Side   `json:"changed"`
+	Sentence string `json:"sentence"`
+	// Parts is the number of the first stop at which the two runs differ, or 0 if there is none.
+	Parts   int    `json:"parts"`
+	Parting string `json:"parting"`
+	Price   string `json:"price"` // what the change costs, as text; empty while that is not known
+	// Assumes says what the fix relies on that the simulated runs cannot check.
+	Assumes    string `json:"assumes"`
+	Conditions string `json:"conditions"` // how the two runs differ from the lesson's run
+	// Arranged describes the special settings under which both variants' seeds are counted. It is empty if there are
+	// none.
+	Arranged string `json:"arranged"`
+	// OtherRoles warns if a role, such as leader, belongs to a different node in the shown runs than in the lesson.
+	OtherRoles string `json:"other_roles"`
+	Shown      string `json:"shown"`  // "both", or "original" or "changed" if only one run is shown
+	Chosen     bool   `json:"chosen"` // whether the viewer picked the seed
+	// Of is how many runs are counted for each of the two variants, once counting is complete.
+	Of int `json:"of"`
 }
 
 // Side is one of the two runs of a Pair, with the results of its variant's first seeds.
@@ -71,12 +81,12 @@ type Side struct {
 	Bad      []bool  `json:"bad"` // whether each run went wrong; index 0 is seed 1
 	Costs    []Spent `json:"costs"`
 	Race     *Race   `json:"race"`
-	// Otherwise is the share of bad runs without the settings in Pair.Arranged. It is nil if there are no such
-	// settings.
+	// Otherwise counts the variant's bad runs under the lesson's own settings. It is set only if the main counts use
+	// special settings, which Pair.Arranged describes.
 	Otherwise *Share `json:"otherwise"`
 }
 
-// Spent is one side's value for a cost or a measurement that the scene declares.
+// Spent is a measurement, such as a read's duration, for one of the two variants that the cure screen compares.
 type Spent struct {
 	Label  string  `json:"label"`
 	Figure string  `json:"figure"`
@@ -99,7 +109,8 @@ type Job struct {
 	First    uint64            `json:"first"`
 	Seeds    int               `json:"seeds"`
 	Idle     bool              `json:"idle"` // whether the job is background work that needs no worker
-	// Knob says that the job counts a bar of the knob. Such runs may end as soon as their verdict is known.
+	// Knob says that the job counts the bad runs at one value of a knob. Such a run may end as soon as it is known
+	// whether it is bad.
 	Knob    bool            `json:"knob"`
 	Results []scenes.Result `json:"results,omitempty"`
 }

@@ -2,8 +2,8 @@ package protocol
 
 import "tabletop/scenes/drill"
 
-// Drill is the learner's progress in a drill. Until the solution is revealed, only DrillTrial's useful change hints at
-// the fault.
+// Drill is the learner's progress in a drill, an exercise in diagnosing a hidden fault. Until Revealed is set, nothing
+// here gives the fault away, except for the fix that Trial may recommend.
 type Drill struct {
 	Answer   *drill.Answer `json:"answer"`   // nil until the learner has answered
 	Trial    *DrillTrial   `json:"trial"`    // the test of the change that the learner chose
@@ -12,13 +12,16 @@ type Drill struct {
 
 // DrillTrial holds the results of running the incident with many seeds, without and with the learner's change.
 type DrillTrial struct {
-	Sides    []DrillSide  `json:"sides"` // only the unchanged side if the learner chose no change
-	Of       int          `json:"of"`    // how many runs a side has when it is complete
+	// Sides has the runs without and with the learner's fix, or only the former if the learner chose to change nothing.
+	Sides []DrillSide `json:"sides"`
+	// Of is how many runs each element of Sides has, once counting is complete.
+	Of       int          `json:"of"`
 	Counts   string       `json:"counts"`
 	Effect   drill.Effect `json:"effect"` // empty until all runs are counted
 	Sentence string       `json:"sentence"`
 	Useful   *DrillSide   `json:"useful"` // the runs with the recommended change; nil unless the learner's change fails
-	Advice   string       `json:"advice"` // recommends the useful change, once its runs have shown that it helps
+	// Advice is a sentence that recommends the fix in Useful. It is set once those runs have shown that the fix helps.
+	Advice string `json:"advice"`
 }
 
 // DrillSide is the runs of one variant of a DrillTrial.
@@ -43,7 +46,7 @@ type DrillQuestion struct {
 	Chosen  string         `json:"chosen"` // the id of the chosen option; empty for none
 }
 
-// DrillCheck is a check that the learner can make.
+// DrillCheck is a diagnostic step that the learner can take in a drill, to find the hidden fault.
 type DrillCheck struct {
 	Stop  int    `json:"stop"` // the stop that shows the check's result
 	Title string `json:"title"`

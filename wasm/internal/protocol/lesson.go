@@ -8,31 +8,32 @@ import (
 
 // Lesson holds the facts about a run that do not change while the run is played.
 type Lesson struct {
-	Version     int       `json:"version"`
-	Revision    int       `json:"revision"`
-	Do          []string  `json:"do"` // the actions of a live run, as in Intent
-	Title       string    `json:"title"`
-	Heading     string    `json:"heading"`
-	Story       string    `json:"story"` // an introduction to the lesson; empty if the scene has none
-	Remember    []string  `json:"remember"`
-	Question    string    `json:"question"` // the question that the lesson answers; empty for none
-	Next        string    `json:"next"`     // the problem that is left for the next lesson; empty for none
-	Happened    []string  `json:"happened"` // paragraphs about what happened in the real system
-	LeadsTo     []Lead    `json:"leads_to"`
-	Today       string    `json:"today"`
-	Intro       string    `json:"intro"`
-	Source      string    `json:"source"`
-	Notes       string    `json:"notes"`
-	System      string    `json:"system"`
-	Traits      Traits    `json:"traits"`
-	AddsNodes   bool      `json:"adds_nodes"`   // whether the run is a sandbox whose cluster can grow
-	AddsServers bool      `json:"adds_servers"` // whether the sandbox grows by adding tablet servers
-	File        string    `json:"file"`         // the file that the run was opened from, if any
-	Trace       bool      `json:"trace"`        // whether the run is a finished trace, which takes no commands
-	Carried     bool      `json:"carried"`      // whether the stops are stored in the trace itself
-	Editing     *Editing  `json:"editing"`      // nil unless the stops belong to an incident, and so can be edited
-	Variant     string    `json:"variant"`
-	Variants    []Variant `json:"variants"`
+	Version     int      `json:"version"`
+	Revision    int      `json:"revision"`
+	Do          []string `json:"do"` // the actions of a live run, as in Intent
+	Title       string   `json:"title"`
+	Heading     string   `json:"heading"`
+	Story       string   `json:"story"` // an introduction to the lesson; empty if the scene has none
+	Remember    []string `json:"remember"`
+	Question    string   `json:"question"` // the question that the lesson answers; empty for none
+	Next        string   `json:"next"`     // the problem that is left for the next lesson; empty for none
+	Happened    []string `json:"happened"` // paragraphs about what happened in the real system
+	LeadsTo     []Lead   `json:"leads_to"`
+	Today       string   `json:"today"`
+	Intro       string   `json:"intro"`
+	Source      string   `json:"source"`
+	Notes       string   `json:"notes"`
+	System      string   `json:"system"`
+	Traits      Traits   `json:"traits"`
+	AddsNodes   bool     `json:"adds_nodes"`   // whether the run is a sandbox whose cluster can grow
+	AddsServers bool     `json:"adds_servers"` // whether the sandbox grows by adding tablet servers
+	File        string   `json:"file"`         // the file that the run was opened from, if any
+	Trace       bool     `json:"trace"`        // whether the run is a finished trace, which takes no commands
+	// Carried says that the run's stops were stored in the trace file, and not made from a report on logs.
+	Carried  bool      `json:"carried"`
+	Editing  *Editing  `json:"editing"` // nil unless the stops belong to an incident, and so can be edited
+	Variant  string    `json:"variant"`
+	Variants []Variant `json:"variants"`
 	// Original says that the run has the lesson's default variant, seed and settings, and no action of the user's.
 	Original     bool                  `json:"original"`
 	Seed         uint64                `json:"seed"`
@@ -63,9 +64,11 @@ type Lesson struct {
 	Cluster  int      `json:"cluster"`
 	Group    string   `json:"group"` // the raft group whose roles are shown
 	// BeginsUs is when the logs begin, in microseconds since 1970 UTC. It is empty for a simulation.
-	BeginsUs     string `json:"begins_us"`
-	Date         string `json:"date"`          // the day on which the logs begin, such as 2026-11-21
-	HistoryMarks int    `json:"history_marks"` // how many marks of a client history can be shown
+	BeginsUs string `json:"begins_us"`
+	Date     string `json:"date"` // the day on which the logs begin, such as 2026-11-21
+	// HistoryMarks counts the notes from an imported client history, such as the start of a test phase, that the lanes
+	// can show.
+	HistoryMarks int `json:"history_marks"`
 }
 
 // Traits lists the features that the system declares, as in trace.Traits.
@@ -191,9 +194,12 @@ type CatalogueEntry struct {
 	System      string `json:"system"`
 	Unlisted    bool   `json:"unlisted"`     // whether the scene is left out of the order of lessons
 	SystemTitle string `json:"system_title"` // the system's name for display
-	Core        int    `json:"core"`         // the scene's position on the core path, from 1; 0 if it is not on it
-	Idea        string `json:"idea"`         // the first point of the lesson's closing card
-	Opens       string `json:"opens"`        // the variant that the core path opens, empty for the default one
+	// Core is the scene's position in the built-in course for newcomers, from 1. It is 0 if that course omits the
+	// scene.
+	Core int    `json:"core"`
+	Idea string `json:"idea"` // the first point of the lesson's closing card
+	// Opens is the variant in which the built-in course opens the lesson. It is empty for the default variant.
+	Opens string `json:"opens"`
 	// Replaces is the id of the unlisted lesson whose place this one has taken, empty for none.
 	Replaces string `json:"replaces"`
 	// Challenge says that the scene is an exercise, and not a lesson.

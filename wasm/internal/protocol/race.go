@@ -1,9 +1,12 @@
 package protocol
 
-// Race describes two competing events of a run, called racers, for programs that read the state of a cure.
+// Race describes two events of a run, called racers, whose order decides how the run ends. It is part of the cure
+// screen's state, for programs that read that state.
 type Race struct {
-	Origin   string    `json:"origin"` // the event at which the time axis begins
-	Lanes    []Lane    `json:"lanes"`  // one for each racer; a run can go wrong if the first racer wins
+	// Origin describes what happens at the start of the time axis.
+	Origin string `json:"origin"`
+	// Lanes has one element for each of the two competing events. The run can go wrong if the first happens earlier.
+	Lanes    []Lane    `json:"lanes"`
 	Outcomes []Outcome `json:"outcomes"`
 	Sentence string    `json:"sentence"` // says which racer won, and what came of that
 
@@ -14,7 +17,7 @@ type Race struct {
 	Ask      string    `json:"ask"`
 }
 
-// Lane says when one of the two racers happened.
+// Lane says when one of a race's two competing events happened.
 type Lane struct {
 	Text     string  `json:"text"`
 	Place    float64 `json:"place"` // the racer's position as a fraction of the time axis
@@ -26,33 +29,39 @@ type Lane struct {
 
 // Outcome is a consequence of a race.
 type Outcome struct {
-	Text  string `json:"text"`
-	Bad   bool   `json:"bad"`
-	Later bool   `json:"later"` // whether the outcome happens after the stop that explains the run
+	Text string `json:"text"`
+	Bad  bool   `json:"bad"`
+	// Later says that the outcome happens after the stop that is shown, which is the one that explains the run's
+	// ending.
+	Later bool `json:"later"`
 }
 
 // RaceDiagram is what the page needs to put controls and text around a race's sequence diagram.
 type RaceDiagram struct {
 	Sentences []string `json:"sentences"` // a description of the diagram for screen readers
-	Order     string   `json:"order"`     // which racer came first, in a sentence
-	Handle    *Handle  `json:"handle"`    // nil if nothing can be dragged
+	// Order is a sentence that says which of the two competing events came first.
+	Order  string  `json:"order"`
+	Handle *Handle `json:"handle"` // nil if nothing can be dragged
 	// CanShowOften says that the viewer can switch the plot of how often runs go wrong on and off.
 	CanShowOften bool `json:"can_show_often"`
 	Often        bool `json:"often"`
-	// Dragged says that the run follows the handle. It is false for a run whose seed or knob value a link has named.
+	// Dragged says that the shown run uses the value of the diagram's slider. It is false if a link has named the run's
+	// seed or knob value.
 	Dragged bool `json:"dragged"`
 }
 
-// Handle says where the draggable handle of a race was drawn. Dragging it sends the intent "drag".
+// Handle describes the slider in a race's diagram, with which the viewer moves one event in time. Dragging it sends the
+// intent "drag".
 type Handle struct {
-	Label     string    `json:"label"`      // the text that is written before the value
-	ValueText string    `json:"value_text"` // the current value and its outcome, as text
-	Position  int       `json:"position"`   // the index in Values that is nearest to the value
-	Values    []string  `json:"values"`     // for each position, the value to send with the intent drag
-	Places    []float32 `json:"places"`     // for each position, its distance along the track, from 0 to 1
-	Down      bool      `json:"down"`       // whether the time axis points down, as on a phone
-	Track     Box       `json:"track"`
-	Grip      Box       `json:"grip"`
+	Label     string   `json:"label"`      // the text that is written before the value
+	ValueText string   `json:"value_text"` // the current value and its outcome, as text
+	Position  int      `json:"position"`   // the index in Values that is nearest to the value
+	Values    []string `json:"values"`     // for each position, the value to send with the intent drag
+	// Places has the distance of each slider position from the start of the slider, as a fraction from 0 to 1.
+	Places []float32 `json:"places"`
+	Down   bool      `json:"down"` // whether the time axis points down, as on a phone
+	Track  Box       `json:"track"`
+	Grip   Box       `json:"grip"`
 }
 
 // Box is a rectangle, measured in fractions of the stage's width and height.
@@ -68,6 +77,7 @@ type Box struct {
 type Waking struct {
 	Question string   `json:"question"` // empty once the node has woken
 	Racers   []string `json:"racers"`   // at most two messages, which the intent "order" names by index
-	First    *int     `json:"first"`    // the index of the racer that comes first; nil while that is undecided
-	Ask      string   `json:"ask"`      // the command by which a client asks the paused node, empty for none
+	// First is the index in Racers of the message that is read first. It is nil while that is undecided.
+	First *int   `json:"first"`
+	Ask   string `json:"ask"` // the command by which a client asks the paused node, empty for none
 }

@@ -16,52 +16,55 @@ type State struct {
 	Variant string      `json:"variant"`
 	Seed    uint64      `json:"seed"`
 	// SeedText is the seed as text, since a JavaScript number may lose digits of it.
-	SeedText   string                   `json:"seed_text"`
-	Settings   map[string]string        `json:"settings"`
-	Unit       string                   `json:"unit"`
-	Step       int                      `json:"step"`
-	Steps      int                      `json:"steps"`
-	Event      int                      `json:"event"` // the number of the last event that has happened
-	Events     int                      `json:"events"`
-	AtUs       trace.Time               `json:"at_us"`
-	EventAtUs  trace.Time               `json:"event_at_us"`
-	Playing    bool                     `json:"playing"`
-	Moving     bool                     `json:"moving"`
-	AtEnd      bool                     `json:"at_end"`
-	Caption    string                   `json:"caption"`
-	Between    bool                     `json:"between"` // whether the caption describes an event between two stops
-	Twin       string                   `json:"twin"`    // a description of the picture for screen readers
-	Branch     string                   `json:"branch"`
-	Branches   []Branch                 `json:"branches"`
-	TraceHash  string                   `json:"trace_hash"`
-	Error      string                   `json:"error"`
-	Cluster    int                      `json:"cluster"`
-	Selected   string                   `json:"selected"`
-	About      string                   `json:"about"` // the node that the stop last reached is about, empty for none
+	SeedText  string            `json:"seed_text"`
+	Settings  map[string]string `json:"settings"`
+	Unit      string            `json:"unit"`
+	Step      int               `json:"step"`
+	Steps     int               `json:"steps"`
+	Event     int               `json:"event"` // the number of the last event that has happened
+	Events    int               `json:"events"`
+	AtUs      trace.Time        `json:"at_us"`
+	EventAtUs trace.Time        `json:"event_at_us"`
+	Playing   bool              `json:"playing"`
+	Moving    bool              `json:"moving"`
+	AtEnd     bool              `json:"at_end"`
+	Caption   string            `json:"caption"`
+	Between   bool              `json:"between"` // whether the caption describes an event between two stops
+	Twin      string            `json:"twin"`    // a description of the picture for screen readers
+	Branch    string            `json:"branch"`
+	Branches  []Branch          `json:"branches"`
+	TraceHash string            `json:"trace_hash"`
+	Error     string            `json:"error"`
+	Cluster   int               `json:"cluster"`
+	Selected  string            `json:"selected"`
+	// About is the node that the last reached stop is about. It is empty if there is none.
+	About      string                   `json:"about"`
 	Nodes      []Node                   `json:"nodes"`
 	Operations []scenes.OperationReport `json:"operations"`
 	Findings   []scenes.FindingReport   `json:"findings"`
 	Questions  []scenes.QuestionReport  `json:"questions"`
-	// LanesText is a description of the lanes, set while they hide the future.
-	LanesText  string    `json:"lanes_text,omitempty"`
-	Asked      bool      `json:"asked"` // whether a question awaits its answer, so that the future is hidden
-	Slider     float64   `json:"slider"`
-	SpeedWords string    `json:"speed_words"`
-	Version    int       `json:"version"`
-	Lanes      Lanes     `json:"lanes"`
-	Wall       *Wall     `json:"wall"`   // nil for a simulation
-	Marked     bool      `json:"marked"` // whether the marks of the client history are shown
-	Beside     *Beside   `json:"beside"` // nil unless a second run is shown beside this one
-	Frame      Frame     `json:"frame"`
-	Revision   int       `json:"revision"`  // increases with Version, and also when a live run grows
-	Live       *Live     `json:"live"`      // nil unless the run is live
-	Messages   []Message `json:"messages"`  // the messages that are in flight or queued
-	Inspected  int       `json:"inspected"` // the number of the event in the inspector, 0 for none
-	Undoable   bool      `json:"undoable"`
-	Focus      []string  `json:"focus"`    // the ids of the nodes that the stop is about
-	Subject    string    `json:"subject"`  // the node that was selected at this stop, else About
-	Subjects   []string  `json:"subjects"` // what the last reached stop is about, as text
-	Lines      []LogLine `json:"lines"`    // the log lines that the stop quotes
+	// LanesText describes the lanes for screen readers. It is set only while the lanes hide the rest of the run.
+	LanesText  string  `json:"lanes_text,omitempty"`
+	Asked      bool    `json:"asked"` // whether a question awaits its answer, so that the future is hidden
+	Slider     float64 `json:"slider"`
+	SpeedWords string  `json:"speed_words"`
+	Version    int     `json:"version"`
+	Lanes      Lanes   `json:"lanes"`
+	Wall       *Wall   `json:"wall"` // nil for a simulation
+	// Marked says whether the lanes show the notes from an imported client history, such as the start of a test phase.
+	Marked    bool      `json:"marked"`
+	Beside    *Beside   `json:"beside"` // nil unless a second run is shown beside this one
+	Frame     Frame     `json:"frame"`
+	Revision  int       `json:"revision"`  // increases with Version, and also when a live run grows
+	Live      *Live     `json:"live"`      // nil unless the run is live
+	Messages  []Message `json:"messages"`  // the messages that are in flight or queued
+	Inspected int       `json:"inspected"` // the number of the event in the inspector, 0 for none
+	Undoable  bool      `json:"undoable"`
+	Focus     []string  `json:"focus"` // the ids of the nodes that the stop is about
+	// Subject is the node that the viewer has selected at this stop. Without such a selection it equals About.
+	Subject  string    `json:"subject"`
+	Subjects []string  `json:"subjects"` // what the last reached stop is about, as text
+	Lines    []LogLine `json:"lines"`    // the log lines that the stop quotes
 	// Diagram is the diagram on the stage: map, log, members, beliefs, ring, values, or empty.
 	Diagram string `json:"diagram"`
 	// Show is the diagram that the viewer has chosen instead of the lesson's; may be empty.
@@ -71,14 +74,17 @@ type State struct {
 	Challenge *Challenge `json:"challenge"` // nil unless the scene is a challenge
 	Lens      bool       `json:"lens"`      // whether the stage shows what the selected node believes
 	InSight   int        `json:"in_sight"`  // the current stop, or the stop that the player is moving to
-	Attempt   *Attempt   `json:"attempt"`   // nil unless the learner's own move at a task is shown
-	Turn      *Turn      `json:"turn"`      // nil unless the learner is asked to give the next command
-	Latest    *Latest    `json:"latest"`    // nil unless the run is live
-	News      *News      `json:"news"`      // nil unless the run is live and something has happened
-	Knob      *Knob      `json:"knob,omitempty"`
-	Cure      *Pair      `json:"cure,omitempty"`
-	Leaving   *Leaving   `json:"leaving,omitempty"` // set only while a knob or a cure is shown
-	Drill     *Drill     `json:"drill,omitempty"`
+	// Attempt is set while the stage shows what happens after the learner gave another command than a stop asked for.
+	Attempt *Attempt `json:"attempt"`
+	Turn    *Turn    `json:"turn"`   // nil unless the learner is asked to give the next command
+	Latest  *Latest  `json:"latest"` // nil unless the run is live
+	News    *News    `json:"news"`   // nil unless the run is live and something has happened
+	Knob    *Knob    `json:"knob,omitempty"`
+	Cure    *Pair    `json:"cure,omitempty"`
+	// Leaving identifies the lesson's own run while the knob screen or the cure screen shows another. Otherwise it is
+	// nil.
+	Leaving *Leaving `json:"leaving,omitempty"`
+	Drill   *Drill   `json:"drill,omitempty"`
 }
 
 // Turn is a command that a stop asks the learner to give.
@@ -90,7 +96,8 @@ type Turn struct {
 	Hinted  bool     `json:"hinted"` // whether the picture highlights the nodes to act on
 }
 
-// Attempt is a learner's own move at a task. The last stop of the attempt's run reports the result.
+// Attempt describes a run in which the learner gave a command of their own instead of the one that a stop asked for.
+// The last stop of that run reports the result.
 type Attempt struct {
 	Solved bool `json:"solved"`
 }
@@ -166,7 +173,8 @@ type Clock struct {
 	AheadUs trace.Time `json:"ahead_us"` // negative if the clock is behind
 }
 
-// Rebuilt counts the tablets for which a master has received a report, and all tablets.
+// Rebuilt says how far a Kudu master has rebuilt its memory: for how many tablets it has received a report, out of how
+// many.
 type Rebuilt struct {
 	Known int `json:"known"`
 	Of    int `json:"of"`
@@ -250,7 +258,8 @@ type Challenge struct {
 	Guide    *Guide   `json:"guide"`    // nil if the scene has no guide
 }
 
-// Guide is the current step of a challenge's last hint, which leads through the solution step by step.
+// Guide is the current step of a challenge's walkthrough. The walkthrough is the challenge's last hint, and leads
+// through the whole solution.
 type Guide struct {
 	Text    string `json:"text"`
 	Command string `json:"command"` // the command that carries out the step; empty if the step is to wait

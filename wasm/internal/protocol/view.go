@@ -9,7 +9,8 @@ import (
 type View struct {
 	Race   *RaceDiagram `json:"race"` // nil unless a race diagram is on the stage
 	Waking *Waking      `json:"waking"`
-	// Replays says that the audience chose the harmless order of a race, and is now shown the harmful order.
+	// Replays says that a talk's audience put two racing events in the harmless order, and is now shown the order that
+	// fails.
 	Replays bool    `json:"replays"`
 	Prompt  *Prompt `json:"prompt"`
 	Unasked []int   `json:"unasked"` // the stops whose questions a talk leaves out
@@ -27,13 +28,14 @@ type View struct {
 	Guesses    map[int]int     `json:"guesses"`  // the index of the guessed option, by the stop that asks
 	Incident   int             `json:"incident"` // the incident's number in the report; 0 for none
 	Onward     Onward          `json:"onward"`
-	Trying     bool            `json:"trying"` // whether the run of a change that the learner tried is shown alone
-	Changes    *Changes        `json:"changes"`
-	Question   *DrillQuestion  `json:"question"`
-	Checks     []DrillCheck    `json:"checks"`
+	// Trying says that the learner is playing a proposed fix's run by itself, and not beside the original run.
+	Trying   bool           `json:"trying"`
+	Changes  *Changes       `json:"changes"`
+	Question *DrillQuestion `json:"question"`
+	Checks   []DrillCheck   `json:"checks"`
 }
 
-// Decision is the choice at a lesson's turning point.
+// Decision is a lesson's question of how the run should go on. Each answer leads to a variant of the lesson.
 type Decision struct {
 	Text string `json:"text"`
 	Race bool   `json:"race"` // whether the choice only decides which of two events comes first
@@ -50,9 +52,11 @@ type Way struct {
 
 // Closing holds the picture and the links of a lesson's closing card.
 type Closing struct {
-	Stop   int    `json:"stop"`    // the stop whose picture the card shows; 0 for none
-	WhatIf string `json:"what_if"` // a variant that Step has not led through, empty for none
-	// Changes says that the lesson has several changes, of which Step has shown only one.
+	Stop int `json:"stop"` // the stop whose picture the card shows; 0 for none
+	// WhatIf is the lesson's only proposed fix if Step has not shown it, so that the card can offer it. Otherwise it is
+	// empty.
+	WhatIf string `json:"what_if"`
+	// Changes says that the lesson has several proposed fixes, of which Step has shown only one.
 	Changes bool `json:"changes"`
 	// Knob says that the lesson has a knob that Step has not led to.
 	Knob bool `json:"knob"`
@@ -60,9 +64,10 @@ type Closing struct {
 
 // Coming is the screen that Step leads to.
 type Coming struct {
-	Screen  screen.Kind `json:"screen"`
-	Far     bool        `json:"far"`     // whether the knob will show the other order of the race
-	Variant string      `json:"variant"` // the variant to show, if the screen is a cure
+	Screen screen.Kind `json:"screen"`
+	// Far says that the next screen shows the knob's slider at the end of its range where nothing goes wrong.
+	Far     bool   `json:"far"`
+	Variant string `json:"variant"` // the variant to show, if the screen is a cure
 }
 
 // Onward is what follows the open lesson.
@@ -73,18 +78,24 @@ type Onward struct {
 	Number     int  `json:"number"`
 	Lessons    int  `json:"lessons"` // how many lessons the course has
 	EndsCourse bool `json:"ends_course"`
-	Announced  bool `json:"announced"` // whether the open lesson's closing text announces what really follows
+	// Announced says that the lesson's closing text, which announces the next lesson, still fits this course. It is
+	// false if a trainer's course goes on with a different lesson.
+	Announced bool `json:"announced"`
 }
 
 // Changes is the screen that asks "Which change helps?".
 type Changes struct {
-	Fixes    bool     `json:"fixes"` // whether one of the changes is a cure
+	// Fixes says that at least one of the variants removes the failure with the lesson's own seed.
+	Fixes    bool     `json:"fixes"`
 	Original Change   `json:"original"`
 	Offered  []Change `json:"offered"`
 	Worse    []Change `json:"worse"` // changes that make the failure worse, and are not offered as fixes
-	// Conditions says how the counted runs differ from the lesson's.
+	// Conditions describes the special settings under which the variants' runs are counted. It is empty if there are
+	// none.
 	Conditions string `json:"conditions"`
-	Otherwise  *Share `json:"otherwise"` // the share of bad runs without a change and without Conditions
+	// Otherwise counts the default variant's bad runs under the lesson's own settings. It is nil if Conditions is
+	// empty.
+	Otherwise *Share `json:"otherwise"`
 }
 
 // Change is a variant of a lesson, with its results if the learner has tried it.
@@ -113,7 +124,8 @@ type Reply struct {
 	Follow string `json:"follow,omitempty"` // an address that the page must open itself, because it needs files
 }
 
-// Exit is a destination of Step or Back that only the JavaScript side can go to.
+// Exit names a destination of Step or Back that the Go program cannot show itself, such as a surrounding deck's next
+// slide. The page's JavaScript goes there.
 type Exit string
 
 // The exits.
@@ -125,17 +137,18 @@ const (
 
 // CourseResults sums up how a learner has done.
 type CourseResults struct {
-	Lessons    Score            `json:"lessons"` // the lessons done, out of the course's lessons
-	Challenges Score            `json:"challenges"`
-	Guesses    Score            `json:"guesses"` // the right guesses, out of the first guesses in all lessons
-	Drills     Score            `json:"drills"`
-	Right      []Graded         `json:"right"`
-	Revisit    []Graded         `json:"revisit"`
-	Changed    []string         `json:"changed"` // the titles of lessons in which a guessed question has changed
-	Left       []CatalogueEntry `json:"left"`    // the course's entries that are not done yet
-	Further    []CatalogueEntry `json:"further"` // suggested lessons outside the course
-	Ideas      []CatalogueEntry `json:"ideas"`   // the course's lessons that have an Idea
-	Problem    string           `json:"problem"` // why the stored results cannot be read
+	Lessons    Score    `json:"lessons"` // the lessons done, out of the course's lessons
+	Challenges Score    `json:"challenges"`
+	Guesses    Score    `json:"guesses"` // the right guesses, out of the first guesses in all lessons
+	Drills     Score    `json:"drills"`
+	Right      []Graded `json:"right"`
+	Revisit    []Graded `json:"revisit"`
+	// Changed has the titles of the lessons in which a question was edited after the learner had answered it.
+	Changed []string         `json:"changed"`
+	Left    []CatalogueEntry `json:"left"`    // the course's entries that are not done yet
+	Further []CatalogueEntry `json:"further"` // suggested lessons outside the course
+	Ideas   []CatalogueEntry `json:"ideas"`   // the course's lessons that have an Idea
+	Problem string           `json:"problem"` // why the stored results cannot be read
 }
 
 // Score is a result such as 3 out of 5.
@@ -156,15 +169,16 @@ type Graded struct {
 
 // Talk is the current position in a trainer's course.
 type Talk struct {
-	Title    string       `json:"title"`
-	Outline  []string     `json:"outline"`  // the title of each part
-	Part     int          `json:"part"`     // the number of the part that is shown, from 1; 0 for none
-	Crosses  bool         `json:"crosses"`  // whether Step leads to the next part
-	Subtitle string       `json:"subtitle"` // the subtitle of the card that is shown
-	Note     string       `json:"note"`     // the speaker's note, which only the presenter sees
-	IsCard   []bool       `json:"is_card"`  // for each part, whether it is a title card
-	Cures    []Offer      `json:"cures"`    // the cures of the part that is shown
-	Card     *scenes.Card `json:"card"`     // what a card has below its heading, if anything
+	Title    string   `json:"title"`
+	Outline  []string `json:"outline"`  // the title of each part
+	Part     int      `json:"part"`     // the number of the part that is shown, from 1; 0 for none
+	Crosses  bool     `json:"crosses"`  // whether Step leads to the next part
+	Subtitle string   `json:"subtitle"` // the subtitle of the card that is shown
+	Note     string   `json:"note"`     // the speaker's note, which only the presenter sees
+	IsCard   []bool   `json:"is_card"`  // for each part, whether it is a title card
+	// Cures lists the fixes that the viewer can pick for the lesson that is shown.
+	Cures []Offer      `json:"cures"`
+	Card  *scenes.Card `json:"card"` // what a card has below its heading, if anything
 }
 
 // Prompt is the question or the decision that the viewer is asked at a stop.
