@@ -11,19 +11,23 @@ import (
 
 // Assessment says how well the simulation of an incident matches the recording, and which changes would have helped.
 type Assessment struct {
-	Fit   Fit
-	Cures []Cure   // the unchanged cluster, and then the changes that were tried; empty if the fit is poor
+	Fit Fit
+	// Cures has a row for the unchanged cluster, and then one for each change that was tried. It is empty if the
+	// simulation fits the recording poorly.
+	Cures []Cure
 	Notes []string // what the scene takes from the logs, and what it assumes
-	// Caveat describes the simulated clients whose requests the cures count. It is empty if they are the recorded
-	// clients.
+	// Caveat warns that the figures in Cures come from made-up clients, and describes those clients. It is empty if the
+	// simulation repeats the recorded clients.
 	Caveat string
-	// Basis states the version and the timers that the cures start from, and which of those are assumed.
+	// Basis states the software version and the timer settings of the simulated cluster before any change. It also says
+	// which of them are assumed.
 	Basis string
 	// Scope says which part of a large cluster or of a long incident is simulated. It is empty if everything is.
 	Scope string
 	// WhyNoCure explains why no change was tried. It is empty if any was.
 	WhyNoCure string
-	// OfEtcd is set if the figures of the cures describe etcd's members, and not Kudu's masters and tablets.
+	// OfEtcd is set if the simulated cluster is etcd. Otherwise the figures in Cures describe Kudu's masters and
+	// tablets.
 	OfEtcd bool
 
 	in     *recorded.Incident
@@ -32,30 +36,32 @@ type Assessment struct {
 
 // These types are the parts of an assessment.
 type (
-	// Cure is a row of the table of what would have helped.
+	// Cure holds the simulated results of one change to the cluster, such as a longer timeout. It is a row in the table
+	// of what would have helped.
 	Cure = cure.Cure
-	// TabletFigures say how many tablets were unavailable or lacked a replica in a cure's runs, and for how long.
+	// TabletFigures say how many tablets were unavailable or lacked a replica, and for how long, in the simulated runs
+	// of one change.
 	TabletFigures = cure.TabletFigures
-	// Effect is what a change does, compared with the cluster as it was.
+	// Effect says whether a change to the cluster helps or hurts, compared with the unchanged cluster.
 	Effect = cure.Effect
 )
 
 // These are the effects that a change can have.
 const (
-	Helps          = cure.Helps          // The change reduces every harm that the report's headline names, and worsens none.
-	HelpsPartly    = cure.HelpsPartly    // The change helps, but much of the headline's harm remains.
+	Helps          = cure.Helps          // The change reduces all of the incident's main harms, and worsens none.
+	HelpsPartly    = cure.HelpsPartly    // The change helps, but much of the main harm remains.
 	HelpsThisTime  = cure.HelpsThisTime  // A longer timeout helps only because it outlasts this particular fault.
-	Depends        = cure.Depends        // The change fails under another interpretation that the logs allow.
+	Depends        = cure.Depends        // The change does not help if the logs are read in another plausible way.
 	TradeOff       = cure.TradeOff       // The change reduces one harm and increases another.
 	TooRare        = cure.TooRare        // Wrong answers are too rare to rule out chance.
-	MissesHeadline = cure.MissesHeadline // The change reduces only harms that the headline does not name.
+	MissesHeadline = cure.MissesHeadline // The change reduces only harms other than the main ones.
 	NoChange       = cure.NoChange
 	Worse          = cure.Worse
 )
 
-// Assess measures how well the simulation fits the recording. If the fit is good, it also tries the changes that are
-// relevant to the cause. Each is run with the seeds from 1 to seeds, or with more if wrong answers are too rare to
-// judge. The function progress, unless it is nil, receives the number of finished runs.
+// Assess measures how well the simulation fits the recording. If the fit is good, it also simulates the changes to the
+// cluster that are relevant to the incident's cause. Each change is run with the seeds from 1 to seeds, or with more if
+// wrong answers are too rare to judge. The function progress, unless it is nil, receives the number of finished runs.
 func (in *Incident) Assess(seeds int, progress func(done, all int)) (*Assessment, error) {
 	counter := &sample.Progress{Report: progress}
 	defer counter.Finish()
@@ -73,7 +79,8 @@ func (in *Incident) Assess(seeds int, progress func(done, all int)) (*Assessment
 		a.WhyNoCure = remedy.WhyNone(a.in)
 	}
 	a.Cures[0].Change += " (simulated)"
-	// With assumed clients the figures are not of recorded requests, so the row must not be called "as recorded".
+	// If the clients are made up, the first row does not count recorded requests. It must then not be called "as
+	// recorded".
 	if a.Caveat != "" {
 		a.Cures[0].Change = "without a cure (simulated)"
 	}

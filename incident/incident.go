@@ -1,5 +1,5 @@
 // Package incident turns an incident into a scene file, checks whether the scene reproduces the recording, and tries
-// cures on it.
+// cures on it. A cure is a change to the cluster that might have helped, such as a longer timeout.
 //
 // OfLogs takes the causes from the report of a log import, and Find takes them from a trace. Assess compares the scene
 // with the recording, using only effects that the script does not command, such as elections. It then runs the cures.
@@ -25,7 +25,8 @@ import (
 	"tabletop/replay"
 )
 
-// Incident is what a scene is made from: the nodes, the causes with their times, and what was recorded of their effects.
+// Incident holds everything that a scene file is made from: the nodes, the faults and requests with their times, and
+// what was recorded of their effects.
 type Incident recorded.Incident
 
 // These types are the parts of an incident.
@@ -54,13 +55,13 @@ type (
 	Observed = recorded.Observed
 	// TabletHarm says for how long a tablet was unavailable or under-replicated.
 	TabletHarm = recorded.TabletHarm
-	// Stretch is the length of time for which a condition held.
+	// Stretch says how long a condition, such as an outage, lasted, and whether it still held at the end.
 	Stretch = recorded.Stretch
 	// Options choose which part of a trace becomes the incident.
 	Options = recorded.Options
 )
 
-// These are the sources. Their values are the headings in the scene's notes.
+// These are the values of Source. Each is also a heading in the notes of the scene file.
 const (
 	Logged     = recorded.Logged
 	Inferred   = recorded.Inferred
@@ -68,7 +69,7 @@ const (
 	Unmodelled = recorded.Unmodelled
 )
 
-// These errors say why nothing can be rehearsed. Find's other errors mean that the incident is too large.
+// These errors say why an incident cannot be simulated. Any other error from Find means that the incident is too large.
 var (
 	ErrSystem  = recorded.ErrSystem
 	ErrNothing = recorded.ErrNothing
@@ -113,5 +114,5 @@ func (in *Incident) Named() *Incident { return (*Incident)(in.inner().Named()) }
 // then break the cluster by hand.
 func (in *Incident) Sandbox() string { return scenefile.Sandbox(in.inner()) }
 
-// Runs returns how many runs of each variant are fast enough for a browser.
+// Runs returns how many times each variant of the scene can be simulated in a time that is acceptable in a browser.
 func (in *Incident) Runs() int { return sample.Affordable(in.inner()) }

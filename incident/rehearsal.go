@@ -16,7 +16,7 @@ type Rehearsal struct {
 
 // These types are the parts of a fit.
 type (
-	// Fit says how well the scene's default variant reproduces what was logged.
+	// Fit says how well the simulation of the unchanged cluster reproduces what was logged.
 	Fit = fit.Fit
 	// Observation compares one effect, such as the number of elections, between the recording and the simulation.
 	Observation = fit.Observation

@@ -15,7 +15,8 @@ import (
 // Table holds rows of text and their column headings. The terminal, the page and a ticket all show the same tables.
 type Table = format.Table
 
-// Figures returns the simulated figures of the cures, a row for each. A column that is 0 throughout is left out.
+// Figures returns a table of simulation results, with a row for each entry of a.Cures. It leaves out any column that is
+// 0 in every row.
 func (a *Assessment) Figures() Table { return cure.Figures(a.Cures, a.OfEtcd) }
 
 // Table returns the cures with their figures, effects, costs and flags.
@@ -37,7 +38,7 @@ func (a *Assessment) Remarks() []string {
 		remarks = append(remarks, "None of these changes would have reduced the main harm.")
 	}
 	for _, c := range a.Cures {
-		// For the other effects, the figures in the table are explanation enough.
+		// Only these effects get an explanation. For the others, the figures in the table speak for themselves.
 		needsWords := slices.Contains([]Effect{Depends, TradeOff, MissesHeadline, NoChange}, c.Effect)
 		if needsWords && c.Why != "" {
 			remarks = append(remarks, "“"+c.Change+"”: "+c.Why)
@@ -70,7 +71,8 @@ func (a *Assessment) Kept() *report.Rehearsal {
 }
 
 // Ticket writes the report's incident with the given index as Markdown. If a is not nil, the ticket includes the table
-// of cures. Otherwise it explains the error whyNone, unless that is nil too.
+// of what would have helped. Otherwise whyNone may be the error that prevented the simulation, and the ticket then
+// explains it.
 func Ticket(r *report.Report, index int, a *Assessment, whyNone error) string {
 	account := ticket.Account(r, index)
 	switch {

@@ -1,7 +1,8 @@
 package trace
 
-// Snapshot is like Trace, but takes constant time, which suits a run that grows with every frame. The snapshot ends at
-// now, which may be after its last event. It shares memory with the builder, so only one goroutine may use the two.
+// Snapshot returns the trace built so far. Unlike Builder.Trace it takes constant time, which suits a run that grows
+// with every frame. The snapshot ends at the time now, which may be after its last event. It shares memory with the
+// builder, so both must be used from the same goroutine.
 func (b *Builder) Snapshot(now Time) *Trace {
 	t := *b.trace
 	t.until = now
@@ -10,7 +11,7 @@ func (b *Builder) Snapshot(now Time) *Trace {
 
 // Extend returns the hash of a later snapshot of the same builder, reading only what is new.
 func (h *Hasher) Extend(t *Trace) string {
-	// Start over if an event that was already hashed has gained a change since.
+	// Hash the trace again from its start if a state change has been added to an event that was already hashed.
 	if h.change < len(t.changes) && t.changes[h.change].Event <= h.event {
 		*h = *t.Hasher()
 	}

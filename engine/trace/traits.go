@@ -8,7 +8,8 @@ type Traits struct {
 	// Raft says that nodes have roles, terms and logs, and that messages with package vocab's raft labels are raft's
 	// messages.
 	Raft bool `json:"raft,omitempty"`
-	// Ballots says that the term of a message is a Paxos ballot, and that a node's notes are its decisions.
+	// Ballots says that the system runs Paxos. The Term of a message then holds a ballot, and a node's Note events
+	// record what the node decided.
 	Ballots bool `json:"ballots,omitempty"`
 	// Ring says that nodes have tokens on a ring.
 	Ring bool `json:"ring,omitempty"`
@@ -18,8 +19,8 @@ type Traits struct {
 	Disks bool `json:"disks,omitempty"`
 	// Clocks says that each node measures time by its own clock. Such a system accepts clock-rate and suspend.
 	Clocks bool `json:"clocks,omitempty"`
-	// Operations tell the checker what the clients' verbs do. A verb that is not listed is interpreted as in a real
-	// client's history.
+	// Operations tell the linearizability checker what each of the clients' verbs does. For a verb that is not listed,
+	// the checker uses the same rules as for a history that was imported from real clients.
 	Operations []OperationModel `json:"operations,omitempty"`
 }
 
@@ -35,7 +36,8 @@ type OperationModel struct {
 // effect happened.
 type Effect string
 
-// The effects. Each comment gives the form of the Invoke's text, and after the colon the results that are definite.
+// These are the values of Effect. The comment on each shows how a client's request is written. After the colon it lists
+// the results that leave no doubt about what happened.
 const (
 	Reads   Effect = "read"   // VERB KEY: the value, or NotFound
 	Writes  Effect = "write"  // VERB KEY = VALUE: OK
@@ -54,10 +56,10 @@ func (t *Traits) model(verb string) *OperationModel {
 	return nil
 }
 
-// SystemOfCalls is the system name of a trace that was made from a file of calls, which may come from any Raft
-// implementation.
+// SystemOfCalls is the system name of a trace that was made from a file of calls. Such a file records the RPCs between
+// the nodes of any Raft implementation.
 const SystemOfCalls = "raft"
 
-// OfCalls reports whether the trace was made from a file of calls. Its times count from the start of the recording, and
-// are not times of day.
+// OfCalls reports whether the trace was made from a file of calls, which records the RPCs of some Raft implementation.
+// The times in such a trace count from the start of the recording, and are not times of day.
 func (h Header) OfCalls() bool { return h.Origin.Known && h.System == SystemOfCalls }

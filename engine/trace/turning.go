@@ -5,7 +5,8 @@ import (
 	"unicode"
 )
 
-// TurningPoint holds what a stop of an incident shows, and the log lines that are its evidence.
+// TurningPoint describes a key moment of an incident, at which playback stops. It says what the picture shows there,
+// and quotes the log lines that are the evidence.
 type TurningPoint struct {
 	Phase    Phase         `json:"phase"`
 	Subjects []StopSubject `json:"subjects"` // Subjects has the most important subject first.
@@ -36,7 +37,8 @@ const (
 type StopSubject struct {
 	Node string `json:"node"`
 	Peer string `json:"peer,omitempty"`
-	// Words is a label to draw beside the subject, where the picture has no symbol for what a log line says.
+	// Words is a label to draw beside the node or link. It is used if the picture has no symbol for what a log line
+	// says.
 	Words string `json:"words,omitempty"`
 }
 
@@ -50,7 +52,7 @@ type LogLine struct {
 	// Text is the line as it is in the file. If Cut is true, it is only the beginning of the line.
 	Text string `json:"text"`
 	Cut  bool   `json:"cut,omitempty"`
-	// Excerpt is the part that a reader needs, with the names of nodes in place of their ids.
+	// Excerpt is a shortened form of the line for display. It has the names of nodes in place of their ids.
 	Excerpt []Phrase `json:"excerpt"`
 	Side    Side     `json:"side,omitempty"`
 }
@@ -61,8 +63,8 @@ type Phrase struct {
 	Deciding bool   `json:"deciding,omitempty"`
 }
 
-// Side is set for a stop that is inferred from a silence in a log. It says whether a line comes before or after that
-// silence, and is empty for any other line.
+// Side says whether a quoted log line comes before or after a silence in its log. It is set only if the stop that
+// quotes the line was inferred from that silence, and is empty for any other line.
 type Side string
 
 // The two sides of a silence.

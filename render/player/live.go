@@ -2,7 +2,8 @@ package player
 
 import "tabletop/engine/trace"
 
-// Grow replaces the current branch by a longer one with the same beginning. Playback and animations continue.
+// Grow replaces the run that is being played by b, which must be the same run with more events at its end. Playback and
+// animations continue.
 func (p *Player) Grow(b Branch) {
 	event := p.cursor.Event()
 	*p.branch(), p.cursor = b, b.Trace.Cursor()
@@ -27,12 +28,13 @@ func (p *Player) advanceLive(elapsed int64) {
 	p.show(p.branch().Trace.At(at), at)
 }
 
-// HasNext reports whether the current branch has a place ahead at which a step of the current unit would end.
+// HasNext reports whether the player can step forward. That depends on the unit of a step: there must be another stop,
+// event or message ahead, for example.
 func (p *Player) HasNext() bool {
 	_, _, ok := p.next(p.unit)
 	return ok
 }
 
-// Ends reports whether an event of kind k ends a step of this unit. It applies to the units event, message and role
-// change.
+// Ends reports whether stepping by this unit halts at an event of kind k. It is meaningful only for UnitEvent,
+// UnitMessage and UnitRole.
 func (u Unit) Ends(k trace.Kind) bool { return u.holds(k) }

@@ -6,8 +6,8 @@ import "tabletop/engine/trace"
 const (
 	// TravelMicros is how long a message normally takes to travel across the screen.
 	TravelMicros = 450_000
-	// busiestStep is the most time that one step spends on messages. If the step has too many messages, each travels
-	// faster.
+	// busiestStep limits the total time for which messages travel during one step of playback. If the step has too many
+	// messages, each travels faster.
 	busiestStep = 6_000_000
 	// idlestStep is the most time that one step spends while no message is travelling.
 	idlestStep = 2_000_000
@@ -16,18 +16,20 @@ const (
 	longestFrame = 250_000
 )
 
-// SetPace slows playback down while a message for which matters returns true is in flight, and speeds it up in between.
-// Nil restores a constant speed. The pace never changes where the player stops.
+// SetPace makes playback slow down while an important message is in flight, and speed up in between. The function
+// matters says which messages are important, and nil restores a constant speed. The pace never changes where the player
+// stops.
 func (p *Player) SetPace(matters func(send trace.EventID) bool) { p.matters = matters }
 
-// SetLingering selects the messages that travel twice as long as SetPace would have them, so that their labels can be
-// read. Nil selects none.
+// SetLingering selects messages that take twice the usual time to cross the screen, so that their labels can be read.
+// It applies only together with SetPace. Nil selects none.
 func (p *Player) SetLingering(lingers func(send trace.EventID) bool) { p.lingers = lingers }
 
 // Paced reports whether playback slows down for messages (see SetPace).
 func (p *Player) Paced() bool { return p.matters != nil }
 
-// leg is one stretch of paced playback: its destination, and the speeds to use until then.
+// leg is a section of playback that slows down for messages (see SetPace). It has the event and time at which the
+// section ends, and the speeds to use until then.
 type leg struct {
 	event  trace.EventID
 	at     trace.Time
@@ -62,8 +64,8 @@ func due(t *trace.Trace, send trace.EventID) trace.Time {
 	return max(m.Due, t.TimeOf(send))
 }
 
-// walk advances along a leg by the elapsed wall time, and reports whether it reached the leg's end. In a live run, it
-// runs the engine further as needed.
+// walk advances playback towards the end of l by the elapsed wall time, and reports whether it got there. In a live
+// run, it runs the engine further as needed.
 func (p *Player) walk(l leg, elapsed int64) (arrived bool) {
 	wall, slowest := float64(min(elapsed, longestFrame)), l.idle
 	defer func() { p.tempo = slowest }()

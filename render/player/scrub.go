@@ -10,17 +10,19 @@ import (
 
 // scrub is the state kept while the viewer drags the playback position through a step.
 type scrub struct {
-	// stop is the stop that remains on display although Scrub has moved the player before it. It is 0 for none.
+	// stop is the number of the lesson's stop that stays on display while the viewer drags back through the events that
+	// lead to it. It is 0 for none.
 	stop int
 	at   trace.Time
-	// share is the position that the viewer asked for. It is kept because many positions map to the same microsecond.
+	// share is the position that the viewer has dragged to, from 0 to 1. It cannot be recomputed from the time, because
+	// many positions map to the same microsecond.
 	share float64
 	scale stepScale
 }
 
-// stepScale maps the times of a step to positions from 0 to 1, giving messages as much of the range as paced playback
-// gives them time. On a linear scale the viewer could not hit a message, which is in flight for microseconds in a step
-// of seconds.
+// stepScale maps the times between two stops to slider positions from 0 to 1. The scale is not linear: a message in
+// flight gets as large a part of it as it gets of slowed-down playback. On a linear scale the viewer could not hit a
+// message, which is in flight for microseconds in a step of seconds.
 type stepScale struct {
 	trace       *trace.Trace
 	first, last trace.EventID
@@ -28,8 +30,8 @@ type stepScale struct {
 	shares      []float64
 }
 
-// Scrub jumps to a position, from 0 to 1, within the step that leads to the displayed stop. That stop remains on
-// display. Scrub does nothing and reports false whenever Scrubbed reports false.
+// Scrub jumps to a position between the previous stop (share 0) and the displayed stop (share 1). The displayed stop
+// remains on display. If Scrubbed reports false, Scrub does nothing and reports false too.
 func (p *Player) Scrub(share float64) bool {
 	if _, ok := p.Scrubbed(); !ok {
 		return false

@@ -5,8 +5,8 @@ import (
 	"tabletop/replay/report"
 )
 
-// IncidentOf returns the number of the incident that a trace's stops describe, or 0 if the trace has no account of an
-// incident.
+// IncidentOf returns the number that the report gives to the incident which a trace shows. It returns 0 if the trace's
+// header has no summary of an incident.
 func IncidentOf(t *trace.Trace) int {
 	account := report.ReadAccount(t.Header.Lesson.Account)
 	if account == nil {

@@ -17,7 +17,7 @@ const (
 	contrastText                  = 600 // contrastText is the y coordinate at which the text below the pictures begins.
 )
 
-// Still is one instant of a story, to be drawn as a picture.
+// Still selects one instant of a run, to be drawn as a picture on a slide.
 type Still struct {
 	Story *Story
 	At    Place
@@ -36,7 +36,7 @@ type Curve struct {
 	Heading, Label string // Heading is the title of the plot, and Label names the setting.
 	Bars           []Bar
 	Chosen         int  // Chosen is the index in Bars of the value that the pictured run uses.
-	Race           Race // Race is the race in the pictured run.
+	Race           Race // Race describes the two competing events in the pictured run, and which came first.
 	// CostName is the title of a second plot, which shows Costs. If it is empty, there is no second plot.
 	CostName string
 	Costs    []trace.Time
@@ -48,23 +48,25 @@ type Bar struct {
 	Bad, Runs, RealBad, RealRuns int
 }
 
-// Pair is a slide that shows a run without a change beside a run with the change.
+// Pair is a slide that shows two runs side by side: one without and one with a change to the cluster, such as another
+// setting.
 type Pair struct {
 	Sides [2]Side
 	Words
 }
 
-// Side is one half of a Pair. It shows one run, and below it the results and costs of the same variant with other
-// seeds.
+// Side is one half of a Pair, the slide that compares two variants of a scene. It shows one run of its variant. Below
+// that it shows which seeds go wrong, and what the variant costs.
 type Side struct {
 	Still
 	Title, Heading string
 	Bad            []bool // Bad says for each seed whether its run went wrong.
 	Costs          []Cost
-	// Otherwise is a second line of the heading, for runs whose conditions were arranged. It replaces the dots for the
-	// seeds.
+	// Otherwise is a second line for the heading, for runs whose conditions were set up on purpose. If it is not empty,
+	// it replaces the row of marks that shows which seeds go wrong.
 	Otherwise string
-	Race      Race // Race, if it has racers, is described in place of the dots for the seeds.
+	// If Race has any competing events, a line about them replaces the row of marks that shows which seeds go wrong.
+	Race Race
 }
 
 // Cost is one labelled measurement of a Side. Part is its bar's length, as a fraction of the largest measurement in the
@@ -132,7 +134,7 @@ func (s Side) figures(l *draw.List, box draw.Rect) {
 		box.Min.Y, s.Bad = box.Min.Y+26, nil
 		costs.Y = box.Min.Y + 42
 	}
-	// The second line of the heading takes the space of the seeds.
+	// The second line of the heading replaces the row of marks for good and bad seeds.
 	if s.Otherwise != "" {
 		l.Text(box.Min.Add(0, 41), s.Otherwise, style(draw.SansMedium, contrastLabel, draw.Text, draw.Left))
 		s.Bad, costs.Y = nil, box.Min.Y+63

@@ -11,7 +11,8 @@ import (
 	"tabletop/render/view"
 )
 
-// Frame draws the plot beside the picture of the chosen run. It uses the layout of a Sequence that has no racers.
+// Frame draws the plot beside the picture of the chosen run. To get that layout, it draws a Sequence slide whose
+// diagram has only plots.
 func (c *Curve) Frame() *draw.List {
 	handle := &view.RaceHandle{Label: c.Label, Moves: trace.NoEvent}
 	shares := view.RaceSeries{Kind: view.HarmSeries}

@@ -61,8 +61,8 @@ func (c *Camera) grounds(box draw.Rect, g Grounds) float32 {
 const rowHeight = 19
 
 // rowsOf wraps the phrases of a log line into at most mostRows rows, breaking between words where possible. If a
-// deciding phrase would not fit, other phrases are replaced by an ellipsis, the earliest first. The last row takes all
-// remaining text.
+// highlighted phrase (Phrase.Deciding) would not fit, plain phrases are replaced by an ellipsis, the earliest first.
+// The last row takes all remaining text.
 func rowsOf(phrases []trace.Phrase, columns, mostRows int) [][]trace.Phrase {
 	rows, used := [][]trace.Phrase{nil}, 0
 	for _, phrase := range phrases {
@@ -87,8 +87,9 @@ func rowsOf(phrases []trace.Phrase, columns, mostRows int) [][]trace.Phrase {
 	return rows
 }
 
-// breakAt returns how many letters to put into a row that has space for room more. It breaks after the last space that
-// fits. Without a space, it returns 0 if the row already has text, and otherwise splits the word.
+// breakAt returns how many of the letters go into the current row, in which room letters still fit. It breaks after the
+// last space that fits. If there is no such space, it returns 0 for a row that already has text, and otherwise splits
+// the word.
 func breakAt(letters []rune, room int, hasOthers bool) int {
 	for i := room; i > 0; i-- {
 		if letters[i-1] == ' ' {

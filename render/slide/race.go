@@ -12,7 +12,8 @@ import (
 type Sequence struct {
 	Title   string // Title is drawn above the diagram. It may be empty.
 	Diagram view.RaceDiagram
-	// Still is the run's picture. It is drawn beside a diagram that has no racers.
+	// Still is the picture of the run. It is drawn only if Diagram shows no racing events, because those take the whole
+	// width.
 	Still
 	Words
 }

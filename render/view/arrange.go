@@ -13,8 +13,8 @@ import (
 )
 
 // Fit lays the picture out for a stage of the given size, and returns the factor by which to magnify it. The layout
-// stays valid until the focus, the leader or a process's state changes. If one client represents many, it also changes
-// when another client acts.
+// stays valid until m.Focus, the leader or a process's state changes. If there are so many clients that only the last
+// active one is drawn, the layout also changes when another client acts.
 func (m *Model) Fit(stage draw.Point) (l Layout, scale float32) {
 	if l, scale, ok := m.BriefLayout(stage); ok {
 		return l, scale
@@ -78,7 +78,8 @@ func (m *Model) LearnScale(stage draw.Point) float32 {
 	case m.showsCoordinator() && m.focus().Diagram != query.ThreadsDiagram && stage.X < grouplayout.Width && stage.X > stage.Y:
 		scale = scaleFor(stage, grouplayout.CoordinatorWidth, grouplayout.CoordinatorHeight)
 	case m.showsReplicas() && m.Brief != nil:
-		// Beside another run the rings are left out, so the picture can be larger and its labels stay readable.
+		// In a side-by-side comparison the drawings of the token ring are left out. The rest can then be larger, so
+		// that its labels stay readable.
 		scale = scaleFor(stage, leastWidth, comparedReplicasHeight)
 	case members > roomyMembers:
 		scale = min(scale, scaleFor(stage, grouplayout.NarrowWidth, grouplayout.TallHeight))
@@ -86,8 +87,8 @@ func (m *Model) LearnScale(stage draw.Point) float32 {
 	return m.enlargeForAudience(scale, stage, leastWidth)
 }
 
-// BriefLayout lays out the simplified picture that is used to compare runs, and returns its magnification. It reports
-// false if the model has no Brief, or if its focus needs the full picture.
+// BriefLayout lays out the simplified picture that is used to compare runs side by side, and returns its magnification.
+// It reports false if m.Brief is nil, or if what is to be shown needs the full picture, as Kudu and the timeline do.
 func (m *Model) BriefLayout(stage draw.Point) (l Layout, scale float32, ok bool) {
 	if m.Brief == nil {
 		return l, 0, false
@@ -101,7 +102,8 @@ func (m *Model) BriefLayout(stage draw.Point) (l Layout, scale float32, ok bool)
 	return m.layOut(shrunk(stage, scale), choices{cluster: m.cluster(), brief: true}), scale, true
 }
 
-// LearnLayout lays out the picture for the model's focus. Size is the size of the stage divided by the magnification.
+// LearnLayout lays out the picture to suit what m.Focus asks to show. Size is the size of the stage divided by the
+// magnification.
 func (m *Model) LearnLayout(size draw.Point) Layout {
 	return m.layOut(size, choices{cluster: m.cluster()})
 }
@@ -123,7 +125,8 @@ func (m *Model) layOut(size draw.Point, c choices) Layout {
 	return l
 }
 
-// planRequest completes r by choosing the clients to show and the arrangement of a raft group or a ring.
+// planRequest completes the layout request r for a raft group or a ring. It chooses which clients are shown, and how
+// the nodes are arranged.
 func (m *Model) planRequest(r grouplayout.Request, c choices) grouplayout.Request {
 	state, f := m.State(), m.focus()
 	r.Clients, r.Crowd = m.clientsOnStage(c, grouplayout.MostClients)
@@ -152,8 +155,8 @@ func (m *Model) planRequest(r grouplayout.Request, c choices) grouplayout.Reques
 	return r
 }
 
-// showsCoordinator reports whether the picture of a Paxos coordinator is drawn. The focus must ask for it, and the
-// cluster must be small enough. Otherwise the ring is drawn.
+// showsCoordinator reports whether the picture shows a Paxos request from its coordinator's viewpoint, instead of the
+// whole ring. The model's Focus must ask for that diagram, and the cluster must be small enough.
 func (m *Model) showsCoordinator() bool {
 	f := m.focus()
 	wanted := f.Diagram == query.CoordinatorDiagram || f.Diagram == query.ThreadsDiagram
@@ -164,8 +167,8 @@ func (m *Model) showsCoordinator() bool {
 	return slices.Contains(members, f.Nodes[0]) && len(members) > 1 && len(members) <= 1+grouplayout.MostBesideCoordinator
 }
 
-// showsReplicas reports whether the picture of a row's replicas is drawn. The focus must ask for it, and the cluster
-// must be small enough.
+// showsReplicas reports whether the picture shows the replicas of one Cassandra row. The model's Focus must ask for
+// that diagram, and the cluster must be small enough.
 func (m *Model) showsReplicas() bool {
 	if m.focus().Diagram != query.ReplicasDiagram || m.showsFinding() || !m.State().HasRing() {
 		return false
@@ -226,7 +229,8 @@ func (m *Model) rank(n trace.NodeID) int {
 	return 3
 }
 
-// isAbout reports whether the focus names node n, either directly or in one of its subjects.
+// isAbout reports whether m.Focus draws attention to node n. It does if it lists the node, or highlights something that
+// involves the node.
 func (m *Model) isAbout(n trace.NodeID) bool {
 	names := func(s query.Subject) bool { return s.Node == n || s.Peer == n }
 	return slices.Contains(m.Focus.Nodes, n) || slices.ContainsFunc(m.Focus.Subjects, names)
@@ -239,7 +243,8 @@ func (m *Model) clientsOnStage(c choices, most int) (clients []trace.NodeID, cro
 		if c.brief {
 			return !slices.Contains(m.Brief.nodes, n)
 		}
-		// A drill's finding shows all clients, because hiding the idle ones could reveal the incident.
+		// The result of a check in a drill shows all clients, because hiding the idle ones could give away the fault
+		// that the learner is to find.
 		return m.ActiveClientsOnly && !m.showsFinding() && !m.State().EverCalls(n)
 	})
 	if len(clients) <= most || m.showsFinding() {

@@ -12,8 +12,8 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// isKudu reports whether a cluster is drawn as Kudu. A lesson about raft alone leaves the catalog out, and has its
-// masters drawn as the members of any raft group.
+// isKudu reports whether a cluster is drawn with Kudu's masters and tablet servers. It is false for a lesson that uses
+// Kudu only to teach raft. Such a lesson hides the catalog, and its masters are drawn as a plain raft group.
 func (m *Model) isKudu(cluster int) bool {
 	ofKudu := func(n trace.Node) bool {
 		return n.Cluster == cluster && (n.Kind == trace.Master || n.Kind == trace.TabletServer)
@@ -32,8 +32,8 @@ func (m *Model) hasTabletServers(cluster int) bool {
 	return slices.ContainsFunc(m.Cursor.Trace().Nodes(), isServer) && !m.omitsServers()
 }
 
-// omitsServers reports whether the picture leaves out the tablet servers. The focus may omit them always, or only while
-// they are idle.
+// omitsServers reports whether the picture leaves out the tablet servers. The model's Focus can ask for that, either
+// outright or only while the servers are idle.
 func (m *Model) omitsServers() bool {
 	f := m.Focus
 	if f.Omit&query.OmitCatalog != 0 {
@@ -57,7 +57,8 @@ func (m *Model) serversAndTablets(cluster int) (servers, tablets int) {
 	servers, tablets = len(m.nodesOf(cluster, trace.TabletServer)), len(m.State().AllTablets().All)
 	switch {
 	case m.showsFinding():
-		// In a drill's finding, the number of tablets could reveal the incident.
+		// This is the result of a check in a drill. The true number of tablets could give away the fault that the
+		// learner is to find.
 		return servers, 1
 	case content.ShowsTabletLog(m.Focus):
 		return servers, max(tablets, forLogs)

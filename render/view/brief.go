@@ -7,15 +7,16 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// Brief selects the simplified picture for runs that are compared side by side. For a raft group or a ring, every side
-// draws only the subjects of the compared stops, so that differences appear in the same place. A Kudu cluster is always
-// drawn in full.
+// Brief selects the simplified picture for runs that are compared side by side. For a raft group or a ring, each side
+// draws only what any of the compared stops highlights, so that differences appear in the same place. A Kudu cluster is
+// always drawn in full.
 type Brief struct {
 	subjects []query.Subject
 	nodes    []trace.NodeID // nodes are the nodes that the compared stops name.
 }
 
-// NewBrief returns the Brief for comparing the stops that have these focuses.
+// NewBrief returns the Brief for a side-by-side comparison. Each argument says what one of the compared stops
+// highlights.
 func NewBrief(stops ...query.Focus) *Brief {
 	b := &Brief{}
 	for _, f := range stops {

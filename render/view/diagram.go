@@ -9,8 +9,8 @@ import (
 	"tabletop/render/view/internal/subject"
 )
 
-// HasDiagram reports whether the focus asks for a diagram of the nodes' state. A layout from NewLayout has no space for
-// one.
+// HasDiagram reports whether the model's Focus asks for a diagram of the nodes' state, such as their logs. A layout
+// from NewLayout has no space for such a diagram, so use Model.Fit.
 func (m *Model) HasDiagram() bool { return m.focus().Diagram != query.NoDiagram }
 
 // DiagramText describes the diagram in sentences, for screen readers. It returns nil if there is no diagram.
@@ -52,8 +52,8 @@ func (m *Model) DiagramAt(layout Layout, at draw.Point) string {
 // LegendEntry describes one symbol of the picture: what it looks like and what it means.
 type LegendEntry = legend.Entry
 
-// Legend returns an entry for each symbol that the stage currently shows. If area is not empty, it includes the symbols
-// of the lanes drawn in that area.
+// Legend returns an entry for each symbol that the stage currently shows. If area is not empty, it also includes the
+// symbols of l, the chart with a row for each node, as drawn in that area.
 func (m *Model) Legend(layout Layout, l *Lanes, area draw.Rect, z Zoom) (entries []LegendEntry) {
 	var scratch draw.List
 	m.Stage(&scratch, layout)

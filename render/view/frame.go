@@ -140,7 +140,8 @@ func (m *Model) writeFootnote(layout Layout) {
 	p.WriteAndTake(box, paint.Small(draw.Muted), note)
 }
 
-// Prominence returns how much of a learner's attention a message deserves under the model's focus.
+// Prominence says whether a message is drawn normally, drawn faintly or hidden. That depends on how much it matters to
+// what the model's Focus asks to show.
 func (m *Model) Prominence(send trace.EventID) query.Prominence {
 	request := m.request()
 	return request.Prominence(send)

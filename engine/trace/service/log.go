@@ -16,8 +16,8 @@ import (
 // Log groups the requests of a run by their kind. The zero value is an empty log.
 type Log struct {
 	Series []*Series // Series are in the order of their first requests.
-	// Assumed, if it is set, is taken as the workload of all requests. A run that was recorded as an outline needs it,
-	// because such a run has no annotations that mark a workload's requests.
+	// If Assumed is set, every request is treated as a request of that workload. This is needed for a run that keeps
+	// only its main events (see trace.NewOutline), because such a run does not mark which requests a workload made.
 	Assumed *vocab.Workload
 
 	trace   *trace.Trace
@@ -25,12 +25,13 @@ type Log struct {
 	waiting []waitingRequest
 }
 
-// Kind says which requests belong together.
+// Kind is the key by which a Log groups requests. Requests of the same Kind form one Series.
 type Kind struct {
 	Routine bool // Routine is true if a workload makes the requests, and false if a user does.
 	Reads   bool
 
-	// The other fields are set only for a workload, which makes the requests of one kind one after the other.
+	// The fields below are set only for a workload's requests. A workload makes the requests of one Kind one after the
+	// other.
 	Client trace.NodeID
 	Verb   label.Verb
 	Table  string // Table is set only if Tablet is.

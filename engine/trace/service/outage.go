@@ -17,9 +17,9 @@ type Outage struct {
 // Length returns how long the client has gone without a success.
 func (o Outage) Length() trace.Time { return o.To - o.From }
 
-// OutagesAt returns the outages as they are known at an instant, in order. Only a workload has outages, because a user's
-// own requests are too rare to show when service was missing. A workload that is stopped during an outage leaves it
-// without an end.
+// OutagesAt returns the series' outages in order, as far as they are known at an instant. Only a workload's series has
+// outages, because a user's own requests are too rare to show when service was missing. If the workload is stopped
+// during an outage, that outage never counts as over.
 func (s *Series) OutagesAt(now Instant) []Outage {
 	made := s.MadeBy(now)
 	if !s.Routine || len(made) == 0 {

@@ -29,7 +29,7 @@ type Match struct {
 	Term, Index uint64
 }
 
-// Identity is the member name and the uuid that a master has on its present disk.
+// Identity holds a Kudu master's name as a raft member, and its uuid. Both change if the master gets an empty disk.
 type Identity struct {
 	Member
 	UUID string
@@ -60,8 +60,9 @@ type Workload struct {
 	ChecksExistence bool
 }
 
-// FullReportHad is a master's note that a tablet server has sent it a full report, so that it need not ask for one.
-// Only masters that never ask a server twice keep such notes. A Term of 0 deletes the note.
+// FullReportHad records that a master has had a full report of a tablet server's tablets, and so will not ask for
+// another. It is used only under the setting with which a master never asks a server twice. A Term of 0 means that the
+// master no longer counts the server as having reported.
 type FullReportHad struct {
 	Server trace.NodeID
 	Term   uint64

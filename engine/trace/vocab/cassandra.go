@@ -36,10 +36,12 @@ func ParsePromise(text string) (Promise, bool) {
 	return Promise{uint32(ballot), strings.TrimPrefix(rest, "for ")}, err == nil
 }
 
-// NoChange is the Values of a proposal that changes nothing, which a refused write or a read makes.
+// NoChange is the text in Proposal.Values for a Paxos proposal that writes nothing. A read makes such a proposal, and
+// so does a write whose condition fails.
 const NoChange = "no change"
 
-// Proposal is what a replica has accepted or committed: "v=1 (key=0, ballot 3)". Paxos v1 logs neither row nor ballot.
+// Proposal is a Paxos proposal that a replica has accepted or committed. Its text looks like "v=1 (key=0, ballot 3)".
+// The logs of Cassandra's Paxos v1 give only the values, without the row and the ballot.
 type Proposal struct {
 	Values, Row string
 	Ballot      uint32

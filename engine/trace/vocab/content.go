@@ -13,7 +13,9 @@ type Content struct {
 	Tablets []TabletInfo
 	Rows    int     // Rows is how many rows a write carries, or how many a scan has found.
 	Keys    []int64 // Keys are the keys of the rows that a write carries.
-	Request string  // Request is the id of a create request. It is set only if masters keep the results of requests.
+	// Request is the id of a request to create a table. It is set only under the setting with which masters remember
+	// the result of each request.
+	Request string
 	// LiveServers and NeededServers are set if a master refuses a table for lack of tablet servers. They say how many
 	// servers it knows to be alive, and how many it needs.
 	LiveServers, NeededServers int

@@ -10,7 +10,8 @@ package vocab
 
 import "strings"
 
-// The keys of cells that a node has at most once in a raft group.
+// These are the fixed keys of cells, which are the key-value pairs of a node's state. A node has at most one cell with
+// each of these keys in each raft group.
 const (
 	KeyTerm          = "term"
 	KeyVote          = "voted for"
@@ -22,10 +23,12 @@ const (
 	KeyVoters        = "voters" // The cell holds a VoterList, and exists only in traces from logs.
 	KeyConfigIndex   = "config index"
 
-	KeyClusterID  = "cluster id"
-	KeyReady      = "ready"
-	KeyRebuilt    = "rebuilt"        // The cell holds a Rebuilt.
-	KeyMoreTables = "further tables" // In a trace from logs, the cell says that some tables may have no cell.
+	KeyClusterID = "cluster id"
+	KeyReady     = "ready"
+	KeyRebuilt   = "rebuilt" // The cell holds a Rebuilt.
+	// KeyMoreTables is the key of a cell which says that the master may have more tables than its Table cells list. It
+	// exists only in traces from logs.
+	KeyMoreTables = "further tables"
 
 	KeyPhase     = "phase"     // The cell holds Cassandra's own words; see ParsePhase.
 	KeyPromised  = "promised"  // The cell holds a Promise.
@@ -33,7 +36,8 @@ const (
 	KeyCommitted = "committed" // The cell holds a Proposal.
 )
 
-// Family is the common prefix of the keys of a set of cells. The rest of each key names what the cell is about.
+// Family is a key prefix that a set of cells shares. The rest of each key names what the cell is about. For example,
+// the key "table/orders" belongs to the family Table.
 type Family string
 
 // The families. Each comment says what follows the prefix in a key and, after the colon, what the cell holds.
@@ -62,7 +66,8 @@ func (f Family) Key(name string) string { return string(f) + name }
 // Name returns the part of a key after the family's prefix, and whether the key has that prefix.
 func (f Family) Name(key string) (string, bool) { return strings.CutPrefix(key, string(f)) }
 
-// dirtyForLeader is the key of the only dirty set of a tablet server that reports just to the leading master.
+// dirtyForLeader is the key of the cell that lists the tablets which a tablet server still has to report. It is used if
+// the server reports only to the leading master, and so keeps one list instead of one for each master.
 const dirtyForLeader = "dirty"
 
 // DirtyKey returns the key of a tablet server's dirty set for a master, which lists the tablets that it still has to

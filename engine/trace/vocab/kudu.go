@@ -169,8 +169,8 @@ func (d ReplicaData) String() string {
 	return d.Version.String() + ", " + trace.Counted(d.Rows, "row")
 }
 
-// ParseReplicaData reads a ReplicaData. It fails for a stored replica in a trace from logs, because logs show only
-// where a replica is.
+// ParseReplicaData parses the text of a ReplicaData. In a trace from logs it succeeds only for a tombstone, because
+// logs do not show a replica's version or rows.
 func ParseReplicaData(text string) (ReplicaData, bool) {
 	if text == tombstone {
 		return ReplicaData{Tombstone: true}, true
@@ -182,7 +182,8 @@ func ParseReplicaData(text string) (ReplicaData, bool) {
 	return ReplicaData{Version: version, Rows: rows}, ok && err == nil
 }
 
-// Rebuilt counts the running tablets for which a master has had a report since it loaded the catalog: "2 of 7 tablets".
+// Rebuilt says how far a master has got in learning where the tablets are, since it loaded the catalog. Of counts the
+// running tablets, and Known those that a server has reported. Its text looks like "2 of 7 tablets".
 type Rebuilt struct{ Known, Of int }
 
 func (r Rebuilt) String() string { return fmt.Sprintf("%d of %d tablets", r.Known, r.Of) }
@@ -240,7 +241,8 @@ const (
 	MasterSilent  MasterState = "no answer"
 )
 
-// Obstacle is the reason why a master could not send a task at all.
+// Obstacle is the reason why a master could not even send a request to a tablet server, such as not knowing the
+// tablet's leader.
 type Obstacle uint8
 
 // The obstacles to a task.
@@ -257,7 +259,8 @@ const (
 	notRegistered = " is not registered"
 )
 
-// Attempt is the last try of a master's task: "try 6: no leader known".
+// Attempt describes a master's latest try to have a tablet server carry out a task. Its text looks like "try 6: no
+// leader known".
 type Attempt struct {
 	Try      int
 	Obstacle Obstacle

@@ -67,8 +67,8 @@ func ParseMachineCommand(text string) (MachineCommand, bool) {
 	return c, false
 }
 
-// KeyPendingWrite is the memory cell of a raft member whose disk is syncing. It holds a PendingWrite, and its source is the Note
-// that began the sync.
+// KeyPendingWrite is the key of a memory cell that a raft member has while its disk is syncing. The cell holds a
+// PendingWrite. It is set by the Note event with which the sync begins.
 const KeyPendingWrite = "pending write"
 
 // PendingWrite is what a member has written and not synced: "entries 5 to 6, takes 2.2s".
@@ -98,14 +98,15 @@ func ParsePendingWrite(text string) (PendingWrite, bool) {
 	d, err := time.ParseDuration(takes)
 	w := PendingWrite{Takes: trace.Time(d.Microseconds())}
 	if words := strings.Fields(what); what != hardStateOnly && len(words) > 1 {
-		// The comparison with What below rejects a word that is not a number.
+		// Parse errors can be ignored here. If a word is not a number, the check w.What() == what below fails.
 		w.First, _ = strconv.ParseUint(words[1], 10, 64)
 		w.Last, _ = strconv.ParseUint(words[len(words)-1], 10, 64)
 	}
 	return w, err == nil && d >= 0 && w.First <= w.Last && w.What() == what
 }
 
-// SyncNote is the prefix of a Note about a disk. The rest of the note is the What of a PendingWrite.
+// SyncNote is the beginning of the text of a Note event about a write to disk. The rest of the text says what was
+// written, as PendingWrite.What words it.
 type SyncNote string
 
 // The prefixes of the notes about disks.

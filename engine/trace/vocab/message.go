@@ -7,7 +7,8 @@ import (
 	"tabletop/engine/trace"
 )
 
-// MessageKind is the purpose of a request, or of the answer that grants the request.
+// MessageKind says what a message is for, such as a vote or an append. An answer that grants a request has the same
+// kind as the request.
 type MessageKind uint8
 
 // The kinds of message. A tablet server's heartbeat without news is an EmptyReport. A Register also carries a full
@@ -27,8 +28,8 @@ func (k MessageKind) word() string {
 	return [...]string{"", "vote", "pre-vote", "append", "heartbeat", "report", "full report", "register"}[k]
 }
 
-// String returns the label of a message of this kind. An Append or a Report needs a subject in its label, so use With
-// for those.
+// String returns the label of a message of this kind. The label of an Append or a Report must also name an entry or
+// some tablets, so use With for those.
 func (k MessageKind) String() string { return k.word() }
 
 // With returns the label of a message of this kind with a subject: an EntryID in "append 2.7", or a TabletList in
@@ -71,8 +72,8 @@ func KindOf(t *trace.Trace, send *trace.Event) MessageKind {
 	return OtherMessage
 }
 
-// storedVote decides whether a label in a trace without traits is a vote or a pre-vote. It matches loosely, because the
-// trace's producer may have written RequestVote or MsgPreVote.
+// storedVote classifies a message's label as Vote, PreVote or OtherMessage, for a trace whose header has no traits. It
+// matches loosely, because the trace's producer may have written RequestVote or MsgPreVote.
 func storedVote(label string) MessageKind {
 	switch lower := strings.ToLower(label); {
 	case !strings.Contains(lower, "vote"):

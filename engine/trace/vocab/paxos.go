@@ -5,8 +5,9 @@ import (
 	"strings"
 )
 
-// The families of a simulated Cassandra node. Each comment says what follows the prefix in a key and, after the colon,
-// what the cell holds. A trace from logs has KeyPromised, KeyAccepted and KeyCommitted instead, which cover all keys.
+// These are the prefixes of the cells of a simulated Cassandra node. Each comment says what follows the prefix and,
+// after the colon, what the cell holds. There "a key" means the key of a row. A trace from logs does not have Paxos
+// cells for each row, but only KeyPromised, KeyAccepted and KeyCommitted.
 const (
 	Promised  Family = "promised/"  // a key: a Promise
 	Accepted  Family = "accepted/"  // a key: a Proposal
@@ -39,7 +40,8 @@ const (
 // OwnsTokens reports whether a node of this status is a natural replica of some keys.
 func (s RingStatus) OwnsTokens() bool { return s == StatusNormal || s == StatusLeaving }
 
-// Phase returns what a node of this status writes under KeyPhase, "" for nothing.
+// Phase returns the text of the KeyPhase cell for a node with this status, such as "JOINING". It returns "" if the
+// status has no such text.
 func (s RingStatus) Phase() string {
 	return map[RingStatus]string{StatusBoot: "JOINING", StatusLeaving: "LEAVING", StatusLeft: "DECOMMISSIONED"}[s]
 }

@@ -13,7 +13,8 @@ const KeyTable = "table"
 // it.
 const KeyUnreached = "not reached"
 
-// PerhapsBack is the text of the KeyUnreached cell from the time on when no log would show the server's return.
+// PerhapsBack is the text of the KeyUnreached cell once the logs can no longer show whether the unreachable server has
+// come back.
 const PerhapsBack = "no log tells whether it is back"
 
 // KeyDropped is the key of a cell in a tablet's group which says that the tablet was dropped. Some of its replicas may
@@ -30,21 +31,22 @@ const FetchLabel = "fetch "
 // CopyFailedNote is the note with which a simulated server gives up a copy of the tablet that is the event's group.
 const CopyFailedNote = "the copy has failed"
 
-// These are the endings of the notes with which a tablet's leader changes its assessment of a replica. Each note begins
-// with the name of the replica's server.
+// A tablet's leader writes a note when it starts to consider a replica failed, or healthy again. The note is the name
+// of the replica's server, followed by one of these texts.
 const (
 	ConsideredFailedNote  = " is considered failed"
 	ConsideredHealthyNote = " is considered healthy"
 )
 
-// KnownFromDisk is the text of a Server cell while the master has had no heartbeat from that server.
+// KnownFromDisk is the text of a master's Server cell for a tablet server that the master knows only from its own disk.
+// The master has had no heartbeat from that server yet.
 const KnownFromDisk = "known from disk"
 
 // TableOf is the table of a tablet: "1 of 12 tablets of orders", or "a tablet of orders" if their number is not known.
 type TableOf struct {
 	Name    string
 	Tablets int // Tablets is the table's number of tablets, or 0 if it is not known.
-	// Incomplete is true if one of the table's tablets could have been unhealthy without the logs showing it.
+	// Incomplete is true if the logs cover the table only in part, so that they could have missed an unhealthy tablet.
 	Incomplete bool
 }
 

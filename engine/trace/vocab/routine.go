@@ -7,7 +7,8 @@ import (
 	"tabletop/engine/trace/label"
 )
 
-// The labels of requests that only prepare another one.
+// These are the labels of requests that only prepare the real request, for example by opening a connection or by
+// finding the leader.
 const (
 	HandshakeLabel = "negotiate"
 	IdentityLabel  = "who are you?" // The answer to this request is a uuid.
@@ -20,7 +21,7 @@ const NotYetLabel = "not yet"
 // Routine classifies the messages that only keep a cluster running. An answer has the same class as its request.
 type Routine uint8
 
-// The kinds of routine.
+// These are the classes of routine messages. NotRoutine stands for every other message.
 const (
 	NotRoutine Routine = iota
 	Handshake

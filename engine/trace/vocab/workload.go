@@ -15,8 +15,9 @@ func FromWorkload(t *trace.Trace, id trace.EventID) bool {
 	return ok
 }
 
-// WorkloadOf returns the workload that made an Invoke, and false for any other event. A trace that was read from a file
-// has no annotations, so in such a trace only the writes of a Kudu workload are recognized.
+// WorkloadOf returns the workload that made the request of an Invoke event. It reports false for a user's request, and
+// for any other kind of event. A trace that was read from a file has no annotations, so there it recognizes only the
+// writes of a Kudu workload.
 func WorkloadOf(t *trace.Trace, invoke trace.EventID) (Workload, bool) {
 	if invoke == trace.NoEvent || t.Events[invoke].Kind != trace.Invoke {
 		return Workload{}, false

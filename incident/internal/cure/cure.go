@@ -1,5 +1,5 @@
-// Package cure simulates the changes that are relevant to an incident. It judges each by its effect on clients: their
-// time without service, and their wrong answers.
+// Package cure simulates changes to a cluster that might have helped in an incident, such as a longer timeout. It
+// judges each change by its effect on clients: their time without service, and their wrong answers.
 package cure
 
 import (
@@ -10,7 +10,8 @@ import (
 	"tabletop/incident/internal/sample"
 )
 
-// Cure is a row of the table of what would have helped. The first row is the cluster as it was. All figures are simulated.
+// Cure holds the simulated results of one change to the cluster, such as a longer timeout. It is a row in the table of
+// what would have helped. The first row of that table describes the unchanged cluster.
 type Cure struct {
 	Variant string // the id of the scene's variant that has this change
 	Change  string
@@ -22,14 +23,16 @@ type Cure struct {
 	// The figures after them are medians over all runs.
 	LeaderLost, WrongAnswers int
 	Elections, Failed        int
-	Slow                     int // the requests that failed or took over a second; only for assumed clients
-	Leaderless               trace.Time
-	EndsLeaderless           bool
-	Tablets                  TabletFigures
-	Effect                   Effect // empty in the first row
+	// Slow counts the requests that failed or took over a second. It is set only if the clients are made up, and not
+	// recorded.
+	Slow           int
+	Leaderless     trace.Time
+	EndsLeaderless bool
+	Tablets        TabletFigures
+	Effect         Effect // empty in the first row
 
-	// Service has the medians of the times without service. In the first row they are those of the runs that come
-	// closest to the recording.
+	// Service says how long clients were without service, as medians over the runs. For the unchanged cluster, only the
+	// runs that come closest to the recording are used.
 	Service sample.Service
 	// Why explains in sentences what the change makes better and worse, and what that depends on. It may be empty for
 	// NoChange.
@@ -69,12 +72,14 @@ func typicalService(runs []sample.Run) sample.Service {
 	}
 }
 
-// TabletFigures say how many tablets were unavailable or lacked a replica in a cure's runs, and for how long.
+// TabletFigures say how many tablets were unavailable or lacked a replica, and for how long, in the simulated runs of
+// one change.
 type TabletFigures struct {
 	Outages int // the number of runs in which any tablet was unavailable
 	// Fewest and Most are the smallest and the largest number of unavailable tablets in any one run.
 	Fewest, Most int
-	// Unavailable and Short are the longest time that one tablet was unavailable or lacked a replica, in the median run.
+	// Unavailable is the longest time for which any tablet was unavailable, and Short the longest for which any lacked
+	// a replica. Both are medians over the runs.
 	Unavailable, Short recorded.Stretch
 	// UnavailableTime and ShortTime add up those times over all tablets, and are averages over the runs.
 	UnavailableTime, ShortTime trace.Time

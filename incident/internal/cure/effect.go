@@ -12,17 +12,19 @@ import (
 	"tabletop/scenes/impact"
 )
 
-// Effect is what a change does, compared with the cluster as it was.
+// Effect says whether a change to the cluster helps or hurts, compared with the unchanged cluster.
 type Effect string
 
 // These are the effects, from the best to the worst.
 const (
-	// Helps means that the change reduces every harm that the report's headline names, and makes nothing worse.
+	// Helps means that the change reduces all of the incident's main harms, and makes nothing worse. The main harms are
+	// those that the report's headline names.
 	Helps Effect = "helps"
-	// HelpsPartly means that the change reduces a harm of the headline, but much of that harm or of another remains.
+	// HelpsPartly means that the change reduces one of the incident's main harms, but much of that harm or of another
+	// main harm remains.
 	HelpsPartly Effect = "helps partly"
-	// HelpsThisTime replaces Helps and HelpsPartly for a longer timeout, which helps only because it outlasts this
-	// particular fault.
+	// HelpsThisTime means that a longer timeout helps, but only because it outlasts this particular fault. Such a
+	// change gets this effect instead of Helps or HelpsPartly.
 	HelpsThisTime Effect = "helps this time"
 	// Depends means that the change helps in the main simulation, but not under another interpretation that the logs
 	// allow.
@@ -31,7 +33,7 @@ const (
 	TradeOff Effect = "trade-off"
 	// TooRare means that the number of wrong answers differs, but they are too few to rule out chance.
 	TooRare Effect = "too rare to tell"
-	// MissesHeadline means that the change reduces only harms which the headline does not name.
+	// MissesHeadline means that the change reduces only side harms, and none that the report's headline names.
 	MissesHeadline Effect = "misses the main harm"
 	NoChange       Effect = "no change"
 	Worse          Effect = "worse"
@@ -53,11 +55,12 @@ type comparison struct {
 	was, now Cure
 }
 
-// verdict is the effect of a change, with the harms grouped by what the change does to them.
+// verdict is the result of judging a change. It has the overall effect, and says which harms the change reduces,
+// increases or leaves.
 type verdict struct {
 	effect             Effect
 	reduced, increased recorded.Harms
-	remaining          recorded.Harms // the harms of the headline that largely remain
+	remaining          recorded.Harms // remaining has the incident's main harms that largely remain with the change.
 }
 
 // judge decides the effect of the change.
@@ -103,12 +106,13 @@ func (c comparison) judge() verdict {
 	return v
 }
 
-// headline returns the harms that a cure must reduce: those that the report names and the simulation also shows. If
-// there are none, for example when the logs show only an election, every harm in the simulation counts.
+// headline returns the incident's main harms, which a change must reduce to count as helpful. They are the harms that
+// the report's headline names and the simulation also shows. If there are none, for example when the logs show only an
+// election, the harms in the simulation count instead.
 func (c comparison) headline() recorded.Harms {
 	named, shown := c.in.Headline, c.shown()
-	// Without tablets, Kudu's failed requests were requests to the masters, which the simulation counts as an outage of
-	// the cluster.
+	// If a Kudu scene has no tablets, the failed requests were requests to the masters. The simulation counts those as
+	// an outage of the whole cluster.
 	if !c.in.KeyValue && !c.in.HasTablets() && named&recorded.ClientOutage != 0 {
 		named |= recorded.ClusterOutage
 	}
@@ -157,9 +161,9 @@ func (c comparison) direction(harm recorded.Harms) int {
 	return cmp.Or(atEnd, compareTimes(c.now.Tablets.Short.Length, c.was.Tablets.Short.Length, c.slack()))
 }
 
-// slack returns how much two times may differ and still count as equal. A tablet's writes wait for an election only if
-// its leader happens to be on a failed server. So with tablets, a difference of a whole election is attributed to
-// chance.
+// slack returns how much two outage times may differ and still count as equal. In a scene with tablets it allows for a
+// whole election. That is because a tablet needs an election only if its leader happens to be on a failed server, which
+// is a matter of chance.
 func (c comparison) slack() trace.Time {
 	if c.in.HasTablets() {
 		return 2 * c.in.ElectionTimeout()
@@ -186,8 +190,9 @@ func compareStretches(now, was recorded.Stretch, slack trace.Time) int {
 	return compareTimes(now.Length, was.Length, slack)
 }
 
-// leavesMuch reports whether much of a harm remains although the change reduces it. That means more than half of it, or
-// for tablets that any is still unavailable or ends without a replica.
+// leavesMuch reports whether much of a harm remains although the change reduces it. In general "much" means more than
+// half. For unavailable tablets it means that any run still has one. For under-replication it means that the median run
+// ends with a replica missing.
 func (c comparison) leavesMuch(harm recorded.Harms) bool {
 	was, now := c.was.Service, c.now.Service
 	switch {

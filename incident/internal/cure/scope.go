@@ -26,8 +26,8 @@ func Scope(in *recorded.Incident) string {
 	return strings.Join(sentences, " ")
 }
 
-// Caveat describes the assumed clients whose requests the cures count. It is empty if the scene plays the recorded
-// clients.
+// Caveat returns a warning that the simulated figures come from made-up clients, with a description of those clients.
+// It is empty if the scene repeats the recorded clients.
 func Caveat(in *recorded.Incident) string {
 	const counted = " A client counts as not served from a request that fails or takes over half a second, " +
 		"until its next success."

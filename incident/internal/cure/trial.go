@@ -11,7 +11,8 @@ import (
 	"tabletop/scenes/impact"
 )
 
-// MostRuns limits the runs of one change. It is reached only if wrong answers are too rare to judge with fewer runs.
+// MostRuns limits how many times one change to the cluster is simulated. The limit is reached only if wrong answers are
+// too rare to judge with fewer runs.
 const MostRuns = 1000
 
 // Trial simulates the changes that are relevant to an incident.
@@ -50,15 +51,15 @@ func runsOf(change remedy.Change, seeds int) int {
 	return seeds
 }
 
-// seedsOfReading returns how many seeds are run for each alternative reading of the incident. That is fewer than for
-// the table, because a reading only has to confirm a clear effect.
+// seedsOfReading returns how many seeds are run for each alternative interpretation of the logs. It is about a third of
+// the usual number, because these runs only have to confirm an effect that is already clear.
 func (t *Trial) seedsOfReading() int {
 	const least = 4
 	return max(t.seeds/3, min(t.seeds, least))
 }
 
-// Run returns the row of the unchanged cluster, followed by the cures from best to worst. The scene must fit its
-// incident.
+// Run simulates each change. It returns the results of the unchanged cluster, followed by those of the changes from
+// best to worst. Call it only if judged.Fit is good.
 func (t *Trial) Run(judged *fit.Judged) ([]Cure, error) {
 	simulator := sample.Simulator{Incident: t.in, Scene: judged.Scene, Progress: t.progress}
 	unchanged, err := t.adaptToWrongAnswers(simulator, judged.Runs)
@@ -86,7 +87,7 @@ func (t *Trial) Run(judged *fit.Judged) ([]Cure, error) {
 	return cures, nil
 }
 
-// withoutCure returns the row of the cluster as it was.
+// withoutCure returns the results of the unchanged cluster, which are the first row in the table of changes.
 func (t *Trial) withoutCure(in *recorded.Incident, runs []sample.Run, judged *fit.Judged) Cure {
 	was := newCure(in, t.changes[0], runs)
 	was.Service = typicalService(judged.Closest(runs))
@@ -111,8 +112,8 @@ func (t *Trial) adaptToWrongAnswers(simulator sample.Simulator, runs []sample.Ru
 	return runs, nil
 }
 
-// confirm reruns the helpful cures under an alternative reading of the incident. A cure that does not help there gets
-// the effect Depends.
+// confirm simulates the helpful changes again, under an alternative interpretation of the logs. If a change does not
+// help there, its entry in cures gets the effect Depends.
 func (t *Trial) confirm(cures []Cure, reading recorded.Reading, judged *fit.Judged) error {
 	if !slices.ContainsFunc(cures, func(c Cure) bool { return c.Effect.helps() }) {
 		return nil

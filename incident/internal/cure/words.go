@@ -11,7 +11,8 @@ import (
 	"tabletop/incident/internal/recorded"
 )
 
-// Figures returns the simulated figures of some cures, a row for each. A column that is 0 throughout is left out.
+// Figures returns a table of simulation results, with a row for each entry of cures. It leaves out any column that is 0
+// in every row.
 func Figures(cures []Cure, ofEtcd bool) format.Table {
 	t := format.Table{Rows: make([][]string, len(cures))}
 	column := func(head string, isShown func(Cure) bool, cell func(Cure) string) {
@@ -60,7 +61,8 @@ func unavailableTablets(c Cure) string {
 	return fmt.Sprintf("%d to %d", f.Fewest, f.Most)
 }
 
-// explain describes how a change affects each harm, and which harms of the headline it does not reduce.
+// explain returns sentences that say which harms a change reduces or increases, and which of the incident's main harms
+// it does not reduce.
 func (c comparison) explain(v verdict) string {
 	if v.effect == NoChange {
 		return c.whyClientsGainNothing()

@@ -26,8 +26,8 @@ func (t Timers) Valid() bool {
 		t.Election >= LeastBeats*t.Heartbeat && t.Election <= LongestElection
 }
 
-// WithElection returns the timers with a different election timeout. It shortens the heartbeat interval if necessary,
-// so that the timeout spans as many intervals as before, or ten if it spanned more. The result may not be Valid.
+// WithElection returns the timers with a different election timeout. For a shorter timeout it may shorten the heartbeat
+// interval too, to keep the ratio between the two. A ratio above ten may drop to ten. The result is not always Valid.
 func (t Timers) WithElection(timeout trace.Time) Timers {
 	timeout -= timeout % millisecond
 	beat := timeout / min(DefaultBeats, max(LeastBeats, t.Election/t.Heartbeat))

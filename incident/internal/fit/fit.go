@@ -10,7 +10,7 @@ import (
 	"tabletop/incident/internal/format"
 )
 
-// Fit says how well the scene's default variant reproduces what was logged.
+// Fit says how well the simulation of the unchanged cluster reproduces what was logged.
 type Fit struct {
 	Finding   string // the logged finding, in words
 	Shown     int    // the number of seeds whose run shows that finding
@@ -38,10 +38,12 @@ type Observation struct {
 	Holds     int     `json:"holds"`     // the number of runs that come close to the recording
 	Runs      int     `json:"runs"`
 	Verdict   Verdict `json:"verdict"`
-	Decisive  bool    `json:"decisive"` // The fit cannot be good if this observation differs.
+	// Decisive is set if a mismatch in this observation alone makes the whole fit poor.
+	Decisive bool `json:"decisive"`
 }
 
-// matchesRarely reports whether the observation matches, but in fewer than half of the runs.
+// matchesRarely reports whether the observation's verdict is Matches although fewer than half of the runs come close to
+// the recording.
 func (o Observation) matchesRarely() bool { return o.Verdict == Matches && 2*o.Holds < o.Runs }
 
 // Verdict says whether an observation supports the scene.
@@ -63,9 +65,9 @@ func (f Fit) count(v Verdict) (n int) {
 	return n
 }
 
-// Good reports whether the scene is close enough to the recording to judge cures by. At least one observation must
-// match, and at least three must match for each one that differs. No decisive observation may differ, such as what
-// clients experienced or whether candidates were heard.
+// Good reports whether the simulation is close enough to the recording to be used for judging changes to the cluster.
+// At least one observation must match, and at least three must match for each one that differs. No observation that is
+// marked Decisive may differ, such as the clients' failed requests.
 func (f Fit) Good() bool {
 	return f.count(Matches) > 0 && !f.isContradicted()
 }

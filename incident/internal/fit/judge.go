@@ -19,7 +19,8 @@ type Judged struct {
 	Choice scenefile.Choice
 	Scene  *scenes.Scene
 	Runs   []sample.Run // the runs of the unchanged cluster
-	Goal   string       // the condition that those runs were checked against
+	// Goal is the condition, in the syntax of scenes, that a run meets if it shows the logged problem.
+	Goal string
 
 	in      comparer
 	samples []scenes.Sample // how far each of those runs is from the recording
@@ -36,8 +37,8 @@ func Judge(incident *recorded.Incident, seeds int, progress *sample.Progress) (*
 	asRecorded := remedy.Change{ID: remedy.AsRecorded}
 	goal, finding := scenefile.Expectation(incident)
 	if in.KeyValue && in.HasVerb("partition", "split") {
-		// This condition is always true. Because it is about messages, it makes the runs record them, which
-		// Observed.Heard needs.
+		// The added condition is always true. It is there because a run records its messages only if a condition
+		// mentions messages, and Observed.Heard is counted from them.
 		goal += " and not received " + in.Members[0].Name + " nothing since start"
 	}
 	runs, err := sample.Simulator{Incident: incident, Scene: scene, Progress: progress}.Runs(asRecorded, goal, seeds)
@@ -94,14 +95,14 @@ func (j *Judged) Closest(runs []sample.Run) (closest []sample.Run) {
 	return closest
 }
 
-// missedBy counts the measures by which a run is not close to the recording.
+// missedBy counts the comparisons in which a run differs too much from the recording.
 func missedBy(run sample.Run, measures []measure) int {
 	return len(slices.DeleteFunc(slices.Clone(measures), func(m measure) bool { return m.close(run) }))
 }
 
-// Admits reports whether the runs of an alternative reading of the incident come close enough to the recording. Unlike
-// Good, it only requires that they do not contradict the recording, because the main reading has already confirmed the
-// scene.
+// Admits reports whether runs that simulate an alternative interpretation of the logs are consistent with the
+// recording. Unlike Fit.Good, it does not require any observation to match, because the runs of the main interpretation
+// have already confirmed the scene.
 func (j *Judged) Admits(runs []sample.Run) bool {
 	return !Fit{Judged: j.in.judge(j.in.measures(j.Choice), runs, nil)}.isContradicted()
 }

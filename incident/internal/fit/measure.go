@@ -18,8 +18,10 @@ type comparer struct{ *recorded.Incident }
 
 // measure is one way to compare a run with the recording.
 type measure struct {
-	what     string
-	recorded string // the recorded value as the report words it; if empty, describe is used
+	what string
+	// recorded is the real cluster's value in the report's words. If it is empty, the function describe words that
+	// value.
+	recorded string
 	close    func(o sample.Run) bool
 	describe func(runs []sample.Run) string // returns the typical value of some runs, as text
 	decisive bool
@@ -98,8 +100,9 @@ func (in comparer) measures(c scenefile.Choice) (all []measure) {
 	return all
 }
 
-// timeWithoutLeader returns the measure of the time without a leader, and whether it can be compared. It uses the
-// report's figure if there is one, and otherwise what the recording shows.
+// timeWithoutLeader returns the comparison of the time without a leader, and whether the logs allow that comparison. It
+// uses the report's figure if there is one and the incident has no network cut. Otherwise it uses the time that was
+// measured in the trace.
 func (in comparer) timeWithoutLeader() (measure, bool) {
 	const what, percent = "time without a leader", 50
 	// Logs date the start of a fault only to within about an election timeout, and etcd 3.4 logs elections in whole
@@ -122,9 +125,9 @@ func (in comparer) timeWithoutLeader() (measure, bool) {
 	}, was.Leader && was.Uncut
 }
 
-// failedRequests returns the measure of the failed requests at each member. Members that neither led nor had a fault
-// are interchangeable, because any of them may win an election. Their counts are therefore compared in sorted order. If
-// faults follow the leader's role, all members are interchangeable.
+// failedRequests returns the comparison of the number of failed requests at each member. Members that neither led nor
+// had a fault are interchangeable, because any of them may win an election. Their counts are therefore compared in
+// sorted order. If the scene picks the victims of faults by role (c.ByRole), all members are interchangeable.
 func (in comparer) failedRequests(c scenefile.Choice) measure {
 	var alike []int
 	for i, l := range in.Workloads {

@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	trialSeeds = 100 // the seeds that are tried for each choice that the logs leave open
-	finalists  = 8   // how many of the best seeds are run in all variants
+	trialSeeds = 100 // trialSeeds is how many seeds are tried when searching for a run that matches the recording.
+	finalists  = 8   // finalists is how many of the best-matching seeds are then run in every variant of the scene.
 )
 
 // Text writes the scene, with a seed whose run comes closest to the recording.
@@ -20,7 +20,7 @@ func (j *Judged) Text() (string, error) {
 	in, choice, samples := j.in, j.Choice, slices.Clone(j.samples)
 	byDeviation := func(a, b scenes.Sample) int { return in.deviation(a) - in.deviation(b) }
 	slices.SortStableFunc(samples, func(a, b scenes.Sample) int { return cmp.Or(a.Failed-b.Failed, byDeviation(a, b)) })
-	// Long runs are too slow to repeat, and their observations are enough to pick a seed.
+	// If runs are long, running the seeds again would be too slow. Take the seed that has matched best so far.
 	if scenefile.HasLongRuns(in.Incident) {
 		samples = samples[:1]
 	} else {
@@ -42,9 +42,9 @@ func (j *Judged) Text() (string, error) {
 	return scenefile.Write(in.Incident, choice), nil
 }
 
-// deviation scores how far a run is from the recording. A fault that could not be repeated weighs most, and a missing
-// finding next. If the incident comes from a simulated run, its faults are known exactly, so a fault that hits a
-// different node also counts as not repeated.
+// deviation scores how far a run is from the recording, with 0 for a match. A command that the simulator refused weighs
+// most, and a failed expectation next. If the incident itself comes from a simulated run, its faults are known exactly.
+// A fault that hits a different node then weighs as much as a refused command.
 func (in comparer) deviation(s scenes.Sample) int {
 	if in.Simulated && !in.hitsLoggedNodes(s) {
 		s.Refused++
@@ -65,12 +65,13 @@ func (in comparer) hitsLoggedNodes(s scenes.Sample) bool {
 	return slices.Equal(s.Hit, logged)
 }
 
-// calibrate makes the choices that the logs leave open: the machine's speed, and whether faults follow roles or names.
-// It takes the first choice for which some seed matches the recording completely, or else the closest one.
+// calibrate chooses two things that the logs leave open: the machine's speed, and whether the scene picks the victim of
+// a fault by its role or by its name. It takes the first combination for which some seed matches the recording
+// completely, or else the closest one. If runs are long, it chooses by a rule instead of trying.
 func (in comparer) calibrate() (best scenefile.Choice, scene *scenes.Scene, err error) {
 	if scenefile.HasLongRuns(in.Incident) {
-		// Faults of a link or a disk stay with their machine. Other faults follow the leader's role, if the recording
-		// shows a fault that hit a later leader.
+		// Pick the victims of faults by role if the recording shows a fault that hit a leader other than the first. But
+		// a fault of a link or a disk belongs to one machine, so with such faults pick them by name.
 		best = scenefile.Choice{Machine: "idle", ByRole: !in.HasVerb("partition", recorded.SlowDisk) &&
 			slices.ContainsFunc(in.Causes, func(c recorded.Cause) bool { return c.HitsLeader() && c.Leads != in.Leader })}
 		scene, err = scenefile.Parse(in.Incident, best)
@@ -101,8 +102,9 @@ func (in comparer) calibrate() (best scenefile.Choice, scene *scenes.Scene, err 
 	return best, scene, nil
 }
 
-// chooseSeed prefers the seeds in which the faults hit the logged nodes. Among those it takes the seed with which most
-// variants still show the finding, so that no variant looks like a cure by luck.
+// chooseSeed picks the scene's seed from the samples, and stores it in c. It prefers seeds in which the faults hit the
+// same nodes as in the logs. Among those it takes the seed with which the most variants still show the logged problem,
+// so that no change seems to help just by luck.
 func (in comparer) chooseSeed(c *scenefile.Choice, scene *scenes.Scene, samples []scenes.Sample) error {
 	same := slices.DeleteFunc(slices.Clone(samples), func(s scenes.Sample) bool { return !in.hitsLoggedNodes(s) })
 	if len(same) > 0 {
@@ -121,9 +123,9 @@ func (in comparer) chooseSeed(c *scenefile.Choice, scene *scenes.Scene, samples 
 	return nil
 }
 
-// runVariants runs every variant with one seed. It returns the choice with each variant's outcome filled in, and the
-// number of variants that show the finding. The default variant keeps all its claims, even those that fail, so that a
-// reader sees where the simulation departs from the recording.
+// runVariants runs every variant of the scene with one seed. It returns a copy of c with each variant's outcome filled
+// in, and the number of variants that show the logged problem. The default variant keeps all its stops and
+// expectations, even those that fail, so that a reader sees where the simulation departs from the recording.
 func (in comparer) runVariants(
 	c scenefile.Choice, scene *scenes.Scene, seed uint64,
 ) (tried scenefile.Choice, showing int, err error) {

@@ -13,9 +13,9 @@ import (
 	"tabletop/replay/report"
 )
 
-// lastedAs returns a measure that compares a simulated duration with a reported loss. If the loss lasts until the logs
-// end, the simulated one must last until the run ends. Otherwise it must be close to some duration within the loss's
-// bounds.
+// lastedAs returns a comparison between a simulated duration and an outage that the report states (loss). If that
+// outage lasts until the logs end, the simulated one must last until the run ends. Otherwise the simulated duration
+// must be close to the range that the report gives.
 func lastedAs(what string, loss report.Loss, of func(sample.Run) recorded.Stretch, percent, slack trace.Time) measure {
 	if !loss.Open {
 		what += " (to within " + format.Seconds(max(slack, max(loss.LeastUS, loss.MostUS)*percent/100)) + ")"
@@ -52,14 +52,16 @@ func (in comparer) tabletMeasures() []measure {
 	return all
 }
 
-// canCompare reports whether the duration of a loss can be compared with the simulation. It cannot if the scene may
-// have shortened that time, unless the loss never ended.
+// canCompare reports whether the duration of a reported outage can be compared with the simulation. A scene shortens
+// long waits. So the comparison is valid only if this scene shortened none, if the outage is too short to contain one,
+// or if the outage never ended.
 func (in comparer) canCompare(loss report.Loss) bool {
 	return in.Recording.Uncut || loss.Open || max(loss.LeastUS, loss.MostUS) < in.LongestGap()
 }
 
-// sameTablets returns the measure of which tablets had the given health as their worst. The parameter reported is the
-// report's count of such tablets. Up to a quarter of them may differ, because Kudu places new replicas at random.
+// sameTablets returns a comparison of which tablets sank to the given health, and no lower, in a run and in the
+// recording. Up to a quarter of them may differ, because Kudu places new replicas at random. The parameter reported is
+// the report's count of such tablets.
 func (in comparer) sameTablets(health query.Health, reported int) measure {
 	affected := in.Recording.TabletsThatWere(health)
 	count := strconv.Itoa(reported)

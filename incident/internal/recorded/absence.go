@@ -63,8 +63,8 @@ func MostAbsent(all []Absence) (most int) {
 	return most
 }
 
-// Overtaken looks for an absence that was still in progress, and had lasted for atLeast, when another began. It returns
-// the first such pair.
+// Overtaken looks for two overlapping absences, of which the second began at least atLeast after the first. It returns
+// the earliest such pair.
 func Overtaken(all []Absence, atLeast trace.Time) (first, next Absence, found bool) {
 	for i, first := range all {
 		for _, next := range all[i+1:] {
@@ -83,7 +83,8 @@ func (in *Incident) StallsLeader() bool {
 	})
 }
 
-// TouchesMembers reports whether any of the incident's own faults hits a Kudu master or an etcd member.
+// TouchesMembers reports whether a fault hits a Kudu master or an etcd member. It ignores faults that belong to another
+// incident (see Cause.Aside).
 func (in *Incident) TouchesMembers() bool {
 	return slices.ContainsFunc(in.Causes, func(c Cause) bool {
 		return !c.Aside && slices.ContainsFunc(c.Nodes, func(n string) bool { return HasNode(in.Members, n) })

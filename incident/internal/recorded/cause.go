@@ -123,7 +123,8 @@ func parts(cause report.Cause) []report.Cause {
 	return []report.Cause{cause}
 }
 
-// faultsOf returns the commands that begin and end one span of a cause.
+// faultsOf returns the actions that begin and end a reported fault, such as a crash and a restart. The span s is one
+// interval in which that fault was in force.
 func (c *reportReader) faultsOf(cause report.Cause, s report.Span) (all []fault) {
 	source, nodes := Inferred, c.nodes(cause.Nodes...)
 	if cause.Evidence == report.Stated {
@@ -137,12 +138,13 @@ func (c *reportReader) faultsOf(cause report.Cause, s report.Span) (all []fault)
 		if undo == "heal" {
 			nodes = nil
 		}
-		// If the logs do not show the fault's end, it ends when they last show it. Only a crashed or paused process
-		// stays that way.
+		// If the logs do not show the fault's end, the scene ends the fault at the last time that they show it. A crash
+		// or a pause without a logged end is different: it is never undone.
 		if !s.Open || verb != "crash" && verb != "pause" {
 			end := fault{at: max(from+1000, c.at(s.To)), verb: undo, nodes: nodes, source: source,
 				uncertainty: c.uncertaintyOfEnd(cause, s)}
-			if undo == "restart" && s.ToBound == "" { // A process logs its start, even if its end had to be inferred.
+			// A process logs its own start, so a restart counts as logged even if the crash before it was inferred.
+			if undo == "restart" && s.ToBound == "" {
 				end.source = Logged
 			}
 			all = append(all, end)

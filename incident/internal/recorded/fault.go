@@ -12,15 +12,15 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// fault is an action on nodes or links, timed by the trace. The action that undoes a fault is also a fault, and has the
-// same from and until.
+// fault is an action on nodes or links, such as a crash, at a time of the trace. An action that undoes a fault, such as
+// a restart, has this type too. Both actions of such a pair have the same from and until.
 type fault struct {
 	at          trace.Time
 	verb, value string
 	nodes       []trace.NodeID
 	source      Source
-	bound       trace.Time // the largest possible error of at
-	moved       trace.Time // how much earlier than its estimate a pause has been placed
+	bound       trace.Time // bound is how far the true time may be from the time in the field at.
+	moved       trace.Time // moved is how much earlier than the report's estimate the scene starts this pause.
 	from, until trace.Time // the interval in which the fault is in force
 	incident    int        // the number of its incident in the report, counting from 1
 	uncertainty uncertainty
@@ -163,8 +163,8 @@ func (r *reader) commanded(e trace.Event) (f fault) {
 	return f
 }
 
-// causesOf converts faults to causes, which use the scene's node names. A fault that began before the window is moved
-// to the window's start.
+// causesOf converts faults to causes, which use the scene's node names. A fault that began before the time window that
+// the scene covers is moved to the start of that window.
 func (r *reader) causesOf(faults []fault) (all []Cause) {
 	for _, f := range faults {
 		c := Cause{At: max(f.at, r.window.from), Verb: f.verb, Value: f.value, Source: f.source,

@@ -19,7 +19,7 @@ type TabletHarm struct {
 	Unavailable, Short Stretch
 }
 
-// Stretch is the length of time for which a condition held.
+// Stretch says how long a condition, such as an outage, lasted, and whether it still held at the end.
 type Stretch struct {
 	Length trace.Time
 	Open   bool // The condition still holds at the end.
@@ -135,7 +135,7 @@ func (o Observed) WorstHealth() (worst query.Health) {
 	return worst
 }
 
-// Loss returns the first of the report's losses that has one of the given kinds, and whether there is one.
+// Loss returns the first outage in r.Losses that has one of the given kinds, and whether there is one.
 func (r Recording) Loss(kinds ...report.OutageKind) (report.Loss, bool) {
 	i := slices.IndexFunc(r.Losses, func(l report.Loss) bool { return slices.Contains(kinds, l.Kind) })
 	if i < 0 {

@@ -22,7 +22,8 @@ func mastersRecovered(r *report.Report, cluster int) bool {
 	return states != nil && slices.ContainsFunc(r.AtEnd, isWell) && !slices.ContainsFunc(states.Nodes, mayBeAbsent)
 }
 
-// Harms is a set of the harms by which cures are judged.
+// Harms is a bit set of kinds of harm, such as wrong answers or an outage. A change to the cluster is judged by which
+// of them it reduces.
 type Harms uint8
 
 // These are the kinds of harm.

@@ -18,12 +18,14 @@ import (
 
 // Incident holds everything that a scene is made from. Its times count from the start of the scene.
 type Incident struct {
-	Number      int              // the incident's number in the report, from 1; 0 for a trace without a report
-	Kind        report.CauseKind // the kind of cause that the report gives
-	Etcd        bool             // The members use etcd's timers.
-	KeyValue    bool             // The members are etcd's, and not Kudu's masters.
-	Simulated   bool             // The trace comes from a simulated run, and not from logs.
-	Begins      trace.Time       // the time of the trace at which the scene starts
+	Number int              // the incident's number in the report, from 1; 0 for a trace without a report
+	Kind   report.CauseKind // the kind of cause that the report gives
+	// Etcd is set if the members use etcd's timers. Simulated Kudu masters can use them too, so see KeyValue for which
+	// system this is.
+	Etcd        bool
+	KeyValue    bool       // The members are etcd's, and not Kudu's masters.
+	Simulated   bool       // The trace comes from a simulated run, and not from logs.
+	Begins      trace.Time // the time of the trace at which the scene starts
 	End         trace.Time
 	Members     []Node
 	Servers     []Node     // the tablet servers; empty unless a fault hits one
@@ -44,7 +46,8 @@ type Incident struct {
 	Patience    trace.Time // how long a client waits for an answer
 	Remarks     map[Source][]string
 	Recording   Recording
-	IDs         map[string]string // the id in the trace for each name in the scene, except assumed clients
+	// IDs maps each node's name in the scene to its id in the trace. Made-up clients have no entry.
+	IDs map[string]string
 
 	// Headline has the harms that the report's headline names. It is empty for a trace without a report.
 	Headline Harms
@@ -74,7 +77,7 @@ func (in *Incident) WhoIsWho() string {
 // Source says whether a fact was logged, inferred or assumed, or is not modelled.
 type Source string
 
-// These are the sources. Their values are the headings in the scene's notes.
+// These are the values of Source. Each is also a heading in the notes of the scene file.
 const (
 	Logged     Source = "Logged"
 	Inferred   Source = "Inferred"
@@ -96,8 +99,8 @@ type Cause struct {
 	Planned, InMaintenance bool
 	// Silent is set if the node stopped answering for an unknown reason. The scene plays that as a pause.
 	Silent bool
-	// Aside is set for a master's fault that belongs to another incident. It is played only because tablets need a
-	// master to recover.
+	// Aside is set for a fault of a Kudu master that belongs to another incident. The scene includes that fault only
+	// because tablets cannot recover without a master.
 	Aside bool
 
 	// Recorded is the cause's time in the trace. In the scene two causes may be closer together, because the scene
@@ -133,7 +136,7 @@ type Options struct {
 	Stated replay.Configuration
 }
 
-// These errors say why nothing can be rehearsed. Find's other errors mean that the incident is too large.
+// These errors say why an incident cannot be simulated. Any other error from Find means that the incident is too large.
 var (
 	ErrSystem        = errors.New("only logs of Kudu's masters and of etcd can be rehearsed, and these show neither")
 	ErrNothing error = noFault{}

@@ -8,7 +8,8 @@ import (
 	"tabletop/engine/trace"
 )
 
-// leadership is the interval in which a member led a term that is higher than all earlier ones.
+// leadership is an interval in which one member was leader. It is recorded only if its term is higher than all earlier
+// ones.
 type leadership struct {
 	from, until trace.Time // until is when the leader stepped down, or the next was elected.
 	node        trace.NodeID
@@ -28,7 +29,8 @@ func (r *reader) readLeaderships() {
 		if len(recreations) > 0 && recreations[0].From <= at {
 			highest, recreations = 0, recreations[1:]
 		}
-		// The outline of a simulated run records no changes of fields, so its events have to be read as well.
+		// A simulated run may keep only its main events (see trace.NewOutline), without the changes of role and term.
+		// So read the Elected and StepDown events as well.
 		event := &t.Events[e]
 		changesRole := event.Kind == trace.Elected || event.Kind == trace.StepDown
 		if event.Prov == trace.Simulated && event.Group == r.group && changesRole {
@@ -90,11 +92,11 @@ func (r *reader) readEffects(f check.Finding, all []fault) {
 		Length: min(f.To, r.window.to) - max(f.From, r.window.from)}
 }
 
-// settled returns the time until which events count as effects of the window's faults. That can be after the window's
-// end, because an election takes time.
+// settled returns the time until which events count as effects of the scene's faults. That can be after the end of
+// r.window, because an election takes time.
 func (r *reader) settled(all []fault) trace.Time {
 	until := r.window.to
-	// The window of an incident with tablets already includes the time to settle.
+	// For an incident with tablets, r.window already includes the time that the cluster needs to recover.
 	if r.HasTablets() {
 		return until
 	}

@@ -28,7 +28,8 @@ func (in *Incident) Named() *Incident {
 			n := &(*nodes)[i]
 			name := cmp.Or(asWord(n.Was), n.Name)
 			member, isAtMember := strings.CutPrefix(n.Name, firstClient+"-")
-			if isAtMember && n.Was == "" { // An assumed client of etcd is named after its member.
+			// A made-up client of etcd has no name in the logs, so it is named after the member that it uses.
+			if isAtMember && n.Was == "" {
 				name = firstClient + "-" + names[member]
 			}
 			for taken[name] || reserved(name) {

@@ -11,8 +11,8 @@ import (
 	"tabletop/replay/report"
 )
 
-// Observed holds the effects of an incident, either in the recording or in a simulated run. The script commands none of
-// them.
+// Observed holds the effects of an incident, such as elections and failed requests, either in the recording or in a
+// simulated run. In a run they arise by themselves: the scene's script causes only the faults and the requests.
 type Observed struct {
 	Elections     int  // the number of elections won, including re-elections of the old leader
 	LeaderChanged bool // A different member became leader.
@@ -23,8 +23,8 @@ type Observed struct {
 	Leaderless     trace.Time
 	EndsLeaderless bool
 	Tablets        []TabletHarm // set only if the scene includes the recorded tablets
-	// Heard counts the campaigns that, during a network cut, reached a member which the cut does not name. This figure
-	// distinguishes one bad link from an isolated node.
+	// Heard counts the vote requests that got through during a network cut, to a member that the cut's command does not
+	// name. This figure distinguishes one bad link from an isolated node.
 	Heard        int
 	Failed       []int // the number of requests without a definite answer, for each client of the scene
 	WrongAnswers bool
@@ -41,8 +41,8 @@ const slowRequest = 1_000_000
 type Recording struct {
 	Observed
 	From, To trace.Time // the observed interval, in the scene's time
-	// Leader is set if the first leader is known. Votes is set if every member's log is present, and History if the
-	// clients' answers are. Uncut is set if the scene leaves out no time.
+	// Leader is set if the first leader is known. Votes is set if every member's log is present. History is set if the
+	// clients' answers were recorded. Uncut is set if the scene shortens none of the recording's waits.
 	Leader, Votes, History, Uncut bool
 	Losses                        []report.Loss // the outages as the report states them
 	Repaired                      bool          // The recording ends where an operator forced a repair.
@@ -56,8 +56,8 @@ func (o Observed) Failures() (n int) {
 	return n
 }
 
-// NeededElections counts the elections, plus one if another is due. Without that one, a change that only brings an
-// inevitable election forward would seem to cause it.
+// NeededElections counts the elections that were won, plus one if the last leader is gone and has no successor yet.
+// Without that extra one, a change that only makes an inevitable election happen sooner would seem to cause it.
 func (o Observed) NeededElections() int {
 	if o.ElectionDue {
 		return o.Elections + 1
@@ -148,10 +148,10 @@ func (r *reader) addedAgain(wipe fault, at trace.Time) bool {
 	})
 }
 
-// campaignsHeard counts the vote requests that got through during a network cut. For each candidate, it takes the count
-// of the one member outside the cut that received the most. In logs a request shows by its answer. In a run it shows by
-// its receipt, because raft does not answer a request that it ignores. The last election timeout of a cut is left out,
-// because TCP then delivers requests that had been waiting.
+// campaignsHeard counts the vote requests that got through during a network cut, to members that the cut's command does
+// not name. For each candidate it counts only the member that received the most. Logs show such a request by its
+// answer. A simulated run shows it by its receipt, because raft does not answer a request that it ignores. The last
+// election timeout of a cut is left out, because TCP then delivers requests that had been waiting.
 func (r *reader) campaignsHeard(w span, faults []fault) (sum int) {
 	bystander := func(e *trace.Event) bool {
 		return slices.ContainsFunc(faults, func(f fault) bool {

@@ -13,14 +13,16 @@ import (
 // it knows. The client "writer" writes rows when "client" is busy with recorded requests.
 const firstClient, connected, writer = "client", "connected", "writer"
 
-// FirstTable is the table that is created before the first fault. A recorded read opens this table, unless the scene
-// also has the write that the read should see.
+// FirstTable is the table that a Kudu scene creates before the first fault. The scene plays each recorded read as
+// opening a table. That is FirstTable, unless the scene also plays the write that the read should see.
 const FirstTable = "table-0"
 
 const (
 	longestPatience = 10e6
-	mostWrongReads  = 6  // the most reads with a wrong answer that a scene repeats
-	mostOthers      = 12 // the most further operations, apart from the writes that those reads missed
+	mostWrongReads  = 6 // the most reads with a wrong answer that a scene repeats
+	// mostOthers limits the other operations that a scene repeats. The reads with a wrong answer and the writes that
+	// they missed do not count towards it.
+	mostOthers = 12
 )
 
 // gotWrongAnswer reports whether an operation got a wrong answer.
@@ -40,7 +42,8 @@ func (r *reader) readOperations() {
 	within := slices.DeleteFunc(slices.Clone(r.ops), func(o trace.Operation) bool {
 		return o.Call < r.window.from || o.Call > r.window.to
 	})
-	// Requests are played as operations on the catalog, which say nothing about an incident that affects only tablets.
+	// The scene plays recorded requests as requests to the masters. It leaves them out if the incident affects only
+	// tablets, because they would show nothing.
 	hasRequests := len(within) > 0 && r.Leader != "" && (!r.HasTablets() || r.TouchesMembers())
 	r.Clients = []Node{{Name: firstClient}}
 	if hasRequests || !r.HasTablets() {
@@ -117,8 +120,8 @@ func spread(all []trace.Operation, most int) (some []trace.Operation) {
 	return some
 }
 
-// connectBefore adds a read by the client "connected", so that this client still has the old leader cached at the given
-// time. The read comes shortly before the fault of the leader that was replaced last.
+// connectBefore makes sure that the client named "connected" still has the old leader cached at the given time. For
+// that it adds a read by this client, shortly before the fault that hit the most recently replaced leader.
 func (r *reader) connectBefore(at trace.Time) {
 	const ahead = 300_000
 	replaced := r.window.from

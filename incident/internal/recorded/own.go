@@ -43,7 +43,8 @@ func (c *reportReader) ownWindow(all []fault, number int) span {
 	if states := c.report.StatesOf(c.cluster); states != nil {
 		c.end = max(c.end, c.at(states.To))
 	}
-	// If the logs end without a leader, extend the time so that a cure can hold an election.
+	// If the logs end without a leader, go on for longer, so that a simulated run with some change has time to elect
+	// one.
 	if loss, found := c.Recording.LossOfLeader(); found && loss.Open {
 		c.end = max(c.end, last+toSettle)
 	}
@@ -61,7 +62,7 @@ func (c *reportReader) ownWindow(all []fault, number int) span {
 	return w
 }
 
-// faultNoticed is how long before its reported start a fault may already affect the health of tablets.
+// faultNoticed is how much earlier than its reported start a fault may already have affected tablets, in microseconds.
 const faultNoticed = 1e6
 
 func (r *reader) touchesServers(faults []fault) bool {
@@ -70,8 +71,8 @@ func (r *reader) touchesServers(faults []fault) bool {
 	})
 }
 
-// ended reports whether a cause of unknown kind is known to have ended Kudu's processes. The logs then leave open only
-// whether that was a crash or a shutdown.
+// ended reports whether Kudu's processes certainly exited, although the report lists the cause as unknown. That is so
+// if the only possible explanations are a crash and a shutdown.
 func (c *reportReader) ended(cause report.Cause) bool {
 	ranOn := func(kind report.CauseKind) bool { return kind != report.CauseCrash && kind != report.CauseShutdown }
 	isUnknownInKudu := !c.KeyValue && cause.Kind == report.CauseUnknown

@@ -49,8 +49,8 @@ var errNoPlacement = refusal("the logs do not show on which servers the tablets 
 var errSomeTablets = refusal("the logs show only some of the tablets, and others may have been unavailable. " +
 	"Add the logs of all nodes, from their start")
 
-// mayHideOutage reports whether the logs may have missed an outage. That is so if the known tablets were only
-// under-replicated, but the logs may not show all tablets.
+// mayHideOutage reports whether a tablet could have been unavailable without the logs showing it. That is so if the
+// report found under-replicated tablets, but says that it may not have seen all tablets.
 func (r *reader) mayHideOutage() bool {
 	loss, found := r.Recording.Loss(report.OutageUnderReplicated)
 	return found && loss.AtLeast
@@ -159,7 +159,8 @@ func (r *reader) tabletsAtStart() (all int, known []recordedTablet) {
 		all++
 		voters := votersOf(status)
 		wanted := status.Wanted
-		// status.Wanted is the first replication factor that was logged, which may have been raised since.
+		// status.Wanted is the first replication factor that was logged, and the factor may have been raised since. So
+		// a larger, odd number of voters is taken as the current factor.
 		if len(voters)%2 == 1 {
 			wanted = max(wanted, len(voters))
 		}

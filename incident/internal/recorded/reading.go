@@ -55,9 +55,11 @@ func (in *Incident) Readings() (all []Reading) {
 	return all
 }
 
-// reinterpret changes a cause according to a kind of reading, and returns the nodes that the change concerns.
+// reinterpret changes the fault c to suit an alternative interpretation of the logs, for example from a pause to a
+// network cut. It returns the nodes whose fault is now different.
 func (in *Incident) reinterpret(c *Cause, kind ReadingKind) []string {
-	// If the logs show requests that failed, then clients did reach the server that was cut off.
+	// A Kudu server that was cut off from its peers may have been cut off from the clients too. That is ruled out if
+	// its logs show failed or slow requests, because then clients did reach it.
 	mayHaveLostClients := !in.KeyValue && !in.HurtRequests && c.Verb == verbs.Split && len(c.Nodes) == 1
 	switch {
 	case kind == SilenceWasCut && c.Silent && c.Verb == verbs.Pause:
@@ -75,8 +77,9 @@ func (in *Incident) reinterpret(c *Cause, kind ReadingKind) []string {
 	return nil
 }
 
-// timeIn returns the time of the cause with the given index under a kind of reading. A cause moves at most halfway
-// towards another cause of the same nodes, so their order is kept.
+// timeIn returns when in.Causes[index] happens under an alternative interpretation of the logs, such as that every
+// fault was as short as possible. A cause moves at most halfway towards another cause of the same nodes, so their order
+// is kept.
 func (in *Incident) timeIn(kind ReadingKind, index int) trace.Time {
 	const mostBeforeStart = 500_000 // The clients must be at work before the first fault.
 	c := in.Causes[index]

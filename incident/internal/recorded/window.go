@@ -11,10 +11,11 @@ import (
 
 // These durations limit the extent of a scene. They are in microseconds.
 const (
-	incidentGap = 3e6   // Faults that are closer together than this belong to one incident.
-	reach       = 60e6  // An incident extends at most this far on either side of its finding.
-	longestGap  = 30e6  // If only Kudu's masters run, a longer time without causes is shortened to this.
-	longest     = 600e6 // A scene may last at most this long, because it is run a thousand times.
+	incidentGap = 3e6  // Faults that are closer together than this belong to one incident.
+	reach       = 60e6 // An incident extends at most this far on either side of its finding.
+	// In a scene that has only Kudu's masters, a longer wait between two faults or requests is shortened to longestGap.
+	longestGap = 30e6
+	longest    = 600e6 // A scene may last at most this long, because it is run a thousand times.
 )
 
 // ServersRegistered is the time in a scene by which the tablet servers have registered with the first leader.
@@ -39,13 +40,14 @@ func (in *Incident) LongestGap() trace.Time {
 	return longestGap
 }
 
-// longestGapOfTablets leaves Kudu the time to give up on a server, even a paused one, and to copy its tablets.
+// longestGapOfTablets returns the longest wait between two faults that a scene with tablets keeps. It is long enough
+// for Kudu to give up on a server, even a paused one, and to copy that server's tablets.
 func longestGapOfTablets(consideredFailed, copyTime trace.Time) trace.Time {
 	return max(cmp.Or(consideredFailed, usualConsideredFailed), PausedCallTimeout) + copyTime + longestGap
 }
 
-// usualFaults limits the faults that are gathered around a finding. mostFaults limits the faults of any scene, even in
-// a window that the user has chosen.
+// usualFaults limits how many faults near the recorded problem a scene includes by default. mostFaults limits the
+// faults of any scene, even if the user has chosen its time range.
 const usualFaults, mostFaults = 24, 200
 
 // kindsBySeverity lists the kinds of finding that the engine can reproduce, the most severe first.
@@ -109,8 +111,8 @@ func (r *reader) within(all []fault, o Options) ([]fault, check.Finding) {
 	return faults, append(ranked, check.Finding{})[0]
 }
 
-// worstTime returns the span of the most severe finding that has a fault near it. Failing that, it returns the time of
-// the first fault of a leader, or else of any node.
+// worstTime returns the time span of the most severe finding that has a fault near it. If there is none, it returns the
+// time of the first fault that hit a leader, or else of the first fault.
 func (r *reader) worstTime(all []fault, ranked []check.Finding) span {
 	for _, f := range ranked[:min(len(ranked), 1000)] {
 		if slices.ContainsFunc(all, func(near fault) bool { return near.from <= f.To && near.until >= f.From-incidentGap }) {

@@ -27,8 +27,8 @@ const assumedPatience = 2e6
 // ReadIndex is the value of Incident.Read if a majority confirms each read.
 const ReadIndex = "read-index"
 
-// readWorkloads gives a workload to each member that had a recorded client. Without a client history every member gets
-// one, because a slow disk has no effect unless something is written.
+// readWorkloads adds a simulated client for each etcd member that had a recorded client. If no member had one, every
+// member gets a client, because a slow disk has no effect unless something is written.
 func (r *reader) readWorkloads(options Options) {
 	asked, usual := map[string][]trace.Operation{}, map[trace.NodeID]trace.NodeID{}
 	for i := range r.ops {

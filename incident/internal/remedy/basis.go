@@ -11,8 +11,8 @@ import (
 	"tabletop/replay"
 )
 
-// Basis states the version and the timers that the cures start from, and which of those are assumed because no log
-// gives them.
+// Basis returns sentences that state the software version and the timer settings of the simulated cluster before any
+// change. They also say which of those are assumed because no log gives them.
 func Basis(incident *recorded.Incident, cures []Change) string {
 	in := catalogue{incident}
 	changesRaft := func(c Change) bool {
@@ -50,8 +50,8 @@ func Basis(incident *recorded.Incident, cures []Change) string {
 	return strings.Join(append(sentences, "All "+node+"s need the same flags."), " ")
 }
 
-// basisOfTablets states the replacement delay and the copy time that the cures assume. It is empty if no cure depends
-// on them.
+// basisOfTablets returns sentences that state how long the simulated Kudu waits before it replaces a silent replica,
+// and how long a copy takes. It is empty if none of the given changes depends on those times.
 func (in catalogue) basisOfTablets(cures []Change) string {
 	if !slices.ContainsFunc(cures, func(v Change) bool { return v.ID == SpareServer || v.ID == EarlierReplacement }) {
 		return ""

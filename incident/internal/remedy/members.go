@@ -23,7 +23,7 @@ const mostVoters = 5
 // goodSync is the duration of a sync that etcd's documentation recommends as a limit, in microseconds.
 const goodSync = 10_000
 
-// MoveClient is the verb of a cause that switches a client of etcd to another member.
+// MoveClient is the Verb of a recorded.Cause that makes a client of etcd switch to another member.
 const MoveClient = "move-client"
 
 // keepsMajority reports whether a group still has a majority while some of its members are absent.
@@ -54,9 +54,9 @@ func (in catalogue) moreMembers() (Change, bool) {
 	return in.withPrecondition(change), bears
 }
 
-// withPrecondition removes the link from a change of Kudu's masters, and adds a warning, unless the logs end with
-// healthy masters. A change describes what would have helped before the incident, but a reader follows its link
-// afterwards. The procedures that add or replace a master can lose the catalog of a cluster that has not recovered.
+// withPrecondition guards a change that adds or replaces a Kudu master. Unless the logs end with healthy masters, it
+// removes the link to the procedure and adds a warning. The change would have helped before the incident, but a reader
+// would follow the link afterwards. On a cluster that has not recovered, the procedure can lose the catalog.
 func (in catalogue) withPrecondition(change Change) Change {
 	if !in.MastersRecovered {
 		change.Link = ""

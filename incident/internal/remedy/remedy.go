@@ -51,19 +51,23 @@ type Change struct {
 
 	// The remaining fields say how a scene plays the change.
 	Settings string
-	Price    string // the quantity that the scene measures as the change's cost, if any
-	// Causes replace the recorded causes, unless they are nil.
+	// Price names the quantity that the scene measures to show what the change costs, such as "failover". It may be
+	// empty.
+	Price string
+	// If Causes is not nil, the scene plays these faults and requests instead of the recorded ones.
 	Causes []recorded.Cause
-	// Postponed is a planned stop that is delayed until all other causes are over and the tablets are healthy.
+	// Postponed is a planned shutdown of a server that the change delays until all other faults are over and the
+	// tablets are healthy.
 	Postponed *recorded.Absence
 	// MoreMembers and MoreServers count the nodes that the change adds.
 	MoreMembers, MoreServers int
 	// Election is the change's election timeout, or 0 if it keeps the recorded one.
 	Election trace.Time
-	// ShowsAt is the time in the scene by which the change's effect shows. It is set only if that is after the last
-	// cause.
+	// ShowsAt is the time in the scene by which the change has had its effect. It is set only if that is later than the
+	// scene's last fault or request.
 	ShowsAt trace.Time
-	// ByChance is set if the master places replicas at random under this change, so that more runs are needed.
+	// ByChance is set if the result depends on where the master happens to place replicas. Such a change needs more
+	// runs.
 	ByChance bool
 }
 

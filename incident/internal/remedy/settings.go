@@ -11,12 +11,14 @@ import (
 	"tabletop/incident/internal/recorded"
 )
 
-// LinearizableGet is the verb that replaces a recorded serializable read of etcd in the change ReadIndex.
+// LinearizableGet is the verb of a linearizable read in etcd. The change ReadIndex uses it in place of each recorded
+// serializable read.
 const LinearizableGet = "linearizable-get"
 
 func (in catalogue) readChanges() []Change {
 	wrong := in.Recording.WrongAnswers || in.ExpectsWrongAnswer()
-	if !in.KeyValue && !in.Recording.History { // An assumed client may go on asking a leader that was replaced.
+	// Without recorded requests the scene makes up a client, which can get a wrong answer by asking a replaced leader.
+	if !in.KeyValue && !in.Recording.History {
 		wrong = in.Recording.LeaderChanged && in.StallsLeader() && !in.HasTablets()
 	}
 	index := Change{ID: ReadIndex, Settings: "read=read-index", Text: "A leader asks a majority before it answers a read.",

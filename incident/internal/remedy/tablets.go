@@ -17,8 +17,8 @@ func (in catalogue) allServersStop() bool {
 	return len(in.Servers) > 1 && recorded.MostAbsent(in.Absences(in.Servers)) == len(in.Servers)
 }
 
-// ReplicasIn returns the replication factor of a table in a variant. A cure raises the factor only for a table that had
-// an unavailable tablet.
+// ReplicasIn returns the replication factor that a table has in a variant of the scene. A variant that adds replicas
+// adds them only to tables that had an unavailable tablet.
 func ReplicasIn(variant string, table recorded.PlacedTable) int {
 	wasUnavailable := slices.ContainsFunc(table.Tablets, func(t recorded.PlacedTablet) bool {
 		return t.Worst == query.Unavailable
@@ -42,8 +42,8 @@ func (in catalogue) raisedFactors(variant string) (all []int) {
 
 func (in catalogue) moreReplicas() (Change, bool) { return in.withReplicas(MoreReplicas) }
 
-// noSingleReplicas proposes three replicas just for the tables that had one. It is offered only if MoreReplicas also
-// raises other tables, because it is then the cheaper choice.
+// noSingleReplicas proposes three replicas just for the tables that had one. It is relevant only if the change
+// MoreReplicas would add replicas to other tables too. Otherwise the two changes would be the same.
 func (in catalogue) noSingleReplicas() (Change, bool) {
 	v, bears := in.withReplicas(NoSingleReplicas)
 	return v, bears && len(in.raisedFactors(MoreReplicas)) > 1
@@ -98,7 +98,7 @@ func (in catalogue) raisedTables(variant string) string {
 	return strings.Join(names, ", ")
 }
 
-// withServers adds empty tablet servers to a cure that needs them.
+// withServers returns the change v, extended so that it also adds the given number of empty tablet servers.
 func (in catalogue) withServers(v Change, more int) Change {
 	v.Settings = strings.TrimSpace(fmt.Sprintf("%s tablet-servers=%d", v.Settings, len(in.Servers)+more))
 	v.MoreServers = more
@@ -229,8 +229,8 @@ func (in catalogue) untimelyStop() (recorded.Absence, bool) {
 	return all[i], true
 }
 
-// recoversFromOthers reports whether the stop ends and all tablets are healthy at the end of the recording. Only then
-// could a stop that waits for healthy tablets take place.
+// recoversFromOthers reports whether a planned shutdown could have waited until all tablets were healthy. That requires
+// that the server came back, and that all tablets are healthy at the end of the recording.
 func (in catalogue) recoversFromOthers(stop recorded.Absence) bool {
 	return stop.Until != recorded.Never && !in.Recording.Longest(query.UnderReplicated).Open
 }

@@ -12,7 +12,8 @@ import (
 type Run struct {
 	recorded.Observed
 	Service Service
-	Met     bool // The run ended with its goal met, if it had a goal.
+	// Met is set if the run met the condition that was passed to Simulator.Runs as its goal, if there was one.
+	Met bool
 }
 
 // Simulator runs the variants of an incident's scene.
@@ -46,16 +47,17 @@ func (s Simulator) Runs(change remedy.Change, goal string, seeds int) ([]Run, er
 	return runs, nil
 }
 
-// Affordable returns how many runs of each variant are fast enough for a browser. The cost of a run grows with its
-// length and its number of clients.
+// Affordable returns how many times each variant of the scene can be simulated in a time that is acceptable in a
+// browser. The cost of a run grows with its length and its number of clients.
 func Affordable(in *recorded.Incident) int {
 	length := scenefile.Length(in)
 	if in.HasTablets() {
-		// The budget is in heartbeat intervals times tablets. The limits least and most are numbers of runs.
+		// A run costs its number of heartbeat intervals times its number of tablets, and budget is the total for all
+		// runs. The constants least and most limit the number of runs.
 		const budget, least, most = 8_000, 3, 10
 		return min(max(budget/max(1, int(length/in.Heartbeat)*in.Placement.Tablets()), least), most)
 	}
-	// Here the budget is in the heartbeats and requests that each member handles.
+	// Without tablets, a run's cost is estimated from the heartbeats and requests that its members handle.
 	const budget, least, most = 24_000, 10, 200
 	work := int(length/in.Heartbeat) * (len(in.Members) + 10*len(in.Servers)) / 3
 	for _, l := range in.Workloads {

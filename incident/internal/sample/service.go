@@ -15,7 +15,8 @@ import (
 type Service struct {
 	// Cluster is the time in which no member of etcd served its client, or in which Kudu's masters left a request unserved.
 	Cluster recorded.Stretch
-	// Worst and Average are taken over etcd's clients, or over the writes to each of Kudu's tablets.
+	// Worst is the longest total time without service that one client of etcd, or the writer of one Kudu tablet, has
+	// had. Average is the mean over all those clients or writers.
 	Worst   recorded.Stretch
 	Average trace.Time
 }
@@ -80,8 +81,8 @@ func outagesOf(series *service.Series, end service.Instant) []service.Outage {
 	return all
 }
 
-// commonOutage returns the total time in which all the given users had an outage at once. The result is open if each
-// user's last outage is still in progress at the end.
+// commonOutage returns the total time in which all the given clients had an outage at once. Each argument lists the
+// outages of one client. The result's Open is set if every client is still without service at the end.
 func commonOutage(users ...[]service.Outage) (sum recorded.Stretch) {
 	var borders []trace.Time
 	sum.Open = len(users) > 0

@@ -29,8 +29,8 @@ func Count(runs []Run, is func(Run) bool) (n int) {
 	return n
 }
 
-// TypicalStretch returns the median length of a stretch over the runs. The result is open if the stretch is open in
-// most runs.
+// TypicalStretch returns the median, over the runs, of a duration such as an outage's. The result's Open is set if in
+// most runs the outage still lasts at the end.
 func TypicalStretch(runs []Run, of func(Run) recorded.Stretch) recorded.Stretch {
 	open := Count(runs, func(run Run) bool { return of(run).Open })
 	return recorded.Stretch{Length: Typical(runs, func(run Run) trace.Time { return of(run).Length }), Open: 2*open > len(runs)}
@@ -44,8 +44,8 @@ func (r Run) WithoutLeader() recorded.Stretch {
 	return recorded.Stretch{Length: r.Leaderless, Open: r.EndsLeaderless}
 }
 
-// TypicalWithoutLeader returns the median time without a leader. For etcd the result is never open, because leaders may
-// come and go until the run ends.
+// TypicalWithoutLeader returns the median time without a leader. For etcd the result's Open is never set. Leaders may
+// come and go there until the run ends, so ending without one does not mean a lasting outage.
 func TypicalWithoutLeader(in *recorded.Incident, runs []Run) recorded.Stretch {
 	s := TypicalStretch(runs, Run.WithoutLeader)
 	s.Open = s.Open && !in.KeyValue

@@ -22,8 +22,8 @@ func hasCause(causes []recorded.Cause, wanted recorded.Cause) bool {
 
 func only(variants ...string) string { return "[" + strings.Join(variants, ",") + "] " }
 
-// variantsWith returns the prefix that limits a line to the variants which keep a recorded cause. It is empty if all
-// variants keep it.
+// variantsWith returns the prefix, such as "[a,b] ", that limits a line of the script to the variants in which a
+// recorded fault or request happens. It is empty if that happens in all variants.
 func (s *script) variantsWith(c recorded.Cause) string {
 	var having []string
 	for _, change := range s.offered {
@@ -37,7 +37,8 @@ func (s *script) variantsWith(c recorded.Cause) string {
 	return only(having...)
 }
 
-// planChanges schedules the causes that a change adds to the recorded ones.
+// planChanges schedules the script's lines for actions that were not recorded, and that only some change to the cluster
+// adds.
 func (s *script) planChanges() {
 	for _, change := range s.offered {
 		for _, c := range change.Causes {
@@ -48,8 +49,9 @@ func (s *script) planChanges() {
 	}
 }
 
-// addedCause writes a cause that only one change has. If the change also keeps a recorded fault of the same member, the
-// cause uses the script's current name for that member. So it reaches whichever node that fault has hit.
+// addedCause writes the line for an action that happens only in the variant of one change. If that variant also has a
+// recorded fault of the same member, the line uses the script's current name for the member. The action then reaches
+// the same node as that fault, even if the fault's victim was picked by role.
 func (s *script) addedCause(change remedy.Change, c recorded.Cause) {
 	if c.Client != "" {
 		s.request(only(change.ID), c)
@@ -79,8 +81,9 @@ func (s *script) makePostponedStops() {
 	}
 }
 
-// giveReasons adds a "reason" line for each variant to the stop that was just written. That makes it the stop at which
-// the page compares each change with the incident.
+// giveReasons adds a "reason" line for each variant to the stop that was just written. Such lines mark the stop at
+// which the page compares a changed cluster with the unchanged one. The text withoutChange is the reason for the
+// unchanged one.
 func (s *script) giveReasons(withoutChange string) {
 	s.line("  %sreason  %s", only(remedy.AsRecorded), withoutChange)
 	for _, change := range s.offered[1:] {
@@ -88,8 +91,8 @@ func (s *script) giveReasons(withoutChange string) {
 	}
 }
 
-// badRun returns the argument of the scene's "bad" line: the condition by which the page counts bad runs for each
-// change, and its name. It is empty if the page should count wrong answers.
+// badRun returns the argument of the scene's "bad" line, which defines when the page counts a run as bad. The argument
+// has a condition and a name for it. It is empty if the page should count the runs with wrong answers.
 func (s *script) badRun() string {
 	outage := 3 * s.ElectionTimeout()
 	switch {
@@ -103,8 +106,9 @@ func (s *script) badRun() string {
 	return ""
 }
 
-// addedNodes names the members and servers that some changes add. It does so only if the scene uses the logged names,
-// because the engine's default names could then be mistaken for the user's nodes.
+// addedNodes returns names (new1, new2 and so on) for the members and servers that exist only in some variants. It
+// returns nil unless the scene uses the names from the logs. Only then could the engine's default names be mistaken for
+// the user's own nodes.
 func (s *script) addedNodes() (members, servers []recorded.Node) {
 	if !s.HasLoggedNames {
 		return nil, nil

@@ -17,8 +17,9 @@ type effect struct {
 	condition, caption string
 }
 
-// prefix counts a new claim, which is a stop or an expectation. It returns the prefix that limits the claim to the
-// variants in which it holds with the scene's seed.
+// prefix returns the prefix, such as "[a,b] ", for the script's next "stop" or "expect" line. It limits that line to
+// the variants in which the line's condition holds with the scene's seed. Call it once for each such line, because it
+// counts them.
 func (s *script) prefix() string {
 	s.claims++
 	if variants := s.HoldsIn[s.claims-1]; variants != nil {
@@ -66,7 +67,8 @@ func Expectation(in *recorded.Incident) (condition, text string) {
 	case lostLeader && loss.LeastUS > 3*in.ElectionTimeout():
 		return leaderlessFor(loss.LeastUS)
 	case in.KeyValue && len(in.Elections) > 0:
-		// For etcd, expect only the elections. Whether a run shows the other findings depends on which fault it plays.
+		// For etcd, expect only the number of elections. Whether a run also shows the other logged problems depends on
+		// which fault the scene plays.
 		return fmt.Sprintf("elections %d since start", len(in.Elections)),
 			"a leader is elected at least " + format.Times(len(in.Elections))
 	case f.Kind == check.DualLeader || f.Kind == check.StaleLeader:

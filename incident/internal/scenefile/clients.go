@@ -10,11 +10,12 @@ import (
 	"tabletop/incident/internal/remedy"
 )
 
-// writeDeadline is the engine's default for a write of Kudu's workload.
+// writeDeadline is how long a simulated Kudu workload waits for a write by default, in microseconds.
 const writeDeadline = 5e6
 
-// hasWorkloads reports whether the scene has clients that keep sending requests. A scene of Kudu's masters alone has
-// none if there are recorded requests, because it repeats those one by one.
+// hasWorkloads reports whether the scene has clients that keep sending requests. Scenes of etcd and scenes with tablets
+// always do. A scene of only Kudu's masters does if it starts with a leader and has no recorded requests to repeat
+// instead.
 func hasWorkloads(in *recorded.Incident) bool {
 	return in.KeyValue || in.HasTablets() || !in.Recording.History && in.Leader != ""
 }
@@ -81,7 +82,9 @@ func (s *script) startClients() {
 		writer := s.Clients[len(s.Clients)-1].Name
 		s.line("workload %s every=%s by=%s", strings.Join(tables, " "), recorded.Duration(s.writeRest()), writer)
 	default:
-		if len(s.Servers) == 0 { // New tables would get tablets on the servers, which this scene does not model.
+		// Keep creating tables only if there are no tablet servers. Otherwise each new table would put tablets on them,
+		// which this scene does not model.
+		if len(s.Servers) == 0 {
 			s.line("keep-creating by=%s within=%s", s.Clients[0].Name, recorded.Duration(s.Patience))
 		}
 		s.line("keep-opening by=%s", s.Clients[1].Name)

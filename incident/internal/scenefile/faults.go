@@ -68,8 +68,8 @@ func captionOf(c recorded.Cause, nodes string) string {
 	return caption
 }
 
-// command writes a fault or its end for some variants. For a stop in maintenance mode, it also writes the commands that
-// enter and exit that mode.
+// command writes the line that starts or ends a fault. The prefix variants limits the line to some variants of the
+// scene. If a server was shut down in maintenance mode, it also writes the line that enters or exits that mode.
 func (s *script) command(variants string, c recorded.Cause, nodes []string) {
 	if c.Verb == recorded.FastDisk {
 		c.Verb, c.Value = recorded.SlowDisk, "0s"
@@ -83,10 +83,10 @@ func (s *script) command(variants string, c recorded.Cause, nodes []string) {
 	}
 }
 
-// name returns the script's name for a node, and writes a "let" line to define that name if necessary. The engine may
-// elect different leaders than the real cluster did. So with ByRole, a fault goes to the member that has the role which
-// the recorded node had. If there is no leader at that time, as can happen with a longer timeout, the fault goes to a
-// follower.
+// name returns the script's name for the node that a fault hits, and writes a "let" line to define that name if
+// necessary. The simulation may elect different leaders than the real cluster did. So if s.ByRole is set, the name
+// stands for whichever member has the role that the real node had. If the real node led but the simulation has no
+// leader at that time, the name stands for a follower.
 func (s *script) name(node string, c recorded.Cause) string {
 	member := slices.ContainsFunc(s.Members, func(m recorded.Node) bool { return m.Name == node })
 	let := func(role, as string) {

@@ -19,13 +19,18 @@ import (
 
 // Choice holds the decisions that the logs leave open, and the results of running the scene with them.
 type Choice struct {
-	ByRole    bool // A fault goes to whichever member has the role that its node had.
+	// If ByRole is set, the scene picks the victim of a fault by role. For example, a fault of the real leader hits
+	// whichever member leads in the simulation.
+	ByRole    bool
 	Machine   string
 	Faultless bool // The faults are left out, to see what holds without them.
 	Seed      uint64
-	Endings   map[string]string // each variant's outcome and linearizability with that seed
-	HoldsIn   map[int][]string  // for each claim that fails in some variant, the variants in which it holds
-	Fit       Fit               // nil until the fit has been measured
+	// Endings says, for each variant, how its run with Seed ends and whether that run is linearizable.
+	Endings map[string]string
+	// HoldsIn maps the index of a "stop" or "expect" line to the variants in which its condition holds. A line that
+	// holds in all variants has no entry.
+	HoldsIn map[int][]string
+	Fit     Fit // nil until the fit has been measured
 }
 
 // Fit describes how well the scene reproduces the recording. The scene's notes begin with that description.
@@ -100,7 +105,8 @@ func Write(in *recorded.Incident, c Choice) string {
 	for _, set := range settings(in, c) {
 		s.line("%s", strings.TrimSpace(fmt.Sprintf("%-18s  %s", set.Key, set.Value)))
 	}
-	// The cluster section also lists the nodes that only some changes add, so limit the default to the recorded ones.
+	// The scene's "cluster" section also lists nodes that exist only in some variants. So set the default number of
+	// nodes to the recorded number.
 	if masters, servers := s.addedNodes(); len(masters)+len(servers) > 0 {
 		s.line("%s %d", in.System().Kinds[0].Count.Key, len(in.Members))
 		if !in.KeyValue {

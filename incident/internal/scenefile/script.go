@@ -22,7 +22,8 @@ type script struct {
 	offered []remedy.Change
 	planned []plannedLines    // sorted by time
 	called  map[string]string // the script's current name for each member
-	hit     map[string]bool   // the members that are under a fault, and so keep their current names
+	// hit has the members with a fault in force. The script does not rename them until that fault ends.
+	hit     map[string]bool
 	lets    int
 	changed bool // A fault has hit the leader, so from now on the engine decides who leads.
 	claims  int
@@ -97,8 +98,9 @@ func (s *script) playCauses() {
 	}
 }
 
-// finish lets the cluster recover, and then shows what the clients experienced. The changes are compared at that stop,
-// unless the effect of one of them shows only later.
+// finish writes the end of the script. It lets the cluster recover, and then adds a stop that shows what the clients
+// experienced. The page compares the variants at that stop, or at a later one if some change needs more time to take
+// effect.
 func (s *script) finish() {
 	s.until(clientsStop(s.Incident, s.offered))
 	s.claimEffects(recorded.Never)

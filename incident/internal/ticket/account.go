@@ -62,8 +62,9 @@ func writeChart(out *strings.Builder, c *report.Chart) {
 	fmt.Fprintf(out, "\n%s\n```\n", drawn.Legend)
 }
 
-// laneName shortens a name to its end, and replaces every character that is unusual in host and table names. Nothing
-// can be escaped inside a code block, and an issue tracker without such blocks would read those characters as markup.
+// laneName makes a name safe as the label of a row in the text chart. It keeps only the end of a long name, and
+// replaces unusual characters with "?". They cannot be escaped inside a code block, and an issue tracker that lacks
+// code blocks would read them as markup.
 func laneName(name string) string {
 	const longest = 24
 	plain := []rune(strings.Map(func(r rune) rune {

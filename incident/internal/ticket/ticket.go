@@ -30,10 +30,11 @@ func Account(r *report.Report, index int) string {
 	return out.String()
 }
 
-// Paragraph escapes a plain text, and formats it as a paragraph that can follow an account.
+// Paragraph escapes a plain text, and formats it as a Markdown paragraph that can be appended to the result of Account.
 func Paragraph(text string) string { return "\n" + markdown(text) + "\n" }
 
-// Markdown writes the part of a ticket that follows the account of the same incident.
+// Markdown writes the section "What would have helped" of a ticket. It is meant to follow the result of Account for the
+// same incident.
 func (h Rehearsal) Markdown(r *report.Report, index int) string {
 	out := &strings.Builder{}
 	out.WriteString("\n### What would have helped (simulated)\n")
@@ -47,7 +48,8 @@ func (h Rehearsal) Markdown(r *report.Report, index int) string {
 		}
 	}
 	fmt.Fprintf(out, "\n%s\n\n", h.Fit.Summary())
-	// If the report states the losses, the fit is judged by those figures, so the simulated interval needs no warning.
+	// Warn if only part of the incident was compared with the simulation. That is unnecessary if the report states the
+	// incident's outages, because then those figures were compared.
 	if in := h.Incident; in != nil && in.ComparedTo != 0 && len(in.Recording.Losses) == 0 {
 		writeWhatIsCompared(out, r, index, report.Stamp(in.ComparedFrom), report.Stamp(in.ComparedTo))
 	}
@@ -55,8 +57,8 @@ func (h Rehearsal) Markdown(r *report.Report, index int) string {
 	return out.String()
 }
 
-// writeWhatIsCompared warns if the compared interval, between the timestamps from and to, misses part of the incident
-// or includes other incidents.
+// writeWhatIsCompared writes a warning if the part of the logs that was compared with the simulation misses some of the
+// incident, or includes other incidents. That part lies between the timestamps from and to.
 func writeWhatIsCompared(out *strings.Builder, r *report.Report, index int, from, to string) {
 	const slack = 3 * time.Second
 	n := r.Incidents[index]

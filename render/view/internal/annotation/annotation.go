@@ -16,7 +16,8 @@ type Annotation struct {
 	Value       string // Value is a Paxos value, which is drawn in its own colour.
 	Words       []paint.Word
 	Chip, Alarm bool
-	// Shorter has replacements for the last of Words, the longest first. They are used if the annotation is too wide.
+	// Shorter lists shorter texts for the last element of Words, the longest first. They are tried if the annotation is
+	// too wide.
 	Shorter []string
 	Meter   bool // Meter adds a progress bar after the text. Done is its filled fraction, from 0 to 1.
 	Done    float32

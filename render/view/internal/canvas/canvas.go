@@ -51,7 +51,7 @@ const (
 	AcceptedSlot
 	RowSlot
 	ServerSlot // ServerSlot is a tablet server's place in a master's memory.
-	ValueSlot  // ValueSlot is the place after a member's last value.
+	ValueSlot  // ValueSlot is the free place after the values that a member stores, where a new one would go.
 )
 
 // Place returns the position of a slot. It reports false if the slot has not been drawn in this frame.
@@ -83,15 +83,16 @@ type drawn struct {
 	Shape
 }
 
-// Drew records the box in which a subject was drawn. Use DrewShape if the subject has an outline of its own.
+// Drew records the box in which an item, such as a node or a log entry, was drawn. Use DrewShape if its highlight
+// should not be a plain rectangle.
 func (b *Board) Drew(item query.Subject, box draw.Rect) { b.DrewShape(item, Shape{Box: box}) }
 
-// DrewShape records the shape in which a subject was drawn.
+// DrewShape records the shape in which an item was drawn, so that the item can be highlighted or clicked.
 func (b *Board) DrewShape(item query.Subject, shape Shape) {
 	b.drawn = append(b.drawn, drawn{item, shape})
 }
 
-// DrewBold records the box of a subject that was drawn with a bold outline, so that it is not highlighted again.
+// DrewBold records the box of an item that was already drawn with a bold outline, so that it is not highlighted again.
 func (b *Board) DrewBold(item query.Subject, box draw.Rect) {
 	b.DrewShape(item, Shape{Box: box, Bold: true})
 }
@@ -146,7 +147,7 @@ func (b *Board) Under(at draw.Point) (query.Subject, bool) {
 	return query.Subject{}, false
 }
 
-// About reports whether the given item is one of the current stop's subjects, or part of one.
+// About reports whether the current stop highlights the given item, or something that includes it.
 func (b *Board) About(item query.Subject) bool {
 	return slices.ContainsFunc(b.Subjects, func(s query.Subject) bool { return s.Includes(item) })
 }
@@ -180,7 +181,8 @@ func (b *Board) Where(s query.Subject) (shape Shape, found bool) {
 	return shape, false
 }
 
-// Group returns the raft group whose logs are shown. It returns 0 if the focus names a tablet that no server has.
+// Group returns the raft group whose logs are shown. That is the group of b.Tablet if it is set, and b.Main otherwise.
+// It returns 0 if no server has that tablet.
 func (b *Board) Group() trace.GroupID {
 	if b.Tablet == "" {
 		return b.Main

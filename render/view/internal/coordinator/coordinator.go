@@ -1,6 +1,6 @@
 // Package coordinator paints one Paxos request from the viewpoint of its coordinator. The coordinator is drawn between
-// the waiting client and the replicas. Its box shows its beliefs, the nodes that it asks and its count of promises, or
-// else the steps of its two threads.
+// the waiting client and the replicas. Its box shows its beliefs, the nodes that it asks and its count of promises.
+// Alternatively the box shows the steps of the coordinator's request thread and gossip thread, which race each other.
 package coordinator
 
 import (
@@ -50,7 +50,7 @@ func (c *Picture) Paint() {
 	c.attempt, c.attempts = f.State.Attempt(c.ring)
 	c.race, c.races = f.State.EchoRace(own)
 
-	// When the threads are shown, a client's messages have too short a path for labels.
+	// When the coordinator's box is enlarged to show its threads, a client's messages have too short a path for labels.
 	for i := range c.Routes.Trips {
 		trip := &c.Routes.Trips[i]
 		trip.Wordless = trip.Wordless || trip.OfClient && c.Plan.Threads
@@ -156,7 +156,7 @@ func (c *Picture) drawCoordinator(spot *grouplayout.Spot) {
 	c.pen.Write(spot.Status, count.style(), count.words)
 }
 
-// pitch is the height of one line of a statement, and gap is the space between two statements.
+// pitch is the height of one line of text, and gap is the extra space between two separate statements.
 const pitch, gap = 17, 8
 
 func heightOf(all []statement, width float32) (height float32) {
@@ -211,10 +211,11 @@ func (c *Picture) drawReplica(replica query.RingNode, spot *grouplayout.Spot) {
 	c.pen.WriteAndTake(spot.Status, status.style(), status.words)
 }
 
-// HasPlaceFor implements pointer.Picture. This picture accepts any subject that it has drawn.
+// HasPlaceFor implements highlight.Picture. It is always true, because anything that this picture has drawn can be
+// highlighted.
 func (c *Picture) HasPlaceFor(query.Subject) bool { return true }
 
-// Annotate implements pointer.Picture. It draws the author's words in a callout beside the highlighted subject.
+// Annotate implements highlight.Picture. It draws the lesson author's words in a callout beside the highlighted item.
 func (c *Picture) Annotate(mark highlight.Mark, words string) {
 	// A message already shows these words in its label.
 	if mark.Kind != query.MessageSubject {

@@ -10,7 +10,8 @@ import (
 	"tabletop/render/view/internal/eventtext"
 )
 
-// thread identifies one of the two threads that race in a coordinator. Its value is the thread's name in the engine.
+// thread identifies one of a coordinator's two threads. The request thread runs Paxos for a client, and the gossip
+// thread tracks which nodes are up. The value is the thread's name in the engine.
 type thread string
 
 const (
@@ -24,23 +25,26 @@ type step struct {
 	words  string
 	short  string // short replaces words if they do not fit. It may be empty.
 	alarm  bool
-	reads  bool // reads is true if the step checks whether the peer is up.
-	// sets is the coordinator's belief about the peer after this step. It is empty if the step does not change the
-	// belief.
+	reads  bool // reads is true if the step checks whether the other node (see Picture.peer) is up.
+	// sets is the state, such as up or down, that this step gives the other node (see Picture.peer) in the
+	// coordinator's memory. It is empty if the step leaves that state alone.
 	sets vocab.PeerState
 }
 
-// history lists the steps that the two threads have done, in order, and the step that each thread will do next.
+// history lists the steps that a coordinator's request thread and gossip thread have done, in order, and the step that
+// each will do next.
 type history struct {
-	before     vocab.PeerState // before is the coordinator's belief about the peer before the first step.
+	// before is the state, such as up or down, that the coordinator had for the other node before the first step.
+	before     vocab.PeerState
 	done, next []step
 }
 
 // rows returns how many rows the steps take. The upcoming steps share one row, because their order is not decided yet.
 func (h history) rows() int { return len(h.done) + min(1, len(h.next)) }
 
-// peer returns the node whose liveness one thread reads and the other writes. It is the second node of the focus, or
-// else the last member.
+// peer returns the node over which the coordinator's two threads race. The gossip thread marks this node up or down,
+// while the request thread reads that mark to choose whom to ask. It is the second node in Focus.Nodes, or else the
+// last member.
 func (c *Picture) peer() trace.NodeID {
 	if named := c.Frame.Focus.Nodes; len(named) > 1 {
 		return named[1]
@@ -74,8 +78,8 @@ func (c *Picture) history() (h history) {
 	return h
 }
 
-// believedBefore returns the coordinator's belief about the peer before these steps. It infers that belief from the
-// first step that changed it. If no step did, it returns the current belief.
+// believedBefore returns the state, such as up or down, that the coordinator had for the node c.peer() before these
+// steps. It infers that from the first step that changed the state. If no step did, it returns the current state.
 func (c *Picture) believedBefore(steps []step) vocab.PeerState {
 	i := slices.IndexFunc(steps, func(s step) bool { return s.sets != "" })
 	switch {

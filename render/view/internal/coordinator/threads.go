@@ -12,12 +12,13 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// usualSteps is the number of steps in a request that has a race. The layout always reserves this many rows, so that
-// steps do not move as more appear.
+// usualSteps is how many steps the request thread and the gossip thread take in a request in which they race. The
+// layout always reserves this many rows, so that steps do not move as more appear.
 const usualSteps = 6
 
-// columns is the layout of the threads view. Each thread has a column, and the coordinator's belief about its peer is
-// between them. Time runs downwards.
+// columns is the layout of the diagram of a coordinator's threads. The request thread and the gossip thread each have a
+// column. The column between them shows whether the coordinator believes that the other node is up. Time runs
+// downwards.
 type columns struct {
 	request, belief, gossip draw.Rect
 	pitch                   float32 // pitch is the vertical distance from one step to the next.
@@ -46,7 +47,8 @@ func (l columns) box(of thread, row int) draw.Rect {
 	return draw.Box(column.Min.X+2, l.top(row)+1, column.Dx()-4, paint.Round(l.pitch-max(2, l.pitch/2-16)))
 }
 
-// drawThreads fills the coordinator's box with what its two threads have done, in the order in which they did it.
+// drawThreads fills the coordinator's box with the steps of its request thread and its gossip thread, in the order in
+// which they happened.
 func (c *Picture) drawThreads(spot *grouplayout.Spot) {
 	h := c.history()
 	l := newColumns(spot.Panel, h.rows())
@@ -70,7 +72,7 @@ func (c *Picture) drawThreads(spot *grouplayout.Spot) {
 		c.drawStep(s, l.box(s.thread, len(h.done)), true)
 	}
 	shape := c.Board.Rounded(newest, stepRadius)
-	// Both threads have a next step. Highlight both steps, because their order is the race.
+	// Both threads have a next step. Highlight both steps, because the outcome depends on which comes first.
 	if len(h.next) == 2 {
 		both := paint.Union(l.box(requestThread, len(h.done)), l.box(gossipThread, len(h.done)))
 		shape = c.Board.Rounded(both.Grow(3), stepRadius+3)
@@ -91,8 +93,8 @@ func (c *Picture) drawLane(column draw.Rect, of thread, purpose string, idle boo
 	}
 }
 
-// drawBelief draws the middle column, which shows the coordinator's belief about the peer over time. Each step that
-// changes the belief starts a new box.
+// drawBelief draws the column between the two threads. It shows over time whether the coordinator believes that the
+// node c.peer() is up. Each step that changes that belief starts a new box.
 func (c *Picture) drawBelief(l columns, h history) {
 	head := draw.Box(l.belief.Min.X-8, l.belief.Min.Y+1, l.belief.Dx()+16, paint.LineHeight)
 	c.pen.Write(head, paint.Centred(paint.Strong(draw.Text)), eventtext.Name(c.Frame.Trace(), c.peer())+" is")
@@ -153,7 +155,8 @@ func (c *Picture) drawStep(s step, box draw.Rect, pending bool) {
 	}
 }
 
-// drawAccess draws the arrow of a thread that reads or writes the belief.
+// drawAccess draws an arrow between a thread's step and the middle column. It shows that the step reads or changes
+// whether the other node counts as up.
 func (c *Picture) drawAccess(from, to draw.Point) {
 	toward := paint.Direction(from, to)
 	c.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeLink}, from, to.Add(-4*toward.X, 0))

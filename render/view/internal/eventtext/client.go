@@ -51,7 +51,8 @@ func Says(c *viewmodel.Client) string {
 	}
 	switch traits := f.Traits; {
 	case what == "" || !traits.Catalog && !traits.Ring && !f.Logged:
-		// The cases below describe tables and rows, which this request or this system does not have.
+		// Show the plain result. The cases below word it in terms of tables and rows, which do not apply to this
+		// request or system.
 		return paint.Clip(result, 24)
 	case result == vocab.ResultNotFound:
 		return "No " + paint.Clip(table, 14) + " here."
@@ -109,8 +110,8 @@ func refusedFor(result string) string {
 // true even when the requests fail.
 const KeepsWorking = "keeps asking"
 
-// Writers summarizes a client's continuous writes in two labels. Progress is set if any writer succeeds, and trouble
-// says what blocks the others. Either may be empty.
+// Writers summarizes a client's continuous writes to tablets in two labels. The label progress is set if the writes to
+// any tablet succeed. The label trouble says what the other writes are waiting for. Either may be empty.
 func Writers(t *trace.Trace, writers []viewmodel.Writer) (progress, trouble string) {
 	var stuck []viewmodel.Writer
 	for _, w := range writers {

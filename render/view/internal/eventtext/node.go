@@ -22,8 +22,8 @@ func Name(t *trace.Trace, id trace.NodeID) string {
 	return paint.ClientName(t.Node(id).Name)
 }
 
-// Unstarted returns the label of a node whose process has not appeared in the trace yet. With imported logs the node
-// may already be running, so the label says only whether any masters have registered it.
+// Unstarted returns the label of a node whose process has not appeared in the trace yet. In a trace from logs, the node
+// may be running before its log begins. There the label says only which masters, if any, have registered the node.
 func Unstarted(n *viewmodel.Node) string {
 	f := n.Frame
 	if !f.Logged {
@@ -143,8 +143,8 @@ func FaultLabel(f viewmodel.Fault) string {
 	return "clogged"
 }
 
-// AuthorsWords combines a message's own label with the words that the current stop gives the message. Words in
-// quotation marks replace the label, and other words are appended to it.
+// AuthorsWords returns a message's label, given its usual label own. A lesson's author can add words to a message at
+// the current stop. Words in quotation marks replace the usual label, and other words are appended to it.
 func AuthorsWords(f *viewmodel.Frame, send trace.EventID, own string) string {
 	words, quoted := StopsWords(f, send)
 	switch {

@@ -1,5 +1,6 @@
-// Package finding draws the result of one check in a drill, as labelled arrows between the nodes. The nodes are drawn
-// without their state, which would reveal what the viewer has not checked yet.
+// Package finding draws the result of one check in a drill, an exercise in which the learner searches for a hidden
+// fault. The result is drawn as labelled arrows between the nodes. The nodes are drawn without their state, which would
+// reveal what the learner has not checked yet.
 package finding
 
 import (
@@ -21,7 +22,8 @@ type flow struct {
 	way route.Way
 }
 
-// Of returns the flows among a frame's subjects whose two ends are both on the stage.
+// Of returns the streams of messages that a frame highlights, with the paths of their arrows. It leaves out a stream
+// unless both its nodes are drawn.
 func Of(f *viewmodel.Frame, ways route.Map) (all Flows) {
 	for _, s := range f.Subjects() {
 		if s.Kind == query.FlowSubject && f.OnStage(s.Node) && f.OnStage(s.Peer) {

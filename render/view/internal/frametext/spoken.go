@@ -26,7 +26,8 @@ func Sentences(f *viewmodel.Frame, routes *route.Routes) (all []string) {
 		all = append(all, writers(&f.Clients[i])...)
 	}
 	for _, fault := range f.Faults {
-		// This fault may be drawn as a wall, and would then be missing from routes.Cuts.
+		// Describe a link that is cut because its node is cut off. The picture may draw that as a wall, and then the
+		// loop over routes.Cuts below would miss it.
 		if fault.AroundNode && fault.Severed && !f.Finding() {
 			all = append(all, link(t, fault))
 		}

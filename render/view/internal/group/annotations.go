@@ -31,7 +31,7 @@ func raftAnnotations(n *viewmodel.Node) []annotation.Annotation {
 	if n.Stale() {
 		all = append(all, annotation.Plain(draw.SansSemi, draw.AlarmGlyph, "stale"))
 	}
-	// Show a slow sync early, because it explains why the node is silent.
+	// Put the label of a sync in progress before the role, because it explains why the node is silent.
 	if n.Disk.Syncing {
 		all = append(all, diskAnnotation(n)...)
 	}
@@ -182,8 +182,8 @@ func tallyAnnotation(n *viewmodel.Node) []annotation.Annotation {
 	return []annotation.Annotation{strong(fmt.Sprintf("%d of %d %s", len(t.Have), t.Voters, what))}
 }
 
-// entryWaits reports whether a leader cannot yet commit the entry whose copies it counts. For an entry from an earlier
-// term, not even a majority is enough.
+// entryWaits reports whether a leader still cannot commit the log entry whose acknowledgements t counts. That is so
+// while the entry lacks a majority. An entry from an earlier term must wait even if it has one.
 func entryWaits(log query.Log, t query.Tally) bool {
 	if t.Index <= log.Commit {
 		return false

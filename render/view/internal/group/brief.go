@@ -11,8 +11,8 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// writeBriefly annotates the nodes in the simplified picture for comparing runs. It shows only the subjects of the
-// compared stops.
+// writeBriefly writes the labels beside the nodes in the simplified picture for comparing runs side by side. Of a
+// node's state, it shows only what any of the compared stops highlights.
 func (g *Picture) writeBriefly() {
 	for i := range g.Frame.Clients {
 		c := &g.Frame.Clients[i]
@@ -42,9 +42,9 @@ func briefFault(n *viewmodel.Node) []annotation.Annotation {
 	return nil
 }
 
-// briefAnnotations returns the faults of a node's clock and disk, for the simplified picture. For a node that a stop
-// points at, it adds the author's words, and either the node's lease or its speech bubble. The bubble is left out if
-// hasSummary is true.
+// briefAnnotations returns labels for a node in the simplified picture for comparing runs. They name the faults of the
+// node's clock and disk. For a highlighted node, they add the lesson author's words, and either the node's lease or its
+// speech bubble. The bubble is left out if the author gave words or hasSummary is true.
 func (g *Picture) briefAnnotations(n *viewmodel.Node, hasSummary bool) []annotation.Annotation {
 	f := g.Frame
 	if !n.Started || n.Process == trace.Crashed {

@@ -28,8 +28,8 @@ type Picture struct {
 	Plan   *grouplayout.Plan
 	Routes *route.Routes
 	Board  *canvas.Board
-	// Compared has the subjects of the stops of all runs being compared. The simplified picture (Plan.Brief) shows only
-	// these.
+	// Compared lists what is highlighted in any of the runs that are compared side by side. The simplified picture
+	// (Plan.Brief) shows only these items.
 	Compared []query.Subject
 	// CutOff has the nodes that the learner is asked to cut off from the others. A dotted line shows where to cut.
 	CutOff []trace.NodeID
@@ -81,7 +81,8 @@ func (g *Picture) Paint() {
 	g.traffic.DrawMessages()
 }
 
-// showsSizes reports whether the table of group sizes takes the place of the members' state.
+// showsSizes reports whether a table of majority sizes, for groups of several sizes, is drawn in place of the members'
+// state.
 func (g *Picture) showsSizes() bool {
 	isSizes := func(s query.Subject) bool { return s.Kind == query.SizesSubject }
 	return g.Plan.Kind == grouplayout.Rows && slices.ContainsFunc(g.Frame.Subjects(), isSizes)
@@ -124,7 +125,7 @@ func (g *Picture) drawBackground() {
 		g.drawLinks()
 	}
 	for _, cut := range g.Routes.Cuts {
-		// A link between two members of a raft group is already drawn.
+		// Draw the line of a faulty link. Between two members of a raft group, drawLinks has drawn that line already.
 		if g.Plan.Kind == grouplayout.Ring || g.Frame.Node(cut.B) == nil {
 			g.pen.List.Polyline(paint.Link(), cut.Way...)
 		}
@@ -148,8 +149,8 @@ func (g *Picture) drawLinks() {
 	}
 }
 
-// believesLinked reports whether the link between two nodes is drawn when only the selected node's beliefs are shown.
-// One end must be the selected node, and it must know of the other end.
+// believesLinked reports whether the selected node knows of the link between a and b. It must be one of the two, and
+// know of the other. When the picture shows only that node's beliefs, no other links are drawn.
 func believesLinked(a, b *viewmodel.Node) bool {
 	if a.Stranger() {
 		a, b = b, a
@@ -181,10 +182,11 @@ func (g *Picture) paintFinding() {
 	flows.DrawLabels(g.Board)
 }
 
-// HasPlaceFor implements pointer.Picture. This picture accepts any subject that it has drawn.
+// HasPlaceFor implements highlight.Picture. It is always true, because anything that this picture has drawn can be
+// highlighted.
 func (g *Picture) HasPlaceFor(query.Subject) bool { return true }
 
-// Annotate implements pointer.Picture. It draws the author's words in a callout beside the highlighted subject.
+// Annotate implements highlight.Picture. It draws the lesson author's words in a callout beside the highlighted item.
 func (g *Picture) Annotate(mark highlight.Mark, words string) {
 	// The simplified picture already shows the author's words in the labels of its nodes and messages.
 	if g.Plan.Brief {

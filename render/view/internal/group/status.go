@@ -43,7 +43,8 @@ func (g *Picture) writeStatuses() {
 	// Draw the stacks of unread messages last, so that they use only the space that the annotations leave.
 	for i := range f.Nodes {
 		spot := g.Plan.Spot(f.Nodes[i].ID)
-		if f.AllMessages || !f.ValuesOnly() { // A picture of values has none of raft's messages.
+		// A picture that shows only the stored values hides raft's messages, so it draws no stacks of unread ones.
+		if f.AllMessages || !f.ValuesOnly() {
 			g.traffic.DrawUnread(&f.Nodes[i], spot.At.Add(-spot.Radius-traffic.UnreadWidth-8, 0), spot.Radius)
 		}
 	}
@@ -91,8 +92,8 @@ func (g *Picture) ringAnnotations(n *viewmodel.Node, ring query.Ring) (all []ann
 	return all
 }
 
-// proposes returns the value that a coordinator has just chosen and will propose within the current instant. It returns
-// "" if there is none.
+// proposes returns the value that a Paxos coordinator has just chosen, if it sends the proposal without any more time
+// passing. Otherwise it returns "".
 func proposes(n *viewmodel.Node) string {
 	t, now := n.Frame.Trace(), n.Frame.State.Event()
 	if now < 0 || t.Events[now].Kind != trace.Note {

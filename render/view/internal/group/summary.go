@@ -27,9 +27,9 @@ type nodeSummary struct {
 	all  []annotation.Annotation
 }
 
-// summarize returns short annotations for the parts of a node's state that the subjects point at. The simplified
-// picture shows them instead of the node's full state. No annotation is wider than room. The subjects may come from
-// another run of the same cluster.
+// summarize returns short labels for those parts of a node's state that are listed in subjects. The simplified picture
+// for comparing runs shows them instead of the node's full state. No label is wider than room. The subjects may come
+// from another run of the same cluster.
 func summarize(p *nodestate.Painter, subjects []query.Subject, node trace.NodeID, room float32) []annotation.Annotation {
 	f := nodeSummary{Painter: p, node: node, room: room}
 	if _, started := p.Process(node); !started {
@@ -63,8 +63,8 @@ func summarize(p *nodestate.Painter, subjects []query.Subject, node trace.NodeID
 	return f.all
 }
 
-// isNew records a text, and reports whether this is its first occurrence. Duplicates arise when both compared runs have
-// the same subject.
+// isNew records a label's text, and reports whether this is its first occurrence. Duplicates arise when two compared
+// runs highlight the same item.
 func (f *nodeSummary) isNew(text string) bool {
 	known := slices.Contains(f.said, text)
 	f.said = append(f.said, text)

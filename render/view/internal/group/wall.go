@@ -17,7 +17,8 @@ import (
 func (g *Picture) drawWalls() {
 	var split, toCut [][2]trace.NodeID
 	for _, f := range g.Frame.Faults {
-		// In the compact arrangement the two sides may be interleaved, so an annotation replaces the wall.
+		// The compact layout may interleave the nodes of a partition's two sides, so no wall could separate them. There
+		// sideAnnotation labels the nodes instead.
 		if f.Wall && !g.Plan.Compact {
 			split = append(split, [2]trace.NodeID{f.A, f.B})
 		}
@@ -60,8 +61,8 @@ func (g *Picture) labelInferred(along paint.Segment) {
 	g.pen.WriteAndTake(box, style, eventtext.InferredCut)
 }
 
-// sideAnnotation lists the members that a node can still reach, if they are not a majority. It applies only to the
-// compact arrangement, which draws no walls.
+// sideAnnotation returns a label such as "Reaches only A, B" for a node on the minority side of a partition. It is used
+// only in the compact layout, which draws no wall between the sides.
 func (g *Picture) sideAnnotation(n *viewmodel.Node) []annotation.Annotation {
 	f := g.Frame
 	if !g.Plan.Compact || len(f.Faults) == 0 {
