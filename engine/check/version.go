@@ -48,7 +48,7 @@ func (v version) match(reported version) (version, bool) {
 	return reported, !v.known || v == reported
 }
 
-// versionSearch uses the versions that clients were told to prune the linearizability search of one register. Without
+// versionSearch prunes the linearizability search of one register, using the version numbers in the answers. Without
 // it, the search would try every subset of the unanswered writes at every step. With it, an unanswered write may
 // produce a version only if no answered write produced that version, or if it is above all reported versions. A nil
 // versionSearch prunes nothing.

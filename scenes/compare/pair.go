@@ -157,9 +157,8 @@ func (p Pair) Sentence() string {
 	return "The change: " + cmp.Or(p.Changed.Run.Variant.Text, p.Changed.Title())
 }
 
-// Parting returns a sentence that tells the viewer that the two runs diverged at least two stops before the stops that
-// are shown. Otherwise it returns "". There is no sentence for runs that seem the same, because their times and
-// messages may still differ.
+// Parting returns a notice for the viewer if the two runs diverge two or more stops earlier than the displayed ones.
+// Otherwise it returns "". It never calls two runs the same, because their times and messages may still differ.
 func (p Pair) Parting() string {
 	switch {
 	case p.Parts == 0 || p.Parts >= min(p.Original.Stop, p.Changed.Stop)-1:

@@ -47,7 +47,7 @@ func (d *Display) CompareWithVariant(other *scenes.Run) {
 	d.compare(c)
 }
 
-// CompareWithRecording shows the logs that the scene was made from beside its run.
+// CompareWithRecording shows the simulation of an incident and the incident's logs side by side.
 func (d *Display) CompareWithRecording(recording *runs.Content) {
 	own := d.run
 	c := newComparison(own, recording)

@@ -26,7 +26,7 @@ type Knob struct {
 	Of       int    `json:"of"`
 	Sentence string `json:"sentence"` // a sentence about the outcome of the shown run
 	Bad      bool   `json:"bad"`      // whether the shown run goes wrong
-	Chosen   bool   `json:"chosen"`   // whether the viewer picked the seed; if not, a typical run is shown
+	Chosen   bool   `json:"chosen"`   // whether the viewer picked the seed; false for a typical or a dragged run
 	Other    uint64 `json:"other"`    // the seed of a run with the opposite outcome; 0 if none is known
 }
 

@@ -17,7 +17,7 @@ type Intent struct {
 	From    string            `json:"from"`
 	Do      []string          `json:"do"`    // the live run's actions, such as "3.2s+1 crash A"
 	Until   string            `json:"until"` // the position that the live run had reached
-	Show    string            `json:"show"`  // the diagram that the viewer has chosen: map M1 M2
+	Show    string            `json:"show"`  // the chosen diagram and its nodes, such as "map M1 M2"
 	Files   []File            `json:"files"`
 	IDs     map[string]string `json:"ids"`  // maps the node ids of a scene that was made from logs to the ids in the logs
 	Logs    *int              `json:"logs"` // the number that Library.Receive gave the imported logs

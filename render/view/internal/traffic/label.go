@@ -45,7 +45,7 @@ func (t *Painter) Moving(l Label, part float32) draw.Rect {
 func (t *Painter) Settle(l Label, part float32, needed bool) (box draw.Rect, found bool) {
 	const onOtherWay = 40
 	p, least := t.Board.Pen, float32(1e6)
-	// These offsets are small enough that the label still touches its path.
+	// All but the last two offsets keep the label on its path. Those two move it clear of the path, as a last resort.
 	across, up := l.Size.X*0.45, l.Size.Y*0.45
 	asides := []draw.Point{
 		{}, {X: -across / 2}, {X: across / 2}, {Y: -up}, {Y: up}, {X: -across}, {X: across}, {Y: -30}, {Y: 30},
