@@ -10,8 +10,9 @@ import (
 // A failover takes two seconds and a repair five minutes, and both must be readable on one axis. So time runs evenly
 // around every change, and the quiet stretches between changes are shortened once the run no longer fits.
 const (
-	second          trace.Time = 1_000_000
-	pixelsPerSecond            = 22
+	second          = trace.Time(1_000_000)
+	pixelsPerSecond = 22
+
 	// leastSpan is the shortest duration that the axis has room for, even on a narrow screen.
 	leastSpan     = 18 * second
 	keptAround    = 3 * second // The time before and after a change that is never shortened.
