@@ -2,7 +2,6 @@ package replay_test
 
 import (
 	"bytes"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"testing"
@@ -114,10 +113,4 @@ func fileErrors(r report.Report) (text string) {
 		text += f.Error + "\n"
 	}
 	return text
-}
-
-func TestMain(m *testing.M) {
-	// The tests make thousands of short-lived imports, so collecting garbage less often saves about a tenth of their time.
-	debug.SetGCPercent(300)
-	m.Run()
 }
