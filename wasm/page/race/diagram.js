@@ -36,6 +36,6 @@ export class RaceDiagram {
     this.often.hidden = !race?.can_show_often;
     this.often.setAttribute("aria-pressed", String(this.showsOften));
     this.slider.show(race?.handle ?? null, this.cover);
-    if (hadFocus && !focused?.checkVisibility()) element("step").focus();
+    if (hadFocus && !focused?.getClientRects().length) element("step").focus();
   }
 }

@@ -31,8 +31,9 @@ func TestReleasedScenesKeepTheirDefaultVariantAndSeed(t *testing.T) {
 		Seed    uint64
 	}
 	readJSON(t, releasedFifth+"defaults.json", &defaults)
-	readJSON(t, releasedSixth+"defaults.json", &defaults) // The seventh release's file adds the newer scenes.
+	readJSON(t, releasedSixth+"defaults.json", &defaults) // Each later release's file adds the newer scenes.
 	readJSON(t, releasedSeventh+"defaults.json", &defaults)
+	readJSON(t, releasedEighth+"defaults.json", &defaults)
 	require.NotEmpty(t, defaults)
 	for id, want := range defaults {
 		sc, err := scenes.Find(id)

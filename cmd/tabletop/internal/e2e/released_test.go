@@ -25,10 +25,11 @@ const (
 	releasedFifth   = "testdata/4c574812/"
 	releasedSixth   = "testdata/6955af67/"
 	releasedSeventh = "testdata/5e0a983e/"
+	releasedEighth  = "testdata/7d67e866/"
 )
 
 var releases = []string{
-	released, releasedLater, releasedThird, releasedFourth, releasedFifth, releasedSixth, releasedSeventh,
+	released, releasedLater, releasedThird, releasedFourth, releasedFifth, releasedSixth, releasedSeventh, releasedEighth,
 }
 
 // corrected maps the hashes of released runs that had a wrong result to today's.
@@ -189,7 +190,7 @@ func openWithStorage(t *testing.T, browser context.Context, storage map[string]s
 
 func TestReleasedProgressKeepsItsMeaning(t *testing.T) {
 	t.Parallel()
-	for _, dir := range []string{releasedLater, releasedSeventh} {
+	for _, dir := range []string{releasedLater, releasedSeventh, releasedEighth} {
 		t.Run(dir, func(t *testing.T) { keepsProgress(t, dir) })
 	}
 }

@@ -1,0 +1,34 @@
+package e2e
+
+import (
+	"regexp"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestAReleasedPostMortemKeepsItsRehearsal(t *testing.T) {
+	t.Parallel()
+	const file = releasedEighth + "post-mortem.html"
+	cures := regexp.MustCompile(`(?s)<section class="cures">.*?</section>`)
+	want := cures.FindString(readText(t, file))
+	require.Contains(t, want, "5 members instead of 3")
+
+	status, savedAgain, stderr := call(t, "export", file, "--to", "handout", "--out", "-")
+	require.Equal(t, exitOK, status, stderr)
+	assert.Equal(t, want, cures.FindString(savedAgain))
+}
+
+func TestAReleasedPostMortemWithARehearsalKeepsItsStops(t *testing.T) {
+	t.Parallel()
+	var files map[string][]any
+	readJSON(t, releasedEighth+"stops.json", &files)
+	require.Len(t, files, 1)
+	keepsStops(t, releasedEighth, files)
+}
+
+func TestReleasedGuessesInTheReworkedLessonsKeepTheirGrades(t *testing.T) {
+	t.Parallel()
+	keepsGuesses(t, releasedEighth)
+}
