@@ -128,6 +128,11 @@ func (r *reader) record() {
 	case "HintsDispatchExecutor.java", "HintsService.java", "HintVerbHandler.java", "StreamResultFuture.java",
 		"StreamCoordinator.java", "StreamSession.java", "RepairSession.java", "RepairJob.java", "StorageProxy.java":
 		r.read(transferMessages)
+	default:
+		// New versions move messages to other files. Warnings and errors are rare enough to try all patterns on.
+		if level := r.head.level[0]; level == 'W' || level == 'E' {
+			r.anyFile()
+		}
 	}
 }
 

@@ -207,8 +207,14 @@ func (p *parser) slow(st says) {
 // clientTimeout returns how many milliseconds the caller of a slow call was willing to wait:
 //
 //	… took 18292 ms (18.3 s). Client timeout 4999 ms (5 s)
+//	… took 18292 ms (client timeout 4999 ms). Trace:
+//
+// The second form is that of Kudu 1.18 and later.
 func clientTimeout(line []byte) (ms uint64, logged bool) {
 	_, after, logged := bytes.Cut(line, []byte("Client timeout "))
+	if !logged {
+		_, after, logged = bytes.Cut(line, []byte("(client timeout "))
+	}
 	ms = message.Number(after[:len(after)-len(bytes.TrimLeft(after, "0123456789"))])
 	return ms, logged && ms > 0
 }
