@@ -62,7 +62,7 @@ func table() map[string]row {
 		// A source yields the regions of replay/text.
 		"replay/source": {5, nil}, "replay/kudu": {5, nil}, "replay/etcd": {5, nil},
 		"replay/cassandra": {5, nil}, "replay/internal/read/hashicorp": {7, nil}, "replay/history": {5, nil}, "replay/report": {5, nil},
-		"cmd/tabletop/internal/fallbackfont": {0, []string{image, freetype}},
+		"cmd/tabletop/internal/fallbackfont": {0, []string{image, freetype, "golang.org/x/text/unicode/norm"}},
 		"render/draw/glyph":                  {5, []string{image, freetype}}, "render/draw/drawtest": {4, nil},
 
 		// A process reads its messages from the network's sockets, so it stands above the network.
@@ -77,6 +77,7 @@ func table() map[string]row {
 		"scenes/drill": {8, nil}, "scenes/impact": {0, nil},
 
 		"scenes/internal/kudutest":  {0, nil},
+		"replay/internal/realetcd":  {0, nil},
 		"scenes/internal/proofread": {0, nil}, "scenes/internal/glossary": {0, nil}, "scenes/internal/course": {1, nil},
 		"scenes/internal/search": {9, nil}, "scenes/explore": {10, nil}, "scenes/compare": {10, nil}, "scenes/drag": {11, nil},
 		"scenes/handout": {10, nil}, "cmd/tabletop/internal/parallelsearch": {11, nil},

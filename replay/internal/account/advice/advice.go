@@ -1,6 +1,10 @@
 // Package advice chooses the next step that a report recommends to an operator. Following a step must never lose data.
 //
-// Each step begins with a read-only command, and continues with the first remedy whose preconditions the logs show.
+// Any change to a cluster can lose data. That includes starting a member, whose data the leader may overwrite. So each
+// step begins with a read-only command, and asks for a copy of what may be the only data before it names any change.
+// It orders a change only if the logs show that to be safe, and otherwise says what to check.
+//
+// After the command, a step continues with the first remedy whose preconditions the logs show.
 // Operators follow the documentation page that a remedy links to, so the preconditions are attached to that page. This
 // way no remedy can link to a procedure that deletes, replaces or adds a member unless it is safe. The last remedy of
 // each plan has no preconditions.

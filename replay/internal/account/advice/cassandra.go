@@ -29,13 +29,14 @@ var cassandraPlans = map[claim.Kind]*plan{
 		look: "Run `nodetool tpstats` on {nodes} to see whether writes are still being dropped.",
 		remedies: always(repair,
 			"Look for long garbage collections, a full heap or a slow disk at that time. A replica lacks a write "+
-				"that it dropped until a hint or a repair delivers it. Hints can be lost, so run "+
-				"`nodetool repair --full` once the load is normal."),
+				"that it dropped until a hint or a repair delivers it. Hints can be lost, so check that a "+
+				"`nodetool repair --full` is due within gc_grace_seconds."),
 	},
 	claim.FailedToStart: {
 		look: "Run `nodetool status` on another node, if there is one.",
 		remedies: always(readingLogs,
 			"Correct what the error names before the next start. Delete nothing, since these logs do "+
-				"not show that the node's data has another copy."),
+				"not show that the node's data has another copy. Do not let the node rejoin with a lost disk, or after "+
+				"more than gc_grace_seconds."),
 	},
 }

@@ -11,6 +11,7 @@ var (
 	defragmentation  = page{address: etcdDocs + "maintenance/#defragmentation"}
 	snapshotBackup   = page{address: etcdDocs + "maintenance/#snapshot-backup"}
 	majorityFailure  = page{address: etcdDocs + "failures/#majority-failure"}
+	takingSnapshots  = page{address: etcdDocs + "recovery/#snapshotting-the-keyspace"}
 	diskHardware     = page{address: etcdDocs + "hardware/#disks"}
 	networkPartition = page{address: etcdDocs + "failures/#network-partition"}
 
@@ -30,25 +31,31 @@ var (
 	}
 )
 
+// restoringKubernetes follows any advice to restore a snapshot. Without these flags the revision goes back, and
+// Kubernetes' controllers keep their outdated caches.
+const restoringKubernetes = " For Kubernetes, restore with --bump-revision and --mark-compacted."
+
 // keepMembers holds the fallback remedies for when no member can safely be replaced or added.
 var keepMembers = []remedy{{
 	when: claim.SingleVoter | claim.FilesDamaged,
 	text: "The only voting member cannot start with its damaged files, but they may hold the only copy of the " +
 		"data, so delete nothing. Keep a copy of its data directory, and check the disk. The last resort is to " +
-		"restore a snapshot into a new directory, which loses all later writes.",
-	page: majorityFailure,
+		"restore a snapshot into a new directory, which loses all later writes." + restoringKubernetes,
+	page: takingSnapshots,
 }, {
 	when: claim.SingleVoter | claim.MajorityLost,
 	text: "The cluster has a single voting member, so delete nothing. Keep a copy of its data " +
 		"directory, and bring it back with that data. The last resort is to restore a snapshot into a new " +
-		"directory, which loses all later writes.",
-	page: majorityFailure,
+		"directory, which loses all later writes." + restoringKubernetes,
+	page: takingSnapshots,
 }, {
 	when: claim.MajorityLost,
-	text: "No member can be removed or added without a majority, so delete nothing. Keep a copy of " +
-		"every data directory, and bring back the current members whose data is intact. The last resort " +
-		"is to restore a snapshot into new directories, which loses all later writes.",
-	page: majorityFailure,
+	text: "No member can be removed or added without a majority, so delete nothing. Keep a copy of every data " +
+		"directory. If a member still answers, also run `etcdctl snapshot save FILE --endpoints=ENDPOINT` before it " +
+		"is stopped. Bring back a member only if its data is intact, because empty members can outvote the rest. " +
+		"The last resort is to restore the newest snapshot into new directories for all members, which loses any " +
+		"writes that it lacks." + restoringKubernetes,
+	page: takingSnapshots,
 }, {
 	text: "These logs do not show that a majority runs with the cluster's data, so delete nothing " +
 		"and change no members. Keep a copy of every data directory, check that the current members " +
@@ -72,20 +79,27 @@ var afterNoSpace = &plan{
 			"compacting discards history. Then compact, defragment one member at a time, and disarm the alarm."),
 }
 
+const disarmCorruption = " Writes fail until you run `etcdctl alarm disarm --endpoints=ENDPOINTS`. " +
+	"Do that only once all hashes agree."
+
 var afterCorruption = &plan{
 	look: "Run `etcdctl alarm list --endpoints=ENDPOINTS` and `etcdctl endpoint status --endpoints=ENDPOINTS -w json`. " +
 		"With the lowest revision shown, compare the hashes of " +
 		"`etcdctl endpoint hashkv --endpoints=ENDPOINTS --rev=REVISION`: an alarm can name a healthy member.",
 	remedies: []remedy{{
 		text: "Keep a copy of every member's data directory. If a majority still runs and agrees, " +
-			"replace only the member that differs from it.",
+			"replace only the member that differs from it." + disarmCorruption,
 		page: replaceCorruptMember,
 	}, {
 		text: "These logs do not show a running majority that agrees, and no member can be repaired " +
-			"without one, so delete nothing. Keep a copy of every member's data directory.",
+			"without one, so delete nothing. Keep a copy of every member's data directory." + disarmCorruption,
 		page: snapshotBackup,
 	}},
 }
+
+const restoreEarlierData = " If your keys are missing, you can restore a stopped member's copied file member/snap/db " +
+	"with --skip-hash-check, into new directories for all members. That loses the new cluster's writes, and any " +
+	"that had not reached that file." + restoringKubernetes
 
 var etcdPlans = map[claim.Kind]*plan{
 	claim.NoSpace:            afterNoSpace,
@@ -98,6 +112,21 @@ var etcdPlans = map[claim.Kind]*plan{
 			"A start with --force-new-cluster left out {nodes}, which may have later writes than the forced "+
 				"member, so delete nothing and change no members yet. Keep a copy of every data directory, and check "+
 				"whether the forced cluster has your latest writes. Do not start that member with the flag again."),
+	},
+	claim.EndFoundedWithout: {
+		look: "Run `etcdctl get KEY --consistency=s --endpoints=ENDPOINT` against each running member, to see " +
+			"whether it has a key that you stored earlier.",
+		remedies: []remedy{{
+			when: claim.RunsAgain,
+			text: "The new leader can overwrite the earlier data on {nodes}, or may have done so, so delete nothing " +
+				"and start no member. Keep a copy of every data directory at once, and keep clients away until you " +
+				"know which data is right.",
+			page: takingSnapshots,
+		}, {
+			text: "Unless this cluster is new, keep {nodes} stopped and delete nothing: a start can overwrite what may " +
+				"be the only copy of the earlier data. Keep a copy of every data directory." + restoreEarlierData,
+			page: takingSnapshots,
+		}},
 	},
 	claim.EndTwoClusters: {
 		look: "Run `etcdctl endpoint status --endpoints=ENDPOINTS -w json`, and compare the cluster ids and revisions.",
@@ -118,7 +147,7 @@ var etcdPlans = map[claim.Kind]*plan{
 		look: "Run `etcdctl member list --endpoints=ENDPOINTS`. A member that has lost its data cannot " +
 			"come back under its old id.",
 		remedies: changeMembers(replaceMember,
-			"If a majority still runs, keep a copy of the data directory of {nodes}, and follow the "+
+			"If a majority still runs and has your keys, keep a copy of the data directory of {nodes}, and follow the "+
 				"procedure for replacing a failed machine: it is removed first."),
 	},
 	claim.LacksVoters: {
@@ -129,8 +158,9 @@ var etcdPlans = map[claim.Kind]*plan{
 		look: "Run `etcdctl endpoint status --endpoints=ENDPOINTS` to see which member is missing, and " +
 			"stop no other.",
 		remedies: changeMembers(replaceMember,
-			"Bring back {nodes}. Only if a member's data is lost or damaged and a majority still runs, keep a copy with "+
-				"`etcdctl snapshot save FILE --endpoints=ENDPOINT` and follow the procedure for replacing it."),
+			"Keep a copy of each missing member's data directory. Bring back {nodes} only if the running members have "+
+				"your keys. If a member's data is lost or damaged and a majority still runs, first run "+
+				"`etcdctl snapshot save FILE --endpoints=ENDPOINT`, and then follow the procedure for replacing it."),
 	},
 	claim.LeaderDidNotAnswer: {
 		look: "Run `etcdctl endpoint health --endpoints=ENDPOINT` against that member.",
@@ -141,7 +171,8 @@ var etcdPlans = map[claim.Kind]*plan{
 	claim.SlowDisk: {
 		look: "Run `iostat -x` where {nodes} ran, to see how busy the disk of the data directory is.",
 		remedies: always(diskHardware,
-			"If other programs keep that disk busy, move them away, or give etcd a faster disk. Delete nothing."),
+			"If other programs keep that disk busy, move them away. Otherwise etcd may need a faster disk. "+
+				"Delete nothing."),
 	},
 	claim.DefragFailed: {
 		look: "Run `df DIRECTORY` on that member's data directory: defragmenting needs room for a " +
@@ -155,6 +186,6 @@ var etcdPlans = map[claim.Kind]*plan{
 			"behind.",
 		remedies: always(majorityFailure,
 			"etcd refuses a change that could cost the majority, so do not force it, and delete "+
-				"nothing. Bring that member back, or let it catch up, before you try again."),
+				"nothing. Find out why that member is down or behind."),
 	},
 }

@@ -39,28 +39,31 @@ var (
 	}
 )
 
+// beforeStart says when a stopped server's data needs a copy. A tablet server can hold terabytes, so the copy is not
+// asked for if the cluster has the same data elsewhere.
+const beforeStart = " Unless `kudu cluster ksck MASTERS` lists all your tables, and none as unavailable, keep a copy of " +
+	"the data and WAL directories before you start {nodes} again."
+
 // copyReplicas returns the remedies for an absent tablet server. The main remedy is the given procedure, which lets Kudu
-// copy the server's replicas elsewhere. If the masters or a tablet may lack a majority, the advice is to bring the
-// server back instead.
+// copy the server's replicas elsewhere. If the masters or a tablet may lack a majority, the advice is to keep the
+// server's data instead.
 func copyReplicas(procedure page, text string) []remedy {
 	return []remedy{{
 		when: claim.MajorityLost,
-		text: "Kudu repairs nothing while the masters lack a majority. Bring back the masters and " +
-			"{nodes}, and delete nothing.",
+		text: "Kudu repairs nothing while the masters lack a majority, so delete nothing." + keepMasters + beforeStart,
 		page: ksck,
 	}, {
 		text: text,
 		page: procedure,
 	}, {
-		text: "Bring it back, and delete nothing: these logs do not show that every tablet has a " +
-			"majority.",
+		text: "These logs do not show that every tablet has a majority, so delete nothing." + beforeStart,
 		page: ksck,
 	}}
 }
 
 var makeRoom = []remedy{{
 	when: claim.StillDown,
-	text: "Make room on that disk, but delete nothing among Kudu's data and WAL files. Then start {nodes} again.",
+	text: "Make room on that disk, but delete nothing among Kudu's data and WAL files." + beforeStart,
 	page: fullDisk,
 }, {
 	text: "Make room on that disk, but delete nothing among Kudu's data and WAL files.",
@@ -179,8 +182,9 @@ var kuduPlans = map[claim.Kind]*plan{
 				"repair, which can lose writes.",
 			page: forcedRepair,
 		}, {
-			text: "Bring back those that still have their data. Delete nothing, because the missing " +
-				"replicas may have the latest writes. A forced repair can lose writes, and is the last resort if " +
+			text: "Delete nothing, because the missing replicas may have the latest writes. Keep a copy of those " +
+				"servers' directories. Bring back those that still have their data. " +
+				"A forced repair can lose writes, and is the last resort if " +
 				"those disks are gone for good.",
 			page: ksck,
 		}},
@@ -189,7 +193,7 @@ var kuduPlans = map[claim.Kind]*plan{
 		look: "Run `kudu cluster ksck MASTERS` to see which tablets have a single replica.",
 		remedies: always(ksck,
 			"Only their server with its disks, or a backup, can bring their rows back, so delete "+
-				"nothing."),
+				"nothing. Keep a copy of its directories before you start it again."),
 	},
 	claim.LacksSpareServer: {
 		look:     "Run `kudu cluster ksck MASTERS` to see which server is missing.",

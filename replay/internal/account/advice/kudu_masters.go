@@ -30,10 +30,16 @@ const rebuildCatalog = " Only if no master and no backup has the catalog, " +
 	"rebuild it in a new directory (since Kudu 1.16): " +
 	"`kudu master unsafe_rebuild --fs_wal_dir=NEW_DIRECTORY TSERVER...`, naming every tablet server. " +
 	"That loses the cryptographic keys and the tables' IDs, owners, comments, configurations and replication factors. " +
-	"It can also lose tables that were being changed, and does not notice missing tablets."
+	"It can also lose tables that were being changed, and does not notice missing tablets. " +
+	"Restart all tablet servers and clients before you start the rebuilt master."
 
 const (
-	keepMasters = " Keep a copy of every master's directories, and bring back those that have their data."
+	keepMasters = " Keep a copy of every master's directories, and bring back those that have their data. " +
+		"Start none with empty directories."
+
+	// Starting is the first change after a wrong list of masters, so the copy comes before it.
+	startWithOnDiskList = "Keep a copy of every master's directories, and check that no new, empty master runs. " +
+		"Start {nodes} with that list as --master_addresses. "
 
 	withoutMajority = "Kudu cannot replace {nodes} without a majority, so delete nothing." +
 		keepMasters
@@ -49,8 +55,8 @@ var forAbsentMaster = []remedy{{
 	text: "The logs end with {nodes} running, so delete nothing.",
 	page: ksck,
 }, {
-	text: "Bring back {nodes} if the data is intact. If not, check that a majority still runs and " +
-		"that ksck lists your tables. Then keep a copy of every master's directories, and follow the " +
+	text: "Keep a copy of every master's directories, and go on only if a majority still runs and ksck lists your " +
+		"tables. Bring back {nodes} if the data is intact. If not, follow the " +
 		"procedure for a dead master, for one at a time.",
 	page: deadMaster,
 }, {
@@ -107,7 +113,8 @@ var masterPlans = map[claim.Kind]*plan{
 	claim.NeedsMasterList: {
 		look: "Run `kudu cluster ksck MASTERS`, and compare the masters with --master_addresses.",
 		remedies: always(ksck,
-			"Start {nodes} with the list that it last ran with, and delete nothing."),
+			"Keep a copy of every master's directories, and check that no new, empty master runs. "+
+				"Start {nodes} with the list that it last ran with, and delete nothing."),
 	},
 	claim.NeedsMastersAdded: {
 		look: "Run `kudu cluster ksck MASTERS` with the on-disk list in the error.",
@@ -117,12 +124,11 @@ var masterPlans = map[claim.Kind]*plan{
 				"a time, while ksck is healthy.",
 			page: ksck,
 		}, {
-			text: "Start {nodes} with that list as --master_addresses. Once ksck is healthy, keep a " +
-				"copy of every master's directories, and add the new masters one at a time, in every version of " +
+			text: startWithOnDiskList + "Once ksck is healthy, add the new masters one at a time, in every version of " +
 				"Kudu. Two that start together can form a majority with an empty catalog.",
 			page: addMasters,
 		}, {
-			text: "Start {nodes} with that list as --master_addresses. Delete nothing, and start no new " +
+			text: startWithOnDiskList + "Delete nothing, and start no new " +
 				"master yet. Masters are added one at a time while a majority runs, and these logs do not show that " +
 				"one does.",
 			page: ksck,
@@ -136,11 +142,10 @@ var masterPlans = map[claim.Kind]*plan{
 				"a time, while ksck is healthy.",
 			page: ksck,
 		}, {
-			text: "Start {nodes} with that list as --master_addresses. Once ksck is healthy, keep a " +
-				"copy of every master's directories, and follow the procedure for removing masters, one at a time.",
+			text: startWithOnDiskList + "Once ksck is healthy, follow the procedure for removing masters, one at a time.",
 			page: removeMasters,
 		}, {
-			text: "Start {nodes} with that list as --master_addresses. Removing a master needs a " +
+			text: startWithOnDiskList + "Removing a master needs a " +
 				"running majority, which these logs do not show, so delete nothing.",
 			page: ksck,
 		}},
@@ -148,8 +153,8 @@ var masterPlans = map[claim.Kind]*plan{
 	claim.NeedsMasterNames: {
 		look: "Run `kudu cluster ksck MASTERS`, and compare the two lists in the error.",
 		remedies: always(renameMasters,
-			"Delete nothing. Only if the same masters, with their data, have new addresses, keep a "+
-				"copy of every master's directories and follow the section on changing their host names. Otherwise "+
+			"Delete nothing, and keep a copy of every master's directories. Only if the same masters, with their "+
+				"data, have new addresses, follow the section on changing their host names. Otherwise "+
 				"set --master_addresses back to the on-disk list."),
 	},
 }

@@ -46,7 +46,8 @@ func (e *End) Situation() claim.Situation {
 	c := e.cluster
 	switch {
 	case e.split.Kind != claim.None:
-		return claim.Situation{Advice: claim.Advice(e.split.Kind), Nodes: e.split.Nodes}
+		shown := claim.RunsAgain.If(slices.ContainsFunc(e.split.Nodes, c.takesPart))
+		return claim.Situation{Advice: claim.Advice(e.split.Kind), Nodes: e.split.Nodes, Shown: shown}
 	case len(e.Obstacles) > 0 && e.Obstacles[0].Advice != 0:
 		return e.Assess(e.Obstacles[0].Situation())
 	case e.isLeaderless() && !c.Causes.Calm(c.number, c.end):

@@ -22,6 +22,10 @@ func (c *cluster) findSplit() claim.Claim {
 	if leftOut := c.leftOut(); len(leftOut) > 0 {
 		return claim.New(claim.EndLeftOut).Of(leftOut...)
 	}
+	if outside := c.outsideFounding(); len(outside) > 0 {
+		runs := slices.ContainsFunc(outside, c.takesPart)
+		return claim.New(claim.EndFoundedWithout).Of(outside...).With("runs", claim.Flag(runs))
+	}
 	return claim.Claim{}
 }
 

@@ -105,7 +105,9 @@ var tableSentences = map[claim.Kind]string{
 	claim.HeldInMaintenance: ", and Kudu does not replace {nodes} while in maintenance mode",
 	claim.AwaitsReplacement: ", and Kudu has not repaired that yet",
 
-	claim.EndLeftOut:         "{nodes} may have writes that the forced cluster lacks",
+	claim.EndLeftOut: "{nodes} may have writes that the forced cluster lacks",
+	claim.EndFoundedWithout: "a majority started from empty directories or a snapshot without {nodes}, " +
+		"which may {runs:have had|have} earlier data",
 	claim.EndTwoClusters:     "there are two clusters with different ids",
 	claim.LacksLeader:        "no member leads",
 	claim.LacksLeadingMaster: "no master leads",

@@ -388,6 +388,7 @@ const (
 	EndAfterFatalLine
 	EndWritesRefused
 	EndLeftOut
+	EndFoundedWithout
 	EndTwoClusters
 	LacksLeader
 	LacksLeadingMaster
