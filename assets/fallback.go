@@ -2,6 +2,7 @@ package assets
 
 import (
 	"image"
+	"strings"
 	"unicode"
 )
 
@@ -17,7 +18,8 @@ type Fallback interface {
 
 var fallback Fallback
 
-// SetFallback chooses the program's fallback. Call it once, before any text is measured.
+// SetFallback chooses the program's fallback. Call it once, before any text is measured. If it also has a method
+// Compose(string) string, which gives Unicode's composed form (NFC), text is measured and drawn in that form.
 func SetFallback(f Fallback) { fallback = f }
 
 // FallbackFor returns the fallback if it is needed to draw a letter. It returns nil if the embedded fonts have the
@@ -28,3 +30,18 @@ func FallbackFor(face int, r rune) Fallback {
 	}
 	return fallback
 }
+
+// Composed joins letters with the accents that follow them, as they do in text from macOS. The fonts have accented
+// letters, but cannot place an accent by itself. The fallback does the work, so that the page can use the browser's
+// Unicode tables and need not download its own.
+func Composed(text string) string {
+	if !strings.ContainsFunc(text, isAccent) {
+		return text
+	}
+	if composer, ok := fallback.(interface{ Compose(string) string }); ok {
+		return composer.Compose(text)
+	}
+	return text
+}
+
+func isAccent(r rune) bool { return r > unicode.MaxLatin1 && unicode.Is(unicode.Mn, r) }

@@ -3,7 +3,7 @@ package assets
 // Width returns how wide a line of text is, in the unit of size. There is no kerning, so widths add up.
 func Width(face int, size float32, s string) float32 {
 	sum := 0
-	for _, r := range s {
+	for _, r := range Composed(s) {
 		sum += units(face, r)
 	}
 	return float32(sum) * size / unit

@@ -38,3 +38,8 @@ func (b *browserLetters) Bitmap(face int, r rune, size, shift float32) (*image.A
 	js.CopyBytesToGo(coverage.Pix, drawn.Get("coverage"))
 	return coverage, true
 }
+
+// Compose joins letters with the accents that follow them.
+func (*browserLetters) Compose(text string) string {
+	return js.Global().Get("String").New(text).Call("normalize").String()
+}

@@ -189,7 +189,7 @@ func (m *Mesh) text(op *draw.Op) {
 		return
 	}
 	line := glyph.Start(op.At, op.Text, op.String, m.scale)
-	for _, r := range op.String {
+	for _, r := range assets.Composed(op.String) {
 		key, x, y := line.Next(r)
 		if float32(x)-2*size > m.limit.Max.X {
 			return

@@ -100,7 +100,7 @@ func (p *Painter) text(op *draw.Op) {
 		return
 	}
 	line := glyph.Start(op.At, op.Text, op.String, p.scale)
-	for _, r := range op.String {
+	for _, r := range assets.Composed(op.String) {
 		key, x, y := line.Next(r)
 		bitmap, ok := p.glyphs[key]
 		if !ok {

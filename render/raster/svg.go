@@ -128,7 +128,7 @@ func (s *svg) text(op *draw.Op) {
 	}
 	s.printf(" font-family=\"%s,%s\" font-weight=\"%d\" font-size=\"%s\" xml:space=\"preserve\">",
 		assets.Family(face), generic, assets.Weight(face), number(op.Text.Size))
-	s.printf("%s</text>\n", html.EscapeString(strings.Map(allowed, op.String)))
+	s.printf("%s</text>\n", html.EscapeString(strings.Map(allowed, assets.Composed(op.String))))
 }
 
 // allowed replaces what XML has no way to write: control characters, which names in logs may hold.

@@ -4,7 +4,7 @@
 // their baseline is rounded to a whole pixel and their left edge to a quarter of one.
 //
 //	line := glyph.Start(op.At, op.Text, op.String, scale)
-//	for _, r := range op.String {
+//	for _, r := range assets.Composed(op.String) {
 //		key, x, y := line.Next(r)
 //		bitmap := set.Bitmap(key) // goes to (x, y) + bitmap.Rect.Min
 //	}

@@ -11,6 +11,7 @@ import (
 	"github.com/golang/freetype/truetype"
 	"golang.org/x/image/font/gofont/gomedium"
 	"golang.org/x/image/math/fixed"
+	"golang.org/x/text/unicode/norm"
 )
 
 var spareFont = sync.OnceValue(func() *truetype.Font {
@@ -26,6 +27,9 @@ type Fallback struct {
 	mu      sync.Mutex
 	lacking []rune
 }
+
+// Compose joins letters with the accents that follow them.
+func (*Fallback) Compose(text string) string { return norm.NFC.String(text) }
 
 // Advance returns how far a letter moves the pen, in ems.
 func (*Fallback) Advance(_ int, r rune) (float32, bool) {
