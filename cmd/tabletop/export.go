@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path"
+	"path/filepath"
 	"runtime"
 	"slices"
 	"strings"
@@ -112,7 +112,7 @@ func exportRun(args []string, s streams) error {
 	if err != nil {
 		return err
 	}
-	if len(targets) == 1 && strings.EqualFold(path.Ext(targets[0]), ".course") {
+	if len(targets) == 1 && strings.EqualFold(filepath.Ext(targets[0]), ".course") {
 		return f.exportTalk(targets[0], s)
 	}
 	if f.to == slidesForm {
@@ -218,7 +218,7 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 			return nil, err
 		}
 		if saved, err := savedPostMortem(targets[0]); saved != nil || err != nil {
-			return f.reopened(path.Base(targets[0]), saved, err)
+			return f.reopened(lastName(targets[0]), saved, err)
 		}
 		sc, t, err := sceneOf(targets[0])
 		switch {
@@ -228,7 +228,7 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 		case sc != nil:
 			return f.scene(sc, targets[0])
 		case len(f.ofLogs) == 0 && (len(t.Header.Report) == 0 || !f.rehearses() && !f.followsStops()):
-			return f.logs(path.Base(targets[0]), t, check.Findings(t))
+			return f.logs(lastName(targets[0]), t, check.Findings(t))
 		}
 	}
 	files, unread, err := logfs.Collect(targets, s.in)
@@ -249,7 +249,7 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 	if err := replayprint.FileErrors(s.err, imported, err); err != nil {
 		return nil, err
 	}
-	title := path.Base(targets[0])
+	title := lastName(targets[0])
 	if imported.Calls != nil {
 		if f.rehearses() {
 			return nil, fmt.Errorf("export: %s is a file of calls: its Raft cannot be simulated, so there is nothing to rehearse", title)
@@ -307,10 +307,14 @@ func (f *exportFlags) scene(sc *scenes.Scene, target string) (*exported, error) 
 		if err != nil {
 			return nil, err
 		}
-		x.source = &site.OpenedFile{Name: path.Base(target), Text: text}
+		x.source = &site.OpenedFile{Name: lastName(target), Text: text}
 	}
 	return x, nil
 }
+
+// lastName returns the last element of a path. Exports are passed on, so they must not name the user's other folders.
+// It takes Windows' separator on every system, so that one test covers them all.
+func lastName(path string) string { return filepath.Base(strings.ReplaceAll(path, `\`, "/")) }
 
 // writeOut has something written to a file or, for -, to the standard output.
 func writeOut(name string, stdout io.Writer, write func(io.Writer) error) error {

@@ -142,6 +142,7 @@ func (s *single) page(open Opening) (string, error) {
 	icon := s.Files[pageDir+"/icon.svg"]
 	var allowed []string
 	inline := func(tag, attributes, content string) string {
+		content = strings.ReplaceAll(content, "\r\n", "\n") // A browser does the same before it checks the hash.
 		sum := sha256.Sum256([]byte(content))
 		allowed = append(allowed, "'sha256-"+base64.StdEncoding.EncodeToString(sum[:])+"'")
 		return "<" + tag + attributes + ">" + content + "</" + tag + ">"
