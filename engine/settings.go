@@ -73,7 +73,7 @@ func Knobs() []Setting {
 			"with profile=etcd: by how much a master's random election timeout can exceed the shortest, in whole heartbeat-intervals; empty: by nine"},
 		{"timeout-marks-failed", "bool", "true", []string{"true", "false"},
 			"a client leaves a tablet's leader after a request to it has timed out; " +
-				"false is the C++ client before KUDU-1034, and the Java client of 1.17"},
+				"false is the C++ client before KUDU-1034"},
 	}
 }
 

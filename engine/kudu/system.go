@@ -70,7 +70,7 @@ type Options struct {
 	// Workload is the interval between the operations of a background client, 0 for no such client.
 	Workload trace.Time
 	// KeepsSilentLeader has a client keep a tablet's leader in its cache after a request to it has timed out. The C++ client
-	// did so before KUDU-1034, and the Java client of 1.17 still does.
+	// did so before KUDU-1034. The Java client of 1.17 matches this only for a tablet's frozen leader.
 	KeepsSilentLeader bool
 
 	// copiesFromAnyLeader is a planted fault: a tombstone accepts a copy from a deposed leader.

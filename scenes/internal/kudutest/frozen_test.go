@@ -1,6 +1,7 @@
 package kudutest
 
 import (
+	"os"
 	"strings"
 	"testing"
 
@@ -63,6 +64,19 @@ func TestWithoutTheUpgradeTheSecondFreezeLastsToo(t *testing.T) {
 		require.Len(t, outages, 3, "seed %d", seed)
 		assert.False(t, outages[2].Over, "seed %d", seed)
 	}
+}
+
+// The five minutes count from the client's last look-up, so the lesson shows the worst case.
+func TestAFreezeLateInTheLifeOfTheCacheCostsOnlySeconds(t *testing.T) {
+	t.Parallel()
+	source, err := os.ReadFile("../../testdata/late-freeze.scene")
+	require.NoError(t, err)
+	late, err := scenes.Parse("late-freeze.scene", source)
+	require.NoError(t, err)
+	outages := outagesByTablet(runAsDocumented(t, late, scenes.Options{Details: true}))[1]
+	require.Len(t, outages, 1)
+	assert.True(t, outages[0].Over)
+	assert.Less(t, outages[0].Length(), trace.Time(20*second))
 }
 
 func TestNoRowPassesThroughTheMaster(t *testing.T) {
