@@ -27,6 +27,15 @@ const defaultGoalTimeout trace.Time = 10e6
 // unexplainedFailure is the caption for a learner's command that meets neither a line "solved" nor a line "failed".
 const unexplainedFailure = "That does not have the effect that the task asks for."
 
+// unexplainedFailures is the same for several commands.
+const unexplainedFailures = "Together, your moves do not have the effect that the task asks for."
+
+// restsOnRole reports whether a verdict has a condition on a node's role. After one fault, a leader that has not been
+// replaced still has its majority. After several, there may be no majority left to replace it.
+func (v taskVerdict) restsOnRole() bool {
+	return slices.ContainsFunc(v.conditions, func(c condition.Condition) bool { return c.Name == "role" })
+}
+
 // taskVerdict parses the rest of a line "solved" or "failed", which is "CONDITION [within DURATION] : TEXT".
 func (p *parser) taskVerdict(l line, key, text string) error {
 	conditions, words := cutAtColon(text)
@@ -54,6 +63,11 @@ type Attempt struct {
 // Attempt runs the scene with the learner's move in place of the task's scripted command. The script then continues to
 // its next numbered stop, whose lines "solved" define the goal.
 func (s *Scene) Attempt(o Options, task *Turn, move engine.Command) (Attempt, error) {
+	return s.AttemptMoves(o, task, []engine.Command{move})
+}
+
+// AttemptMoves is Attempt for several moves, which are made in order and at the same instant.
+func (s *Scene) AttemptMoves(o Options, task *Turn, moves []engine.Command) (Attempt, error) {
 	r, seed, err := s.runner(o, false)
 	if err != nil {
 		return Attempt{}, err
@@ -67,39 +81,44 @@ func (s *Scene) Attempt(o Options, task *Turn, move engine.Command) (Attempt, er
 		return Attempt{}, err
 	}
 	r.closeNamedStops(trace.EventID(r.cluster.Record().Len() - 1))
-	if err := r.give(move); err != nil {
-		return Attempt{}, &UsageError{WithNearestVerb(err).Error()}
+	for _, move := range moves {
+		if err := r.give(move); err != nil {
+			return Attempt{}, &UsageError{WithNearestVerb(err).Error()}
+		}
 	}
 
 	// Drop the later stops that have a name instead of a number. Their captions describe the script's own command,
 	// which the learner has replaced.
 	rest := slices.DeleteFunc(lines[taskLine+1:], func(l *line) bool { return l.named != nil })
 	next := slices.IndexFunc(rest, func(l *line) bool { return l.stop != nil })
-	if err := r.playAfterMove(rest[:next], move); err != nil {
+	if err := r.playAfterMoves(rest[:next], moves); err != nil {
 		return Attempt{}, err
 	}
-	solved, err := r.judgeMove(rest[next].stop, move)
+	solved, err := r.judgeMoves(rest[next].stop, moves)
 	if err != nil {
 		return Attempt{}, err
 	}
 	return Attempt{Run: r.finishRun(seed), Solved: solved}, nil
 }
 
-// playAfterMove runs the script lines that follow move, the learner's command. If move is a network fault and one of
-// the lines heals the network, move is given again, because the fault has to last until its effect is judged.
-func (r *runner) playAfterMove(lines []*line, move engine.Command) error {
-	verb := fault.Named(move.Verb)
-	cutsLinks := verb != nil && verb.Target == fault.Network
+// playAfterMoves runs the script lines that follow the learner's moves. If one of the lines heals the network, the moves
+// on the network are made again, because a fault has to last until its effect is judged.
+func (r *runner) playAfterMoves(lines []*line, moves []engine.Command) error {
+	onNetwork := slices.DeleteFunc(slices.Clone(moves), func(move engine.Command) bool {
+		verb := fault.Named(move.Verb)
+		return verb == nil || verb.Target != fault.Network
+	})
 	for i, l := range lines {
 		if err := r.playLines(lines[i : i+1]); err != nil {
 			return err
 		}
-		heals := l.command != nil && l.command.Verb == fault.Heal
-		if !heals || !cutsLinks {
+		if l.command == nil || l.command.Verb != fault.Heal {
 			continue
 		}
-		if err := r.do(move); err != nil {
-			return err
+		for _, move := range onNetwork {
+			if err := r.do(move); err != nil {
+				return err
+			}
 		}
 	}
 	return nil
@@ -121,10 +140,10 @@ func (s *Scene) hasGoalAfter(number int, variant string) bool {
 	return false
 }
 
-// judgeMove runs the cluster until a goal holds, all goals have failed, or the longest timeout expires. It then adds a
+// judgeMoves runs the cluster until a goal holds, all goals have failed, or the longest timeout expires. It then adds a
 // stop that reports the result. Lines "failed" are checked only at that point, because a move that has not worked yet
 // may still work later.
-func (r *runner) judgeMove(next *stop, move engine.Command) (solved bool, err error) {
+func (r *runner) judgeMoves(next *stop, moves []engine.Command) (solved bool, err error) {
 	verdicts := next.verdictsIn(r.variant.ID)
 	goals := slices.DeleteFunc(slices.Clone(verdicts), func(v taskVerdict) bool { return !v.solved })
 	holds := func(v taskVerdict) bool { return r.meets(v.conditions) }
@@ -140,23 +159,31 @@ func (r *runner) judgeMove(next *stop, move engine.Command) (solved bool, err er
 	}
 
 	verdict := taskVerdict{stop: stop{at: next.at, caption: unexplainedFailure}}
+	if len(moves) > 1 {
+		verdict.caption = unexplainedFailures
+		verdicts = slices.DeleteFunc(verdicts, taskVerdict.restsOnRole)
+	}
 	candidates := slices.Concat(goals, verdicts)
 	if i := slices.IndexFunc(candidates, holds); i >= 0 {
 		verdict = candidates[i]
 	}
-	r.addVerdictStop(verdict, next, move)
+	r.addVerdictStop(verdict, next, moves)
 	return verdict.solved, nil
 }
 
 // addVerdictStop adds the last stop of an attempt. The stop uses the picture of the lesson's next stop, and points at
-// the subjects of the verdict's conditions and at the nodes that the learner's move names.
-func (r *runner) addVerdictStop(verdict taskVerdict, next *stop, move engine.Command) {
+// the subjects of the verdict's conditions and at the nodes that the learner's moves name.
+func (r *runner) addVerdictStop(verdict taskVerdict, next *stop, moves []engine.Command) {
 	result := verdict.stop
 	result.shows = next.shows
 	out := r.describeStop(&result, trace.EventID(r.cluster.Record().Len()-1))
 	out.Occurred = true
 	points := result.resolvePoints(r.variant.ID, r.resolve)
-	for _, word := range move.Args {
+	var words []string
+	for _, move := range moves {
+		words = append(words, move.Args...)
+	}
+	for _, word := range words {
 		if id, err := r.resolve(word); err == nil {
 			points = append(points, stopsubject.Resolved{Point: stopsubject.Point{Kind: query.NodeSubject, Node: word}, From: id})
 		}

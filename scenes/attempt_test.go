@@ -59,6 +59,19 @@ func TestAMoveIsJudgedByTheGoalOfItsTask(t *testing.T) {
 	assert.Error(t, err, "A is not paused")
 }
 
+func TestALeaderWithoutAMajorityIsNotSaidToHaveOne(t *testing.T) {
+	s, err := Find("kudu-3266")
+	require.NoError(t, err)
+	task := run(t, s, Options{}).Stops[2].Turn
+	pause := func(node string) engine.Command { return engine.Command{Verb: "pause", Args: []string{node}} }
+	for _, second := range []string{"A", "C"} {
+		a, err := s.AttemptMoves(Options{}, task, []engine.Command{pause("B"), pause(second)})
+		require.NoError(t, err)
+		assert.False(t, a.Solved)
+		assert.Contains(t, verdictOf(a), "Nobody is elected. That takes two of the three masters", second)
+	}
+}
+
 func TestATaskWithoutAGoalJudgesNoMove(t *testing.T) {
 	s := sceneWith(t, withATask)
 	task := run(t, s, Options{}).Stops[0].Turn

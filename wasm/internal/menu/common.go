@@ -66,7 +66,7 @@ func (t Table) Common(id string) []protocol.Shortcut {
 	if !t.Free || !isPausedMaster {
 		all = append(all, t.Requests("", id)...)
 	}
-	return append(t.needed(id, all), all...)
+	return slices.Insert(all, 0, t.needed(id, all)...) // The page expects a list, so this must not be nil.
 }
 
 // WorksWithRows reports whether the learner's request buttons write and read rows on Kudu's tablet servers. If not, in

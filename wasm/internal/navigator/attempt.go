@@ -1,5 +1,15 @@
 package navigator
 
+import "tabletop/scenes"
+
+// task returns the task that Learn shows, or nil.
+func (n *Navigator) task() *scenes.Turn {
+	if !n.isOpen() || !n.learning() {
+		return nil
+	}
+	return n.session.Display.Task()
+}
+
 // attempt plays what happens if the learner gives a command of their own instead of the one that a stop asks for.
 func (n *Navigator) attempt(move string, animate bool) error {
 	return n.keepingAnswers(animate, func() error { return n.session.BeginAttempt(move, animate) })

@@ -40,6 +40,36 @@ func TestAMoveThatMissesTheGoalCanBeTriedAgain(t *testing.T) {
 	assert.Contains(t, n.Address().String(), "guess=4:0&at=inbox")
 }
 
+func TestMovesAddUpAndCanBeTakenBack(t *testing.T) {
+	n := learning(t, "raft-partition&at=1")
+	do(t, n, protocol.Intent{Type: "attempt", Text: "crash B"})
+	assert.False(t, n.Place().Attempt.Solved)
+	assert.NotEmpty(t, n.session.Menus().Common("C"))
+
+	do(t, n, protocol.Intent{Type: "attempt", Text: "crash C", On: true})
+	assert.True(t, n.Place().Attempt.Solved)
+
+	assert.Contains(t, n.Do(protocol.Intent{Type: "attempt", Text: "resume A", On: true}).Error, "A is not paused")
+	assert.True(t, n.Place().Attempt.Solved, "a refused move loses none of the others")
+
+	do(t, n, protocol.Intent{Type: "attempt", Text: "restart B", On: true})
+	assert.False(t, n.Place().Attempt.Solved)
+
+	do(t, n, protocol.Intent{Type: "attempt", Text: "restart C", On: true})
+	assert.Nil(t, n.Place().Attempt)
+	assert.NotNil(t, n.Place().Turn)
+}
+
+func TestTheSelectionEndsWithItsTask(t *testing.T) {
+	for _, end := range []protocol.Intent{{Type: "next"}, {Type: "next", Animate: true}, {Type: "attempt", Text: "pause B"}} {
+		n := learning(t, "kudu-3266&at=3")
+		do(t, n, protocol.Intent{Type: "select", Node: "B"})
+		require.Equal(t, "B", n.Place().Selected)
+		do(t, n, end)
+		assert.Empty(t, n.Place().Selected, end.Type)
+	}
+}
+
 func TestOnlyAFaultAtATaskIsAnAttempt(t *testing.T) {
 	assert.False(t, learning(t, "kudu-3266&at=3").session.IsAttempt("create-table t"))
 	n := learning(t, "kudu-3266&at=5")

@@ -65,9 +65,13 @@ func (n *Navigator) Ask(source []byte) protocol.Reply {
 func (n *Navigator) Do(x protocol.Intent) protocol.Reply {
 	n.reply, n.keptPicture = protocol.Reply{}, false
 	answers := n.answers // A shallow copy is enough, because the map and slices are replaced and never modified.
+	task := n.task()
 	if err := n.dispatch(x); err != nil {
 		n.answers = answers
 		n.reply.Error = err.Error()
+	}
+	if task != nil && n.task() != task { // The learner selected a node only to act on it.
+		n.session.Display.Deselect()
 	}
 	if x.Type != "counted" { // A finished count is not the user's action, so it must not clear their last error.
 		n.err = n.reply.Error
@@ -120,7 +124,8 @@ func (n *Navigator) forward(x protocol.Intent) error {
 func (n *Navigator) keepsAttempt(x protocol.Intent) bool {
 	isAnyScreens := slices.Contains([]string{"counted", "inspect", "marks", "show", "belief"}, x.Type)
 	endsMotion := x.Type == "next" && x.Animate && n.session.Status().Moving
-	return isAnyScreens || endsMotion || n.keepsScreen(x)
+	addsMove := x.Type == "attempt" && x.On
+	return addsMove || isAnyScreens || endsMotion || n.keepsScreen(x)
 }
 
 // leaveAttemptFor leaves the run in which the learner tried a command of their own, and returns to the stop that asked

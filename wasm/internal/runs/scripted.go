@@ -16,9 +16,11 @@ type Scripted struct {
 	Attempt *Attempt
 }
 
-// Attempt is the result of a learner's own command at a task, which is a stop that asks the learner to act.
+// Attempt is the result of a learner's own moves at a task, which is a stop that asks the learner to act.
 type Attempt struct {
-	Task   int // the position of the stop at which the learner made the move
+	Task   int // the position of the stop at which the learner made the moves
+	Turn   *scenes.Turn
+	Moves  []engine.Command
 	Solved bool
 }
 
@@ -31,15 +33,15 @@ func RunScript(sc *scenes.Scene, o scenes.Options) (*Scripted, error) {
 	return newScripted(run), nil
 }
 
-// RunAttempt runs a scene with the learner's command, move, in place of the command that the script gives for a task.
+// RunAttempt runs a scene with the learner's moves in place of the command that the script gives for a task.
 // The run ends once the task's goal is reached or missed.
-func RunAttempt(sc *scenes.Scene, o scenes.Options, task *scenes.Turn, move engine.Command) (*Scripted, error) {
-	attempt, err := sc.Attempt(o, task, move)
+func RunAttempt(sc *scenes.Scene, o scenes.Options, task *scenes.Turn, moves []engine.Command) (*Scripted, error) {
+	attempt, err := sc.AttemptMoves(o, task, moves)
 	if err != nil {
 		return nil, err
 	}
 	r := newScripted(attempt.Run)
-	r.Attempt = &Attempt{Solved: attempt.Solved}
+	r.Attempt = &Attempt{Turn: task, Moves: moves, Solved: attempt.Solved}
 	return r, nil
 }
 

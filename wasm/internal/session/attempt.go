@@ -2,6 +2,8 @@ package session
 
 import (
 	"errors"
+	"fmt"
+	"slices"
 
 	"tabletop/engine"
 	"tabletop/engine/trace/fault"
@@ -10,7 +12,7 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// A task is a stop that asks the learner to act, and an attempt is a command of the learner's own choosing there. The
+// A task is a stop that asks the learner to act, and an attempt consists of the learner's own moves there. The
 // attempt's run is shown in place of the lesson's until the learner goes on or tries again. It is not added to the tree
 // of branches, and no link leads to it.
 
@@ -36,7 +38,8 @@ func (s *Session) IsAttempt(text string) bool {
 }
 
 // BeginAttempt runs the lesson with the learner's command in place of the one that the script gives for the current
-// task. It then steps to the stop that says whether the task's goal was reached.
+// task. It then steps to the stop that says whether the task's goal was reached. If an attempt is shown already,
+// the command is added to its moves.
 func (s *Session) BeginAttempt(text string, animate bool) error {
 	if !s.IsAttempt(text) {
 		return errors.New("attempt: a fault is expected, at a stop whose task has a goal")
@@ -45,23 +48,60 @@ func (s *Session) BeginAttempt(text string, animate bool) error {
 	if err != nil {
 		return err
 	}
+	soFar := s.Attempt()
+	if soFar == nil {
+		soFar = &runs.Attempt{Task: s.player.StopNumber(), Turn: s.Display.Task()}
+	}
+	moves := withMove(soFar.Moves, move)
+	if len(moves) == 0 {
+		s.EndAttempt()
+		return nil
+	}
 	o := s.tree.Options
 	o.Acts = s.tree.Branch().Acts
-	run, err := runs.RunAttempt(s.tree.Scene, o, s.Display.Task(), move)
+	run, err := runs.RunAttempt(s.tree.Scene, o, soFar.Turn, moves)
+	if err != nil && len(moves) > 1 {
+		// The picture shows a later instant, by which the script may have paused or crashed other nodes.
+		return fmt.Errorf("all your moves are made when the task begins, where this one is not possible: %w", err)
+	}
 	if err != nil {
 		return err
 	}
-	run.Attempt.Task = s.player.StopNumber()
+	run.Attempt.Task = soFar.Task
+	s.Display.Deselect()
 	s.enterWith(s.tree.Current, run)
 	s.player.SeekStop(len(run.Stops) - 1)
 	s.Display.Follow()
 	return s.Step(player.UnitStop.String(), animate)
 }
 
+// withMove adds a move to the earlier ones, or takes back those that it ends. All moves are made at one instant, so a
+// fault and its recovery together would have no effect that the learner could watch.
+func withMove(earlier []engine.Command, move engine.Command) []engine.Command {
+	left := slices.DeleteFunc(slices.Clone(earlier), func(made engine.Command) bool { return ends(move, made) })
+	if len(left) < len(earlier) {
+		return left
+	}
+	return append(left, move)
+}
+
+// ends reports whether a move is the recovery from a fault that was made before.
+func ends(move, made engine.Command) bool {
+	verb := fault.Named(made.Verb)
+	switch move.Verb {
+	case fault.Resume, fault.Restart:
+		return verb.Target == fault.Process && verb.Recovery != "" && slices.Equal(move.Args, made.Args)
+	case fault.Heal:
+		return verb.Target == fault.Network && !verb.Ends
+	}
+	return false
+}
+
 // EndAttempt returns to the task in the lesson's own run.
 func (s *Session) EndAttempt() {
 	task := s.Attempt().Task
 	s.Stop()
+	s.Display.Deselect()
 	s.enter(s.tree.Current)
 	s.player.SeekStop(task)
 }

@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/menu"
@@ -84,10 +85,13 @@ func (s *Session) Menus() menu.Table {
 	}
 	sc := s.tree.Scene
 	table := menu.Table{Offers: s.offers, Cursor: s.player.Cursor(), Group: s.Display.Group(), Challenge: sc.Challenge}
-	// Offer no commands while the learner's attempt at a task is shown. A command would be applied at the task's stop,
-	// where the nodes may be in other states than the picture shows.
+	// Only a fault can be added to the learner's attempt at a task. It is made at the task's stop, when the messages in
+	// the picture have not been sent yet.
 	if s.Attempt() != nil {
-		table.Offers = nil
+		table.Offers = slices.DeleteFunc(slices.Clone(s.offers), func(o engine.Offer) bool {
+			verb := fault.Named(o.Name)
+			return verb == nil || verb.Target == fault.Message
+		})
 	}
 	if s.run.Data().Growing() && sc.Challenge == nil {
 		table.Free, table.Sandbox = true, sc.Sandbox

@@ -54,8 +54,10 @@ export class Actions {
   command(text) {
     if (learning() && this.simulator.query("isTurn", text)) return !!this.act({ type: "next" });
     const isLearner = learning() && currentLayout() !== "present"; // A speaker's commands are not graded.
-    if (isLearner && this.simulator.query("isAttempt", text)) return !!this.act({ type: "attempt", text });
     const before = this.simulator.query("place");
+    if ((isLearner || before.attempt) && this.simulator.query("isAttempt", text)) {
+      return !!this.act({ type: "attempt", text, on: true });
+    }
     const scripted = !before.live && (this.keepScript || before.beside);
     if (!this.act({ type: scripted ? "command" : "act", text })) return false;
     if (!scripted && !before.live) {
@@ -198,7 +200,7 @@ export class Actions {
    * @param {Target} target
    * @returns {Item[]}
    */
-  common({ turn, live, nodes }, { node = "" }) {
+  common({ turn, attempt, live, nodes }, { node = "" }) {
     const { decision } = this.simulator.query("view");
     if (decision?.open) {
       return decision.ways.map(({ variant, text }) =>
@@ -208,7 +210,7 @@ export class Actions {
     // At a task, hide a client's requests: they would not solve it, and would take the learner out of the lesson. They
     // stay available under "More".
     const isClient = nodes.some(({ id, kind }) => id === node && kind === "client");
-    if (turn && isClient && !turn.nodes.includes(node)) {
+    if ((turn || attempt) && isClient && !turn?.nodes.includes(node)) {
       return [{ name: "For this task, choose a server", on: false, run: () => {} }];
     }
     /** @type {Item[]} */

@@ -49,5 +49,6 @@ export function attemptWords(lesson, solved) {
   const caption = lesson.stops.at(-1)?.caption ?? "";
   const works = "Your move works. Press Step to go on. The lesson reaches the same goal in another way.";
   if (solved) return { caption, tone: "good", note: [works] };
-  return { caption, note: ["Your move does not reach the goal. Try again, or press Step to see the lesson's move."] };
+  const misses = "That does not reach the goal. Add another move, try again, or press Step to see the lesson's move.";
+  return { caption, note: [misses] };
 }

@@ -29,8 +29,8 @@ export class NodeButtons {
   }
 
   /** @param {State} state */
-  render({ turn, nodes }) {
-    const drawn = turn ? nodes.filter((node) => node.x > 0 || node.y > 0) : [];
+  render({ turn, attempt, nodes }) {
+    const drawn = turn || attempt ? nodes.filter((node) => node.x > 0 || node.y > 0) : [];
     const shown = drawn.map((node) => node.id).join();
     if (shown === this.shown) return;
     this.shown = shown;

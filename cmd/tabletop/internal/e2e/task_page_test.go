@@ -28,6 +28,19 @@ func TestALearnersOwnMoveIsJudgedAndTheLessonGoesOn(t *testing.T) {
 	p.quiet()
 }
 
+func TestASecondMoveAddsToTheFirst(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=raft-partition&at=1", 1280, 720)
+	p.chooseOn("B", "Crash")
+	p.sees("#caption", "still reaches a follower")
+	p.shot("task-first-move")
+	p.chooseOn("C", "Crash")
+	p.sees("#caption.good", "reaches no follower")
+	p.shot("task-second-move")
+	assert.Empty(t, p.state().Selected)
+	p.quiet()
+}
+
 func TestTheMenuOffersTheLessonAsOnePageAndTheGlossary(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=kudu-3266&at=refused-vote", 1280, 720)
