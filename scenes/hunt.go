@@ -149,6 +149,9 @@ func (s *Scene) runner(o Options, outline bool) (*runner, uint64, error) {
 	}
 	r := newRunner(s, variant, settings, cluster)
 	r.config, r.acts, r.hunted = config, o.Acts, outline
+	if err := r.checkLength(); err != nil {
+		return nil, 0, err
+	}
 	return r, seed, nil
 }
 

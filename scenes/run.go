@@ -251,9 +251,6 @@ type runner struct {
 // aftermath is how long a run goes on behind the last command given by hand.
 const aftermath = 5_000_000
 
-// longest bounds a run in simulated time: a second of it costs a millisecond, and a scene is read by people.
-const longest = 7_200_000_000
-
 func (r *runner) play() error {
 	lines := r.scene.linesOf(r.variant.ID)
 	for i := range lines {

@@ -1,0 +1,31 @@
+package scenes
+
+import "tabletop/engine/trace"
+
+// longest bounds a run in simulated time: a second of it costs a millisecond, and a scene is read by people.
+const longest = 7_200_000_000
+
+// checkLength refuses a script whose waits alone exceed the longest run. With a busy workload, finding that out by
+// running it would take gigabytes of memory.
+func (r *runner) checkLength() error {
+	var earliest trace.Time // The run cannot reach the current line before this time.
+	marks := map[string]trace.Time{}
+	for _, l := range r.scene.linesOf(r.variant.ID) {
+		if l.mark != "" {
+			marks[l.mark] = earliest
+		}
+		if l.wait == nil {
+			continue
+		}
+		from, isMarked := marks[l.wait.after]
+		if !isMarked {
+			from = earliest
+		}
+		earliest = max(earliest, from+r.duration(l.wait.duration))
+		if earliest > longest {
+			return usage("the run takes more than %s of simulated time: shorten the waits up to line %d",
+				trace.Duration(longest), l.at)
+		}
+	}
+	return nil
+}
