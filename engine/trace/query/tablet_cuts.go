@@ -7,8 +7,8 @@ import (
 )
 
 // AcrossCuts returns the statuses of a simulated tablet, with a health that also takes cut links into account. A voter
-// then counts as running only if it can reach the best-connected voter. This matches the health that logs show, because
-// in logs a server that is cut off looks like one that is down.
+// then counts as running only if it can reach the best-connected voter, and no partition separates it from most of the
+// masters. This matches the health that logs show, because in logs a server that is cut off looks like one that is down.
 func (h *TabletHistory) AcrossCuts(t *trace.Trace) []TabletStatus {
 	changes := slices.Clone(t.Commands())
 	if len(changes) == 0 {
@@ -22,7 +22,8 @@ func (h *TabletHistory) AcrossCuts(t *trace.Trace) []TabletStatus {
 	for _, event := range slices.Compact(changes) {
 		status, exists := h.At(event)
 		if exists {
-			status.Health = max(status.Health, status.healthAcross(LinkFaults(t, event)))
+			faults := LinkFaults(t, event)
+			status.Health = max(status.Health, status.healthAcross(faults, cutOffFromMasters(t, faults)))
 		}
 		status.Since = event
 		all = append(all, status)
@@ -30,8 +31,33 @@ func (h *TabletHistory) AcrossCuts(t *trace.Trace) []TabletStatus {
 	return all
 }
 
-// healthAcross returns the tablet's health if only those voters count that the best-connected voter can reach.
-func (s TabletStatus) healthAcross(faults []LinkFault) Health {
+// cutOffFromMasters returns the nodes that a partition or an isolation separates from most of the masters.
+func cutOffFromMasters(t *trace.Trace, faults []LinkFault) (all []trace.NodeID) {
+	var masters []trace.NodeID
+	for i, n := range t.Nodes() {
+		if n.Kind == trace.Master {
+			masters = append(masters, trace.NodeID(i+1))
+		}
+	}
+	for i := range t.Nodes() {
+		node, lost := trace.NodeID(i+1), 0
+		for _, master := range masters {
+			// The server must be the one that the command cut off. Tablets keep working if only masters are.
+			separates := func(f LinkFault) bool { return (f.Wall || f.AroundNode) && f.A == node && f.B == master }
+			if slices.ContainsFunc(faults, separates) {
+				lost++
+			}
+		}
+		if 2*lost > len(masters) {
+			all = append(all, node)
+		}
+	}
+	return all
+}
+
+// healthAcross returns the tablet's health if only those voters count that the best-connected voter can reach. Voters
+// on the servers in cutOff never count.
+func (s TabletStatus) healthAcross(faults []LinkFault, cutOff []trace.NodeID) Health {
 	isAbsent := func(r TabletReplica) bool { return !r.Voter || r.Status != ReplicaRuns }
 	running := slices.DeleteFunc(slices.Clone(s.Replicas), isAbsent)
 	mostReached := 0
@@ -39,7 +65,7 @@ func (s TabletStatus) healthAcross(faults []LinkFault) Health {
 		reached := 0
 		for _, to := range running {
 			isCut := func(f LinkFault) bool { return f.Severed && f.Links(from.Server, to.Server) }
-			if !slices.ContainsFunc(faults, isCut) {
+			if !slices.ContainsFunc(faults, isCut) && !slices.Contains(cutOff, to.Server) {
 				reached++
 			}
 		}

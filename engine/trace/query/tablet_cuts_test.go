@@ -24,6 +24,6 @@ func TestHealthAcrossCuts(t *testing.T) {
 		status := TabletStatus{Wanted: 3, Replicas: []TabletReplica{
 			{Server: 1, Voter: true}, {Server: 2, Voter: true}, {Server: 3, Voter: true, Status: c.third},
 		}}
-		assert.Equal(t, c.want, status.healthAcross(c.faults), name)
+		assert.Equal(t, c.want, status.healthAcross(c.faults, nil), name)
 	}
 }
