@@ -10,8 +10,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/incident/internal/cure"
 	"tabletop/incident/internal/recorded"
 	"tabletop/incident/internal/remedy"
+	"tabletop/incident/internal/sample"
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
@@ -93,15 +95,26 @@ func TestWhatHoldsWithoutTheFaultsIsNoEvidence(t *testing.T) {
 	assert.Empty(t, a.Cures)
 }
 
+// preVoteDespiteTheFit simulates pre-vote against a flapping link, which an assessment does not judge. In most runs the
+// member at neither end of the link is elected, which never happened in the recording.
+func preVoteDespiteTheFit(t *testing.T, a *Assessment) Cure {
+	t.Helper()
+	assert.Empty(t, a.Cures)
+	assert.Contains(t, a.NoCures(), "most runs must be like the recording")
+	cures, err := cure.NewTrial(a.in, a.Fit.Seeds, &sample.Progress{}).Run(a.judged)
+	require.NoError(t, err)
+	return cureOf(t, &Assessment{Cures: cures}, remedy.PreVote)
+}
+
 // The expected figures come from real clusters that ran with these cures, and had no election. With pre-vote, only the
 // client of the member at the far end of the bad link failed, 19 or 20 times. With the longer timeout all clients
 // failed, 18 or 19 times instead of 8.
 func TestPredictions(t *testing.T) {
 	t.Parallel()
-	prevote := cureOf(t, assessTrueCause(t, "flap-3.4", 1), "pre-vote")
+	prevote := preVoteDespiteTheFit(t, assessTrueCause(t, "flap-3.4", 1))
 	assert.Equal(t, []any{HelpsPartly, 0, "--pre-vote=true"}, []any{prevote.Effect, prevote.LeaderLost, prevote.Flag})
 	assert.InDelta(t, 19, prevote.Failed, 6)
-	fromLogs := cureOf(t, assess(t, logsAnd(t, capturetest.Path(t, "captures/etcd-faults/flap-3.4")), 1), "pre-vote")
+	fromLogs := preVoteDespiteTheFit(t, assess(t, logsAnd(t, capturetest.Path(t, "captures/etcd-faults/flap-3.4")), 1))
 	assert.Contains(t, []Effect{Helps, HelpsPartly}, fromLogs.Effect, fromLogs.Why)
 	slow := assessTrueCause(t, "slow-leader-3.7", 2)
 	longer := cureOf(t, slow, "longer-timeout")

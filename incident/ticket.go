@@ -7,7 +7,9 @@ import (
 	"strings"
 
 	"tabletop/incident/internal/cure"
+	"tabletop/incident/internal/fit"
 	"tabletop/incident/internal/format"
+	"tabletop/incident/internal/remedy"
 	"tabletop/incident/internal/ticket"
 	"tabletop/replay/report"
 )
@@ -30,30 +32,32 @@ func (a *Assessment) Table() Table {
 	return t
 }
 
-// Remarks returns the notes that must be shown below the table of cures.
+// Remarks returns the notes that must be shown below the table of cures. There are none if no cure is judged.
 func (a *Assessment) Remarks() []string {
-	var remarks []string
+	if len(a.Cures) < 2 {
+		return nil
+	}
+	remarks := []string{a.Cures[0].Why}
 	mayHelp := func(c Cure) bool { return !slices.Contains([]Effect{"", MissesHeadline, NoChange, Worse}, c.Effect) }
 	if !slices.ContainsFunc(a.Cures, mayHelp) {
 		remarks = append(remarks, "None of these changes would have reduced the main harm.")
 	}
 	for _, c := range a.Cures {
-		// Only these effects get an explanation. For the others, the figures in the table speak for themselves.
+		// The figures in the table explain the other effects, but do not show how the cluster ends.
 		needsWords := slices.Contains([]Effect{Depends, TradeOff, MissesHeadline, NoChange}, c.Effect)
-		if needsWords && c.Why != "" {
+		if (needsWords || cure.EndsWorse(a.Cures[0], c)) && c.Why != "" {
 			remarks = append(remarks, "“"+c.Change+"”: "+c.Why)
 		}
 	}
-	return slices.DeleteFunc(append(remarks, a.Scope, a.Basis, a.Caveat), func(text string) bool { return text == "" })
+	remarks = append(remarks, a.Scope, a.Caveat, a.Basis, remedy.Precaution(a.OfEtcd))
+	return slices.DeleteFunc(remarks, func(text string) bool { return text == "" })
 }
 
 // NoCures says why the table has no cure, and is empty if it has one.
 func (a *Assessment) NoCures() string {
 	switch {
-	case !a.Fit.Good() && a.Fit.Differs():
-		return "The fit is poor, so no cure is judged: the simulation lacks something that mattered, or the cause is another."
 	case !a.Fit.Good():
-		return "No cure is judged: nothing that the simulation can compare was changed by the fault."
+		return fit.WhyNoVerdict(a.Fit)
 	case len(a.Cures) < 2:
 		return strings.TrimSpace(a.WhyNoCure + " " + a.Scope)
 	}

@@ -35,7 +35,7 @@ type Cure struct {
 	// runs that come closest to the recording are used.
 	Service sample.Service
 	// Why explains in sentences what the change makes better and worse, and what that depends on. It may be empty for
-	// NoChange.
+	// NoChange. In the first row it names the main harm.
 	Why string
 	// TimeToAct is how much time an operator would have had, if the change needs an operator to react.
 	TimeToAct trace.Time

@@ -17,8 +17,7 @@ type Effect string
 
 // These are the effects, from the best to the worst.
 const (
-	// Helps means that the change reduces all of the incident's main harms, and makes nothing worse. The main harms are
-	// those that the report's headline names.
+	// Helps means that the change reduces all of the incident's main harms, and makes nothing worse.
 	Helps Effect = "helps"
 	// HelpsPartly means that the change reduces one of the incident's main harms, but much of that harm or of another
 	// main harm remains.
@@ -29,11 +28,11 @@ const (
 	// Depends means that the change helps in the main simulation, but not under another interpretation that the logs
 	// allow.
 	Depends Effect = "depends"
-	// TradeOff means that the change reduces one harm and increases another.
+	// TradeOff means that the change reduces one harm and increases another, or keeps tablets from healing.
 	TradeOff Effect = "trade-off"
 	// TooRare means that the number of wrong answers differs, but they are too few to rule out chance.
 	TooRare Effect = "too rare to tell"
-	// MissesHeadline means that the change reduces only side harms, and none that the report's headline names.
+	// MissesHeadline means that the change reduces only lesser harms.
 	MissesHeadline Effect = "misses the main harm"
 	NoChange       Effect = "no change"
 	Worse          Effect = "worse"
@@ -66,35 +65,37 @@ type verdict struct {
 // judge decides the effect of the change.
 func (c comparison) judge() verdict {
 	var v verdict
-	headline := c.headline()
+	main := c.mainHarms()
 	for _, harm := range harms {
 		direction := c.direction(harm)
 		switch {
-		case harm == recorded.UnderReplication && headline&harm == 0:
-			// Adding replicas increases under-replication without hurting anyone, so it counts only if the headline names it.
+		case harm == recorded.UnderReplication && main&harm == 0:
+			// Adding replicas increases under-replication without hurting anyone, so it counts only as a main harm.
 			continue
 		case direction < 0:
 			v.reduced |= harm
 		case direction > 0:
 			v.increased |= harm
 		}
-		if headline&harm != 0 && (direction >= 0 || c.leavesMuch(harm)) {
+		if main&harm != 0 && (direction >= 0 || c.leavesMuch(harm)) {
 			v.remaining |= harm
 		}
 	}
-	isUnclear := impact.Of(c.was.WrongAnswers, c.now.WrongAnswers, c.was.Runs) == impact.Unclear
-	onlyIncreases := v.increased != 0 && v.reduced == 0
-	worsensHeadline := v.increased&headline != 0 && v.reduced&headline == 0
+	isUnclear := c.impactOnAnswers() == impact.Unclear
+	preventsHealing := c.was.Tablets.EndsShort == 0 && c.now.Tablets.EndsShort > 0
+	hurts := v.increased != 0 || preventsHealing
+	onlyIncreases := hurts && v.reduced == 0
+	worsensMain := v.increased&main != 0 && v.reduced&main == 0
 	switch {
-	case onlyIncreases, worsensHeadline && v.reduced&recorded.WrongAnswers == 0:
+	case onlyIncreases, worsensMain && v.reduced&recorded.WrongAnswers == 0:
 		v.effect = Worse
-	case v.increased != 0:
+	case hurts:
 		v.effect = TradeOff
-	case v.reduced&headline == 0 && isUnclear:
+	case v.reduced&main == 0 && isUnclear:
 		v.effect = TooRare
 	case v.reduced == 0:
 		v.effect = NoChange
-	case v.reduced&headline == 0:
+	case v.reduced&main == 0:
 		v.effect = MissesHeadline
 	case c.now.Variant == remedy.LongerTimeout:
 		v.effect = HelpsThisTime
@@ -106,9 +107,69 @@ func (c comparison) judge() verdict {
 	return v
 }
 
-// headline returns the incident's main harms, which a change must reduce to count as helpful. They are the harms that
-// the report's headline names and the simulation also shows. If there are none, for example when the logs show only an
-// election, the harms in the simulation count instead.
+// impactOnAnswers compares the wrong answers. The two sides may have different numbers of runs, so both counts are
+// scaled to the smaller number.
+func (c comparison) impactOnAnswers() impact.Impact {
+	runs := min(c.was.Runs, c.now.Runs)
+	scaled := func(side Cure) int { return side.WrongAnswers * runs / max(1, side.Runs) }
+	return impact.Of(scaled(c.was), scaled(c.now), runs)
+}
+
+// EndsWorse reports whether the cluster is worse off at the end of a typical run with a change (now) than without it.
+func EndsWorse(was, now Cure) bool {
+	return endsWithNewOutage(was, now) || endsWithFewerReplicas(was, now)
+}
+
+func endsWithNewOutage(was, now Cure) bool {
+	ofCluster := now.Service.Cluster.Open && !was.Service.Cluster.Open
+	ofClient := now.Service.Worst.Open && !was.Service.Worst.Open
+	return ofCluster || ofClient
+}
+
+// endsWithFewerReplicas reports whether more tablets lack a replica at the end. That does not count if the change also
+// ends an outage, because an unavailable tablet is worse than any number of under-replicated ones.
+func endsWithFewerReplicas(was, now Cure) bool {
+	endsOutage := was.Tablets.Unavailable.Open && !now.Tablets.Unavailable.Open
+	return now.Tablets.EndsShort > was.Tablets.EndsShort && !endsOutage
+}
+
+// mainHarms returns the greatest harms of the incident, which a change must reduce to count as helpful. The report says
+// whether they are wrong answers, an outage or missing replicas. But servers' logs do not show how long clients waited,
+// so the simulation decides which outage is the greater one.
+func (c comparison) mainHarms() recorded.Harms {
+	const outages = recorded.ClusterOutage | recorded.ClientOutage
+	main, was := c.headline(), c.was.Service
+	if main&outages == 0 {
+		return main
+	}
+	ofCluster, ofClients := was.Cluster.Length, was.Worst.Length
+	// An outage of all of etcd is part of each client's, so it is weighed against the rest of an average client's.
+	if c.in.KeyValue {
+		ofClients = was.Average - ofCluster
+	}
+	switch compareTimes(ofClients, ofCluster, c.slack()) {
+	case 1:
+		main = main&^outages | recorded.ClientOutage
+	case -1:
+		main = main&^outages | recorded.ClusterOutage
+	}
+	// An average hides one client that waits far longer than the whole cluster is out.
+	if compareTimes(was.Worst.Length, 2*ofCluster, c.slack()) > 0 {
+		main |= recorded.ClientOutage
+	}
+	// The length of an outage without an end depends on when the run stops, so it is never the lesser harm.
+	isPartOfClusterOutage := c.in.KeyValue && was.Cluster.Open
+	if was.Cluster.Open {
+		main |= recorded.ClusterOutage
+	}
+	if was.Worst.Open && !isPartOfClusterOutage {
+		main |= recorded.ClientOutage
+	}
+	return main
+}
+
+// headline returns the harms that the report's headline names and the simulation also shows. If there are none, for
+// example when the logs show only an election, the harms in the simulation count instead.
 func (c comparison) headline() recorded.Harms {
 	named, shown := c.in.Headline, c.shown()
 	// If a Kudu scene has no tablets, the failed requests were requests to the masters. The simulation counts those as
@@ -141,7 +202,7 @@ func (c comparison) direction(harm recorded.Harms) int {
 	was, now := c.was.Service, c.now.Service
 	switch harm {
 	case recorded.WrongAnswers:
-		switch impact.Of(c.was.WrongAnswers, c.now.WrongAnswers, c.was.Runs) {
+		switch c.impactOnAnswers() {
 		case impact.Harms:
 			return 1
 		case impact.Partly, impact.Helps, impact.Cures:
@@ -197,7 +258,7 @@ func (c comparison) leavesMuch(harm recorded.Harms) bool {
 	was, now := c.was.Service, c.now.Service
 	switch {
 	case harm == recorded.WrongAnswers:
-		return 2*c.now.WrongAnswers > c.was.WrongAnswers
+		return 2*c.now.WrongAnswers*c.was.Runs > c.was.WrongAnswers*c.now.Runs
 	case harm == recorded.ClusterOutage:
 		return !was.Cluster.Open && 2*now.Cluster.Length > was.Cluster.Length
 	case harm == recorded.UnderReplication:

@@ -6,6 +6,7 @@ import (
 
 	"tabletop/incident/internal/format"
 	"tabletop/incident/internal/recorded"
+	"tabletop/incident/internal/scenefile"
 )
 
 // Scope says which part of a large cluster or of a long incident is simulated. It is empty if everything is.
@@ -29,21 +30,34 @@ func Scope(in *recorded.Incident) string {
 // Caveat returns a warning that the simulated figures come from made-up clients, with a description of those clients.
 // It is empty if the scene repeats the recorded clients.
 func Caveat(in *recorded.Incident) string {
-	const counted = " A client counts as not served from a request that fails or takes over half a second, " +
-		"until its next success."
-	patience := format.Seconds(in.Patience)
-	switch {
-	case in.HasTablets() && in.TouchesMembers() && !in.Recording.History:
-		return "The figures are those of an assumed client that keeps writing to every tablet and opening the tables. " +
-			"It creates no table, so it does not notice a leading master that has lost its majority." + counted
-	case in.HasTablets():
-		return "The figures are those of an assumed client that keeps writing to every tablet." + counted
-	case in.Recording.History:
+	if in.Recording.History && !in.HasTablets() {
 		return ""
+	}
+	return describeClients(in) +
+		" A client counts as not served from a request that fails or takes over half a second, until its next success." +
+		" A request that gets no answer waits for its deadline, " +
+		"so a longer deadline can mean a longer outage, even with a cure."
+}
+
+func describeClients(in *recorded.Incident) string {
+	deadline := format.Seconds(scenefile.Patience(in))
+	switch {
 	case in.KeyValue:
 		return "Without a client history, the figures are those of an assumed client at each member, which waits " +
-			patience + " for an answer." + counted
+			deadline + " for an answer and uses no other member."
+	case !in.HasTablets():
+		return "Without a client history, the figures are those of two assumed clients. " +
+			"One keeps creating tables, and waits " +
+			deadline + " for each. The other keeps opening the newest, at the leader that it knows, and waits 30 s."
 	}
-	return "Without a client history, the figures are those of two assumed clients. One keeps creating tables, and waits " +
-		patience + " for each. The other keeps opening the newest, at the leader that it knows." + counted
+	text := "The figures are those of an assumed client that keeps writing to every tablet, with a deadline of " + deadline +
+		". Like Kudu's C++ client, it looks for another leader after a timeout."
+	if slices.ContainsFunc(in.Causes, in.CutsOffTablet) {
+		text += " During the partition, it reaches only the side with most of the masters."
+	}
+	if in.TouchesMembers() && !in.Recording.History {
+		text += " It also opens the tables. " +
+			"It creates none, so it does not notice a leading master that has lost its majority."
+	}
+	return text
 }

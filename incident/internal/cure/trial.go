@@ -66,11 +66,16 @@ func (t *Trial) Run(judged *fit.Judged) ([]Cure, error) {
 	if err != nil {
 		return nil, err
 	}
+	unchanged, simulator.Skipped = withRecordedRoles(unchanged)
 	cures := []Cure{t.withoutCure(t.in, unchanged, judged)}
+	cures[0].Why = comparison{in: t.in, was: cures[0]}.describeMainHarms()
 	for _, change := range t.changes[1:] {
-		runs, err := simulator.Runs(change, "", runsOf(change, t.seeds))
+		runs, err := runsToJudge(simulator, change, runsOf(change, t.seeds))
 		if err != nil {
 			return nil, err
+		}
+		if len(runs) == 0 {
+			continue
 		}
 		c := comparison{in: t.in, was: cures[0], now: newCure(t.in, change, runs)}
 		verdict := c.judge()
@@ -85,6 +90,30 @@ func (t *Trial) Run(judged *fit.Judged) ([]Cure, error) {
 	}
 	slices.SortStableFunc(cures, func(a, b Cure) int { return a.Effect.rank() - b.Effect.rank() })
 	return cures, nil
+}
+
+// withRecordedRoles returns the runs of the unchanged cluster whose faults hit members in their recorded roles, and the
+// seeds of the others. Those seeds play another incident, so no change is judged on them. The runs of a change cannot
+// be tested in this way, because a change may well keep or replace a leader.
+func withRecordedRoles(runs []sample.Run) (kept []sample.Run, skipped []uint64) {
+	for i, run := range runs {
+		if run.Victims.OtherRoles {
+			skipped = append(skipped, uint64(i+1))
+		} else {
+			kept = append(kept, run)
+		}
+	}
+	return kept, skipped
+}
+
+// runsToJudge simulates a change, and returns the runs that play it as it is meant. Clients move away from the members
+// that failed in the recording, which says nothing in a run whose faults went by role to other members.
+func runsToJudge(simulator sample.Simulator, change remedy.Change, seeds int) ([]sample.Run, error) {
+	runs, err := simulator.Runs(change, "", seeds)
+	if change.ID == remedy.OtherMember {
+		runs = slices.DeleteFunc(runs, func(run sample.Run) bool { return run.Victims.OtherNames })
+	}
+	return runs, err
 }
 
 // withoutCure returns the results of the unchanged cluster, which are the first row in the table of changes.
@@ -132,19 +161,24 @@ func (t *Trial) confirm(cures []Cure, reading recorded.Reading, judged *fit.Judg
 	if reading.Kind.ChangesCause() && !judged.Admits(runs) || c.shown() == 0 {
 		return nil
 	}
-	offered := remedy.Of(in)
+	offered, main := remedy.Of(in), comparison{in: t.in, was: cures[0]}.mainHarms()
 	for i := range cures {
 		change, isOffered := remedy.Find(offered, cures[i].Variant)
 		if !isOffered || !cures[i].Effect.helps() {
 			continue
 		}
-		runs, err := simulator.Runs(change, "", t.seedsOfReading())
+		runs, err := runsToJudge(simulator, change, t.seedsOfReading())
 		if err != nil {
 			return err
 		}
+		if len(runs) == 0 {
+			continue
+		}
 		c.now = newCure(in, change, runs)
-		effect := c.judge().effect
-		if !effect.helps() && effect != TooRare {
+		v := c.judge()
+		// Another harm may be the greatest under this reading, but the change still does what the table says.
+		stillReduces := v.effect == MissesHeadline && v.reduced&main != 0
+		if !v.effect.helps() && v.effect != TooRare && !stillReduces {
 			cures[i].Effect, cures[i].Why = Depends, cures[i].Why+" "+doubt(reading)
 		}
 	}

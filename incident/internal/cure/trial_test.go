@@ -172,7 +172,7 @@ func slowEtcd() *recorded.Incident {
 func TestALongerTimeoutDoesNotOutlastALongerCut(t *testing.T) {
 	t.Parallel()
 	in := suffer(t, masters(), "0s split A, 6s heal, 6s split A, 25s heal")
-	in.Headline = recorded.WrongAnswers
+	in.Headline, in.Causes[2].Leads = recorded.WrongAnswers, "B"
 	effect, why := effectOf(t, in, remedy.LongerTimeout, 20)
 	assert.False(t, effect.helps(), why)
 }
@@ -183,4 +183,42 @@ func TestACureDependsOnWhatTheLogsLeaveOpen(t *testing.T) {
 	effect, why := effectOf(t, in, remedy.CheckQuorum, 5)
 	assert.Equal(t, Depends, effect)
 	assert.Contains(t, why, "It does not help if A was cut off from the clients as well")
+}
+
+func TestALaterFaultOfAFollowerSparesTheNewLeader(t *testing.T) {
+	t.Parallel()
+	in := suffer(t, etcd(), "0s crash A, 4s restart A, 6s crash C")
+	in.Causes[2].Leads = "B"
+	in.Recording.Observed = recorded.Observed{Elections: 1, LeaderChanged: true, Leaderless: 1e6}
+	judged, err := fit.Judge(in, 6, nil)
+	require.NoError(t, err)
+	assert.True(t, judged.Choice.ByRole)
+	assert.Zero(t, judged.Fit.Departures.OtherRoles)
+
+	simulator := sample.Simulator{Incident: in, Scene: judged.Scene}
+	runs, err := runsToJudge(simulator, remedy.Change{ID: remedy.OtherMember}, 6)
+	require.NoError(t, err)
+	assert.Less(t, len(runs), 6, "in some runs the fault hits the member to which the clients move")
+}
+
+func TestSeedsWithOtherRolesJudgeNoCure(t *testing.T) {
+	t.Parallel()
+	in := suffer(t, etcd(), "0s crash B")
+	judged, err := fit.Judge(in, 3, nil)
+	require.NoError(t, err)
+	judged.Runs[1].Victims.OtherRoles = true
+	cures, err := NewTrial(in, 3, &sample.Progress{}).Run(judged)
+	require.NoError(t, err)
+	assert.Equal(t, []int{2, 2}, []int{cures[0].Runs, cures[1].Runs})
+}
+
+func TestATabletWhoseMajorityIsCutOffIsUnavailable(t *testing.T) {
+	t.Parallel()
+	in := suffer(t, tablets(5, 0, []int{0, 3, 4}, []int{0, 1, 4})(), "0s split B ts-4 ts-5, 20s heal")
+	assert.Len(t, in.Recording.TabletsThatWere(query.Unavailable), 1)
+	judged, err := fit.Judge(in, 1, nil)
+	require.NoError(t, err)
+	assert.GreaterOrEqual(t, judged.Runs[0].Service.Worst.Length, trace.Time(19e6))
+	assert.Contains(t, Caveat(in), "with a deadline of 5 s")
+	assert.Contains(t, Caveat(in), "only the side with most of the masters")
 }

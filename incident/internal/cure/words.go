@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/engine/trace"
 	"tabletop/engine/trace/service"
 	"tabletop/incident/internal/format"
 	"tabletop/incident/internal/recorded"
@@ -62,10 +63,10 @@ func unavailableTablets(c Cure) string {
 }
 
 // explain returns sentences that say which harms a change reduces or increases, and which of the incident's main harms
-// it does not reduce.
+// it does not reduce. They also say if it leaves the cluster worse off at the end.
 func (c comparison) explain(v verdict) string {
 	if v.effect == NoChange {
-		return c.whyClientsGainNothing()
+		return strings.TrimSpace(c.whyClientsGainNothing() + " " + c.describeEnd())
 	}
 	var sentences []string
 	for _, harm := range harms {
@@ -88,7 +89,37 @@ func (c comparison) explain(v verdict) string {
 		}
 		but = "It also"
 	}
-	return strings.Join(sentences, " ")
+	return strings.TrimSpace(strings.Join(append(sentences, c.describeEnd()), " "))
+}
+
+// describeEnd says how the change leaves the cluster worse off at the end. It is empty if the change does not.
+func (c comparison) describeEnd() string {
+	const worse = "The cluster is worse off at the end: "
+	switch {
+	case endsWithNewOutage(c.was, c.now):
+		return worse + "an outage goes on that is over without the change."
+	case endsWithFewerReplicas(c.was, c.now):
+		return worse + fmt.Sprintf("it has %s with this change, and %d without it.",
+			trace.Counted(c.now.Tablets.EndsShort, "under-replicated tablet"), c.was.Tablets.EndsShort)
+	}
+	return ""
+}
+
+// describeMainHarms names the harms by which the changes are judged. It is empty if the simulation shows none.
+func (c comparison) describeMainHarms() string {
+	var names []string
+	for _, harm := range harms {
+		if c.mainHarms()&harm != 0 {
+			names = append(names, c.nameOf(harm))
+		}
+	}
+	switch len(names) {
+	case 0:
+		return ""
+	case 1:
+		return "The main harm is " + names[0] + "."
+	}
+	return "The main harms are " + strings.Join(names, ", and ") + "."
 }
 
 // whyClientsGainNothing explains why clients are no better off although a change elects a new leader sooner. It returns

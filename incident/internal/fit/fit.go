@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 
-	"tabletop/engine/trace"
 	"tabletop/incident/internal/format"
 )
 
@@ -20,6 +19,8 @@ type Fit struct {
 	// Judged holds the observations, followed by unused zero values that Observations leaves out. It is an array and
 	// not a slice, so that a Fit stays comparable with ==.
 	Judged [mostObservations]Observation
+	// Departures counts the runs that are unlike the recording as a whole.
+	Departures Departures
 }
 
 const mostObservations = 8
@@ -67,35 +68,43 @@ func (f Fit) count(v Verdict) (n int) {
 
 // Good reports whether the simulation is close enough to the recording to be used for judging changes to the cluster.
 // At least one observation must match, and at least three must match for each one that differs. No observation that is
-// marked Decisive may differ, such as the clients' failed requests.
+// marked Decisive may differ, such as the clients' failed requests. In most runs the faults must hit members in their
+// recorded roles, and most of those runs must fit as a whole.
 func (f Fit) Good() bool {
-	return f.count(Matches) > 0 && !f.isContradicted()
+	isAlike := !f.Departures.LeaderUnknown && !f.missesRoles() && !f.isUntypical()
+	return isAlike && f.count(Matches) > 0 && !f.isContradicted()
 }
 
 func (f Fit) isContradicted() bool {
 	missesDecisive := slices.ContainsFunc(f.Observations(), func(o Observation) bool {
 		return o.Decisive && o.Verdict == Differs
 	})
-	return missesDecisive || f.count(Matches) < 3*f.count(Differs)
+	return missesDecisive || f.count(Matches) < matchesPerMiss*f.count(Differs)
 }
 
 // Differs reports whether any observation differs from the recording.
 func (f Fit) Differs() bool { return f.count(Differs) > 0 }
 
-// Summary says in a sentence how many observations match.
+// Summary says how many observations match, and names those that match in only a minority of the runs.
 func (f Fit) Summary() string {
 	matches, differs := f.count(Matches), f.count(Differs)
 	if matches+differs == 0 {
 		return "All that was observed holds without the faults too, so nothing confirms the simulation."
 	}
-	text := fmt.Sprintf("The simulation matches the recording in %d of %s",
-		matches, trace.Counted(matches+differs, "observation"))
+	rare := slices.DeleteFunc(f.Observations(), func(o Observation) bool { return !o.matchesRarely() })
+	typical, all := matches-len(rare), matches+differs
+	text := fmt.Sprintf("The simulation matches the recording in %d of %d observations", typical, all)
+	switch {
+	case all == 1 && typical == 1:
+		text = "The simulation matches the recording in the only observation"
+	case all == 1:
+		text = "The simulation differs from the recording in the only observation"
+	}
 	if f.count(NoEvidence) > 0 {
 		text += " that the faults change"
 	}
-	rare := len(slices.DeleteFunc(f.Observations(), func(o Observation) bool { return !o.matchesRarely() }))
-	if rare > 0 {
-		return fmt.Sprintf("%s, but in %d of those fewer than half of its runs do.", text, rare)
+	for _, o := range rare {
+		text += fmt.Sprintf(". For “%s”, it agrees with the recording in only %d of %d runs", o.What, o.Holds, o.Runs)
 	}
 	return text + "."
 }

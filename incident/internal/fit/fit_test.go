@@ -39,7 +39,9 @@ func TestWhenAFitIsGood(t *testing.T) {
 
 func TestAMatchInAMinorityOfRunsIsPointedOut(t *testing.T) {
 	f := fitOf(Observation{Verdict: Matches, Holds: 4, Runs: 10}, Observation{Verdict: Matches, Holds: 5, Runs: 10})
-	assert.Contains(t, f.Summary(), "in 2 of 2 observations, but in 1 of those fewer than half")
+	assert.Equal(t, "The simulation matches the recording in 1 of 2 observations. "+
+		"For “something”, it agrees with the recording in only 4 of 10 runs.", f.Summary())
+	assert.Equal(t, "The simulation matches the recording in the only observation.", fitOf(f.Judged[1]).Summary())
 	assert.Contains(t, f.Table().Rows[0], "possible, but not typical")
 	assert.Contains(t, f.Table().Rows[1], "matches")
 }
@@ -109,4 +111,28 @@ func TestAQuarterOfTheAffectedTabletsMayDiffer(t *testing.T) {
 	assert.True(t, m.close(sample.Run{Observed: unavailableOn(3, 2, 1, 4)}))
 	assert.False(t, m.close(sample.Run{Observed: unavailableOn(0, 1)}), "two are missing")
 	assert.False(t, m.close(sample.Run{Observed: unavailableOn(0, 1, 2, 3, 4, 5)}), "two are extra")
+}
+
+func TestMostRunsMustBeLikeTheRecording(t *testing.T) {
+	for name, c := range map[string]struct {
+		closeOf10, otherRoles int
+		isRace                bool
+		why                   string
+	}{
+		"most runs fit":                    {6, 0, false, ""},
+		"half of them fit":                 {5, 0, false, "but 5 of 10 are not"},
+		"a race may be rare":               {1, 0, true, ""},
+		"half have other roles":            {10, 5, false, "in 5 of 10 runs, a fault hits the leader in place of a follower"},
+		"most of those with the roles fit": {5, 4, false, ""},
+	} {
+		in, runs := comparer{&recorded.Incident{}}, runsWithElection(c.closeOf10, 10)
+		for i := range c.otherRoles {
+			runs[9-i].Victims.OtherRoles = true
+		}
+		measures := []measure{counted("elections", elections, runs[0], 0, 0)}
+		measures[0].isRace = c.isRace
+		f := Fit{Seeds: 10, Judged: in.judge(measures, runs, nil), Departures: in.departures(measures, runs)}
+		assert.Equal(t, c.why == "", f.Good(), name)
+		assert.Contains(t, WhyNoVerdict(f), c.why, name)
+	}
 }

@@ -34,6 +34,35 @@ func Judge(incident *recorded.Incident, seeds int, progress *sample.Progress) (*
 	if err != nil {
 		return nil, err
 	}
+	first, err := in.judgeScene(choice, scene, seeds, progress)
+	if err != nil {
+		return nil, err
+	}
+	// The simulation elects its own leaders, so a fault that goes by name may hit a member in another role.
+	oftenMissesRoles := 4*first.Fit.Departures.OtherRoles > seeds
+	if !oftenMissesRoles || choice.ByRole || in.Simulated || !in.canPickByRole() {
+		return first, nil
+	}
+	choice.ByRole = true
+	scene, err = scenefile.Parse(incident, choice)
+	if err != nil {
+		return nil, err
+	}
+	byRole, err := in.judgeScene(choice, scene, seeds, nil)
+	if err != nil {
+		return nil, err
+	}
+	if byRole.Fit.Departures.total() < first.Fit.Departures.total() {
+		return byRole, nil
+	}
+	return first, nil
+}
+
+// judgeScene measures the fit of the scene that was written with one choice.
+func (in comparer) judgeScene(
+	choice scenefile.Choice, scene *scenes.Scene, seeds int, progress *sample.Progress,
+) (*Judged, error) {
+	incident := in.Incident
 	asRecorded := remedy.Change{ID: remedy.AsRecorded}
 	goal, finding := scenefile.Expectation(incident)
 	if in.KeyValue && in.HasVerb("partition", "split") {
@@ -63,11 +92,13 @@ func Judge(incident *recorded.Incident, seeds int, progress *sample.Progress) (*
 		Elections: len(in.Elections),
 		AsMany:    sample.Count(runs, func(run sample.Run) bool { return run.Elections == len(in.Elections) }),
 		Judged:    in.judge(measures, runs, faultless),
+
+		Departures: in.departures(measures, runs),
 	}
 	j.Choice.Fit = j.Fit
 	for i, run := range runs {
 		s := scenes.Sample{Seed: uint64(i + 1), Measures: scenes.Measures{NewLeaders: run.Elections}}
-		if !run.Met {
+		if !run.Met || hasOtherRoles(run) && !in.Simulated {
 			s.Failed = 1
 		}
 		s.Missed = missedBy(run, measures)
@@ -81,7 +112,7 @@ func Judge(incident *recorded.Incident, seeds int, progress *sample.Progress) (*
 // then say little about what the real clients experienced. Observations that depend on a race are ignored, because the
 // table reports those as a share of all runs.
 func (j *Judged) Closest(runs []sample.Run) (closest []sample.Run) {
-	measures := slices.DeleteFunc(j.in.measures(j.Choice), func(m measure) bool { return m.isRace })
+	measures := withoutRaces(j.in.measures(j.Choice))
 	var missed []int
 	for _, run := range runs {
 		missed = append(missed, missedBy(run, measures))

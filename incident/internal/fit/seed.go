@@ -65,14 +65,17 @@ func (in comparer) hitsLoggedNodes(s scenes.Sample) bool {
 	return slices.Equal(s.Hit, logged)
 }
 
+// canPickByRole reports whether the victims of the faults can be picked by role. A fault of a link or a disk belongs to
+// one machine, so it goes by name.
+func (in comparer) canPickByRole() bool { return !in.HasVerb("partition", recorded.SlowDisk) }
+
 // calibrate chooses two things that the logs leave open: the machine's speed, and whether the scene picks the victim of
 // a fault by its role or by its name. It takes the first combination for which some seed matches the recording
 // completely, or else the closest one. If runs are long, it chooses by a rule instead of trying.
 func (in comparer) calibrate() (best scenefile.Choice, scene *scenes.Scene, err error) {
 	if scenefile.HasLongRuns(in.Incident) {
-		// Pick the victims of faults by role if the recording shows a fault that hit a leader other than the first. But
-		// a fault of a link or a disk belongs to one machine, so with such faults pick them by name.
-		best = scenefile.Choice{Machine: "idle", ByRole: !in.HasVerb("partition", recorded.SlowDisk) &&
+		// Pick the victims of faults by role if the recording shows a fault that hit a leader other than the first.
+		best = scenefile.Choice{Machine: "idle", ByRole: in.canPickByRole() &&
 			slices.ContainsFunc(in.Causes, func(c recorded.Cause) bool { return c.HitsLeader() && c.Leads != in.Leader })}
 		scene, err = scenefile.Parse(in.Incident, best)
 		return best, scene, err

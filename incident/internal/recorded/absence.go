@@ -45,6 +45,26 @@ func (in *Incident) Absences(of []Node) (all []Absence) {
 // IsCut reports whether the cause cuts nodes off from the other servers.
 func (c Cause) IsCut() bool { return c.Verb == "split" || c.Verb == "isolate" }
 
+// CutsOffTablet reports whether a cause separates the majority of some tablet's replicas from most of the masters. Such
+// a tablet is unavailable only to the clients on the masters' side.
+func (in *Incident) CutsOffTablet(c Cause) bool {
+	if c.Verb != "split" || !in.HasTablets() {
+		return false
+	}
+	masters := slices.DeleteFunc(slices.Clone(c.Nodes), func(n string) bool { return !HasNode(in.Members, n) })
+	losesMajority := func(table PlacedTable) bool { return in.LosesMajority(table, c.Nodes) }
+	return 2*len(masters) < len(in.Members) && slices.ContainsFunc(in.Placement.Tables, losesMajority)
+}
+
+// LosesMajority reports whether some tablet of a table has no majority without the given nodes.
+func (in *Incident) LosesMajority(table PlacedTable, absent []string) bool {
+	isAbsent := func(server int) bool { return slices.Contains(absent, in.Servers[server].Name) }
+	return slices.ContainsFunc(table.Tablets, func(t PlacedTablet) bool {
+		left := slices.DeleteFunc(slices.Clone(t.Servers), isAbsent)
+		return 2*len(left) <= len(t.Servers)
+	})
+}
+
 // HasNode reports whether the list has a node with the given scene name.
 func HasNode(nodes []Node, name string) bool {
 	return slices.ContainsFunc(nodes, func(n Node) bool { return n.Name == name })

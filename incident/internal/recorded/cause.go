@@ -190,9 +190,17 @@ const handoverTime = 50_000
 // logs show no new leader at about that time.
 func (c *reportReader) handover(n trace.NodeID, at trace.Time) []fault {
 	const resolution = 1_500_000 // etcd 3.4 logs elections in whole seconds.
+	// The process may take a second to exit. Its own log dates the handover more exactly than its successor's does.
+	earliest := at - resolution
+	for _, l := range c.reportedLeaders() {
+		down := c.steppedDown(l)
+		if c.trace.Lookup(l.Node) == n && at-resolution < down && down <= at {
+			earliest = down - resolution
+		}
+	}
 	for i, g := range c.leaderships {
 		succeedsNode := i > 0 && c.leaderships[i-1].node == n && g.node != n
-		isAtThatTime := g.from > at-resolution && g.from < at+c.ElectionTimeout()/2
+		isAtThatTime := g.from > earliest && g.from < at+c.ElectionTimeout()/2
 		if c.KeyValue && succeedsNode && isAtThatTime {
 			return []fault{{at: min(at, g.from) - handoverTime, verb: HandOver, nodes: []trace.NodeID{g.node}, source: Logged}}
 		}

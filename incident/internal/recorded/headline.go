@@ -3,6 +3,7 @@ package recorded
 import (
 	"slices"
 
+	"tabletop/engine/check"
 	"tabletop/replay/report"
 )
 
@@ -19,7 +20,12 @@ func mastersRecovered(r *report.Report, cluster int) bool {
 		}
 		return !n.TabletServer && last != report.StateServing && last != report.StateLeading && last != report.StateRemoved
 	}
-	return states != nil && slices.ContainsFunc(r.AtEnd, isWell) && !slices.ContainsFunc(states.Nodes, mayBeAbsent)
+	// Members that began anew look healthy, although they may lack the data.
+	beganAnew := func(f report.Finding) bool { return f.Cluster == cluster && f.Kind == check.ClusterRecreated }
+	if states == nil || slices.ContainsFunc(r.Findings, beganAnew) {
+		return false
+	}
+	return slices.ContainsFunc(r.AtEnd, isWell) && !slices.ContainsFunc(states.Nodes, mayBeAbsent)
 }
 
 // Harms is a bit set of kinds of harm, such as wrong answers or an outage. A change to the cluster is judged by which

@@ -53,7 +53,7 @@ type Incident struct {
 	Headline Harms
 	// HurtRequests is set if the logs show requests that failed or were slow.
 	HurtRequests bool
-	// MastersRecovered is set if the logs end with all masters healthy.
+	// MastersRecovered is set if the logs end with all masters of Kudu, or all members of etcd, healthy.
 	MastersRecovered bool
 	// HasLoggedNames is set if the nodes and tables have the names of the logs.
 	HasLoggedNames bool

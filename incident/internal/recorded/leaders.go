@@ -1,6 +1,7 @@
 package recorded
 
 import (
+	"cmp"
 	"slices"
 
 	"tabletop/engine/check"
@@ -8,16 +9,16 @@ import (
 	"tabletop/replay/report"
 )
 
-// leadersOfReport reads the leaderships from the report's table of leaders, so that the recorded figures in a ticket
-// agree with the report's summary.
+// leadersOfReport reads the leaderships from the report, so that the recorded figures in a ticket agree with the
+// report's summary.
 func (c *reportReader) leadersOfReport() {
 	highest := uint64(0)
 	recreations := slices.DeleteFunc(slices.Clone(c.findings), func(f check.Finding) bool {
 		return f.Kind != check.ClusterRecreated
 	})
-	for _, l := range c.report.Leaders {
+	for _, l := range c.reportedLeaders() {
 		node := c.trace.Lookup(l.Node)
-		if l.Cluster != c.cluster || l.Group != c.trace.Group(c.group) || !slices.Contains(c.members, node) {
+		if !slices.Contains(c.members, node) {
 			continue
 		}
 		from := since(c.origin, l.From)
@@ -35,6 +36,29 @@ func (c *reportReader) leadersOfReport() {
 		highest = l.Term
 		c.leaderships = append(c.leaderships, leadership{from: from, until: c.steppedDown(l), node: node, elected: l.FromKnown})
 	}
+}
+
+// reportedLeaders returns the leaders of the cluster's members, ordered by time. The report's table omits a leader
+// whose end is in doubt, so the nodes' states supply the terms that it lacks.
+func (c *reportReader) reportedLeaders() []report.Leader {
+	all := slices.DeleteFunc(slices.Clone(c.report.Leaders), func(l report.Leader) bool {
+		return l.Cluster != c.cluster || l.Group != c.trace.Group(c.group)
+	})
+	states := c.report.StatesOf(c.cluster)
+	if states == nil {
+		return all
+	}
+	for _, n := range states.Nodes {
+		for i, interval := range n.Intervals {
+			leads := interval.State == report.StateLeading && interval.Term > 0 && !interval.Inferred
+			isListed := func(l report.Leader) bool { return l.Term == interval.Term }
+			if leads && !slices.ContainsFunc(all, isListed) {
+				all = append(all, report.Leader{Node: n.Node, Term: interval.Term, From: interval.From, FromKnown: i > 0})
+			}
+		}
+	}
+	slices.SortStableFunc(all, func(a, b report.Leader) int { return cmp.Compare(a.From, b.From) })
+	return all
 }
 
 // steppedDown returns when a leader stepped down, or Never if no log line shows that. A leader's crash is not covered

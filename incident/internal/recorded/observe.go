@@ -222,7 +222,7 @@ func (r *reader) readRecording(all []fault) {
 
 // ObserveRun measures a run of the scene over the same interval as the recording. If toItsEnd is set, it measures until
 // the run ends.
-func (in *Incident) ObserveRun(cluster *engine.Cluster, toItsEnd bool) Observed {
+func (in *Incident) ObserveRun(cluster *engine.Cluster, toItsEnd bool) (Observed, Victims) {
 	t := cluster.Record().Trace()
 	r := &reader{Incident: in, trace: t, group: cluster.Group(), members: ofKind(t, trace.Master), ops: trace.Operations(t)}
 	if in.KeyValue {
@@ -235,7 +235,8 @@ func (in *Incident) ObserveRun(cluster *engine.Cluster, toItsEnd bool) Observed 
 	if toItsEnd {
 		w.to = t.End()
 	}
-	o, ops := r.observe(w, paired(r.recordedFaults())), r.ops
+	faults := paired(r.recordedFaults())
+	o, ops := r.observe(w, faults), r.ops
 	if in.HasTablets() {
 		o.Tablets, o.EndsShort = in.simulatedHarm(t, w)
 	}
@@ -259,5 +260,5 @@ func (in *Incident) ObserveRun(cluster *engine.Cluster, toItsEnd bool) Observed 
 	if !onlyConfirmedReads && !onlyRows {
 		o.WrongAnswers = check.OutcomeOfOperations(ops) == check.Anomaly
 	}
-	return o
+	return o, r.victims(faults)
 }

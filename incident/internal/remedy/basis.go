@@ -74,7 +74,7 @@ func WhyNone(incident *recorded.Incident) string {
 	onlyUnderReplicated := in.HasTablets() && in.Recording.WorstHealth() == query.UnderReplicated && !in.TouchesMembers()
 	switch {
 	case in.allServersStop():
-		return "No number of replicas would have helped, because all tablet servers were down at once."
+		return "No cure is tried: all tablet servers were down at once, and no number of replicas helps during that time."
 	case onlyUnderReplicated && !in.Recording.Longest(query.UnderReplicated).Open:
 		return "No cure is tried: every tablet kept its majority, and got its missing replica back."
 	case onlyUnderReplicated && slices.ContainsFunc(in.replaceable(), isLasting):

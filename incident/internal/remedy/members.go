@@ -43,7 +43,7 @@ func (in catalogue) moreMembers() (Change, bool) {
 		change.Text = fmt.Sprintf("The cluster has %d members, and the same ones fail.", more)
 		change.Cost += "add them one at a time, and only while all members are healthy"
 		change.Link = etcdManual + "runtime-configuration/#add-a-new-member"
-		return change, bears
+		return onlyIfRecovered(change, in.MastersRecovered), bears
 	}
 	change.ID, change.Settings = MoreMasters, fmt.Sprintf("master-count=%d", more)
 	change.Title = fmt.Sprintf("%d masters instead of %d", more, have)
@@ -51,23 +51,12 @@ func (in catalogue) moreMembers() (Change, bool) {
 	change.Cost += "add them one at a time in every version of Kudu, " +
 		"as new masters that start together can form a majority with an empty catalog"
 	change.Link = kuduManual + "#migrate_to_multi_master"
-	return in.withPrecondition(change), bears
-}
-
-// withPrecondition guards a change that adds or replaces a Kudu master. Unless the logs end with healthy masters, it
-// removes the link to the procedure and adds a warning. The change would have helped before the incident, but a reader
-// would follow the link afterwards. On a cluster that has not recovered, the procedure can lose the catalog.
-func (in catalogue) withPrecondition(change Change) Change {
-	if !in.MastersRecovered {
-		change.Link = ""
-		change.Cost += "; this is no repair: the logs do not end with a healthy cluster, " +
-			"so check it with ksck and delete nothing"
-	}
-	return change
+	return onlyIfRecovered(change, in.MastersRecovered), bears
 }
 
 // replaceMaster proposes replacing a lost master. It is relevant if that master was lost for good, some time before
-// another fault cost the masters their majority.
+// another fault cost the masters their majority. It has no link, because the procedure deletes a master's data, and
+// the time in which that was safe is over.
 func (in catalogue) replaceMaster() (Change, bool) {
 	const toElect, toCommit = 6e6, 1e6
 	all := in.Absences(in.Members)
@@ -85,8 +74,8 @@ func (in catalogue) replaceMaster() (Change, bool) {
 		Title:     "replace the lost master within " + roundedDown(available),
 		TimeToAct: available,
 		Cost: "an alert, and an operator who is done in the " + roundedDown(available) + " before the next master fails, " +
-			"as it is safe only while a majority runs",
-		Link:   kuduManual + "#_recovering_from_a_dead_kudu_master_in_a_multi_master_deployment",
+			"as it is safe only while a majority runs; a lost master may now have the only copy of the catalog, " +
+			"so delete nothing",
 		Causes: in.causesWithout(func(c recorded.Cause) bool { return c.At > dead.At && slices.Contains(c.Nodes, dead.Node) }),
 	}
 	command := func(after trace.Time, verb string) {
@@ -99,7 +88,7 @@ func (in catalogue) replaceMaster() (Change, bool) {
 	command(toElect, "remove-master")
 	command(toElect+toCommit, faults.Restart)
 	command(toElect+2*toCommit, "add-master")
-	return in.withPrecondition(change), true
+	return change, true
 }
 
 // roundedDown formats a deadline in whole seconds, rounding down so that it never promises more time than there was.
@@ -166,28 +155,29 @@ func (in catalogue) fasterDisk() (Change, bool) {
 // otherMember proposes that the clients of a faulty member switch to a member without a fault.
 func (in catalogue) otherMember() (Change, bool) {
 	toNotice := min(in.Patience, 2e6)
-	healthy := slices.IndexFunc(in.Members, func(m recorded.Node) bool { return !in.hasFault(m.Name) })
+	healthy := slices.IndexFunc(in.Members, func(m recorded.Node) bool { return in.firstFaultOf(m.Name) < 0 })
 	if healthy < 0 {
 		return Change{}, false
 	}
 	change := Change{
 		ID:     OtherMember,
-		Text:   "Clients move to a member without a fault, " + trace.Duration(toNotice) + " after the first one.",
+		Text:   "Clients move to a member without a fault, " + trace.Duration(toNotice) + " after their own fails.",
 		Title:  "clients move to a healthy member",
 		Cost:   "clients need all endpoints, and a health check that moves them within " + trace.Duration(toNotice),
 		Causes: slices.Clone(in.Causes),
 	}
 	for i, workload := range in.Workloads {
-		if in.hasFault(workload.At) {
-			change.Causes = append(change.Causes, recorded.Cause{At: in.Recording.From + toNotice, Verb: MoveClient,
+		if first := in.firstFaultOf(workload.At); first >= 0 {
+			change.Causes = append(change.Causes, recorded.Cause{At: in.Causes[first].At + toNotice, Verb: MoveClient,
 				Client: in.Clients[i].Name, Nodes: []string{in.Members[healthy].Name}})
 		}
 	}
 	return change, len(change.Causes) > len(in.Causes)
 }
 
-func (in catalogue) hasFault(member string) bool {
-	return slices.ContainsFunc(in.Causes, func(c recorded.Cause) bool {
+// firstFaultOf returns the index in Causes of a member's first fault, or -1 if it has none.
+func (in catalogue) firstFaultOf(member string) int {
+	return slices.IndexFunc(in.Causes, func(c recorded.Cause) bool {
 		return c.Client == "" && c.Verb != recorded.HandOver && slices.Contains(c.Nodes, member)
 	})
 }

@@ -88,6 +88,9 @@ func Of(incident *recorded.Incident) []Change {
 		candidates = append(candidates,
 			in.moreReplicas, in.noSingleReplicas, in.spareServer, in.earlierReplacement, in.waitForKsck)
 	}
+	if in.HasTablets() && in.allServersStop() {
+		candidates = append(candidates, in.replicasForOtherFaults)
+	}
 	if in.KeyValue {
 		candidates = append(candidates, in.fasterDisk, in.otherMember)
 	}

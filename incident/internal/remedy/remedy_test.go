@@ -101,3 +101,44 @@ func TestOnlyATableThatLostATabletGetsMoreReplicas(t *testing.T) {
 		assert.Equal(t, c.want, ReplicasIn(c.variant, table), c)
 	}
 }
+
+// singleReplica returns an incident of the tablet servers x and y, of which x has a tablet's only replica.
+func singleReplica(t *testing.T, faults ...string) *recorded.Incident {
+	in := masters(t, faults...)
+	in.Servers, in.MastersRecovered = []recorded.Node{{Name: "x"}, {Name: "y"}}, true
+	tablets := []recorded.PlacedTablet{{Servers: []int{0}, Worst: query.Unavailable}}
+	in.Placement = &recorded.Placement{Tables: []recorded.PlacedTable{{Replicas: 1, Tablets: tablets}}}
+	return in
+}
+
+func TestAFaultAfterAllServersWereDownGetsItsCure(t *testing.T) {
+	for faults, want := range map[string]bool{
+		"1s crash x y":                             false,
+		"1s crash x y, 5s restart x y":             false,
+		"1s crash x y, 5s restart y":               true,
+		"1s crash x y, 5s restart x y, 9s pause x": true,
+		"1s crash x y, 5s restart x y, 9s pause y": false,
+	} {
+		_, found := Find(Of(singleReplica(t, strings.Split(faults, ", ")...)), NoSingleReplicas)
+		assert.Equal(t, want, found, faults)
+	}
+}
+
+func TestOnlyARecoveredClusterIsToldHowToAddMembersOrReplicas(t *testing.T) {
+	assert.Empty(t, changeOf(t, singleReplica(t, "1s crash x"), MoreReplicas).Flag)
+	assert.NotEmpty(t, changeOf(t, singleReplica(t, "1s crash x", "5s restart x"), MoreReplicas).Flag)
+	for _, recovered := range []bool{false, true} {
+		in := masters(t, "1s crash B", "20s crash A")
+		in.MastersRecovered = recovered
+		assert.Empty(t, changeOf(t, in, ReplaceMaster).Link)
+		in.KeyValue, in.Etcd = true, true
+		assert.Equal(t, recovered, changeOf(t, in, MoreMembers).Link != "")
+	}
+}
+
+func TestAClientMovesOnlyAfterItsOwnMemberFails(t *testing.T) {
+	in := masters(t, "1s crash A", "9s crash B")
+	in.KeyValue, in.Etcd, in.Patience = true, true, 2e6
+	in.Clients, in.Workloads = []recorded.Node{{Name: "b"}}, []recorded.Workload{{At: "B"}}
+	assert.Equal(t, trace.Time(11e6), changeOf(t, in, OtherMember).Causes[2].At)
+}

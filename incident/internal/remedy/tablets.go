@@ -49,6 +49,45 @@ func (in catalogue) noSingleReplicas() (Change, bool) {
 	return v, bears && len(in.raisedFactors(MoreReplicas)) > 1
 }
 
+// replicasForOtherFaults proposes more replicas for an incident in which all servers were down at once. They cannot
+// help during that time, so the change is relevant only if another fault cost a tablet its majority. A server that did
+// not come back with the others counts as such a fault.
+func (in catalogue) replicasForOtherFaults() (Change, bool) {
+	all := in.Absences(in.Servers)
+	others := slices.DeleteFunc(slices.Clone(all), func(a recorded.Absence) bool {
+		return !isLasting(a) && slices.ContainsFunc(all, func(last recorded.Absence) bool {
+			return a.HoldsAt(last.At) && len(recorded.AbsentAt(all, last.At)) == len(in.Servers)
+		})
+	})
+	if recorded.MostAbsent(others) == len(in.Servers) {
+		return Change{}, false
+	}
+	switch in.highestFactorLostIn(others) {
+	case 0:
+		return Change{}, false
+	case 1:
+		return in.withReplicas(NoSingleReplicas)
+	}
+	return in.withReplicas(MoreReplicas)
+}
+
+// highestFactorLostIn returns the highest replication factor of a tablet that the absences leave without a majority, or
+// 0 if there is no such tablet.
+func (in catalogue) highestFactorLostIn(absences []recorded.Absence) (highest int) {
+	for _, latest := range absences {
+		var absent []string
+		for _, a := range recorded.AbsentAt(absences, latest.At) {
+			absent = append(absent, a.Node)
+		}
+		for _, table := range in.Placement.Tables {
+			if in.LosesMajority(table, absent) {
+				highest = max(highest, table.Replicas)
+			}
+		}
+	}
+	return highest
+}
+
 func (in catalogue) withReplicas(id string) (Change, bool) {
 	const command = "kudu table set_replication_factor MASTERS TABLE "
 	factors := in.raisedFactors(id)
@@ -60,7 +99,7 @@ func (in catalogue) withReplicas(id string) (Change, bool) {
 		Text:  "The tables that lost a tablet have more replicas, which the master places.",
 		Title: "two more replicas",
 		Cost: "disk space and writes for two more copies of " + in.raisedTables(id) +
-			"; the command needs Kudu 1.16 or later, and repairs no tablet that has lost its majority",
+			"; raising the factor needs Kudu 1.16 or later, and repairs no tablet that has lost its majority",
 		Flag:     command + "FACTOR",
 		ByChance: true,
 	}
@@ -74,7 +113,10 @@ func (in catalogue) withReplicas(id string) (Change, bool) {
 	if lacking := slices.Max(factors) - len(in.Servers); lacking > 0 {
 		v = in.withServers(v, lacking)
 	}
-	return v, true
+	if slices.Max(factors) >= len(in.Servers) {
+		v.Cost += "; no server is left to replace a lost replica"
+	}
+	return onlyIfRecovered(v, in.tabletsRecovered()), true
 }
 
 // raisedTables lists the tables that get more replicas in a variant, by their names in the logs. The list is used only
@@ -214,7 +256,7 @@ func (in catalogue) earlierReplacement() (Change, bool) {
 		if in.lacksSpare(a) {
 			v = in.withServers(v, 1)
 		}
-		return v, true
+		return onlyIfRecovered(v, in.tabletsRecovered()), true
 	}
 	return Change{}, false
 }

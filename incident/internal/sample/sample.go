@@ -2,6 +2,8 @@
 package sample
 
 import (
+	"slices"
+
 	"tabletop/incident/internal/recorded"
 	"tabletop/incident/internal/remedy"
 	"tabletop/incident/internal/scenefile"
@@ -12,6 +14,7 @@ import (
 type Run struct {
 	recorded.Observed
 	Service Service
+	Victims recorded.Victims
 	// Met is set if the run met the condition that was passed to Simulator.Runs as its goal, if there was one.
 	Met bool
 }
@@ -21,6 +24,7 @@ type Simulator struct {
 	Incident *recorded.Incident
 	Scene    *scenes.Scene
 	Progress *Progress // may be nil
+	Skipped  []uint64  // the seeds that are not run
 }
 
 // Runs simulates a change with the seeds from 1 to seeds. The goal is a condition in the syntax of scenes, and may be
@@ -32,13 +36,19 @@ func (s Simulator) Runs(change remedy.Change, goal string, seeds int) ([]Run, er
 	}
 	var runs []Run
 	for seed := range uint64(max(1, seeds)) {
+		if slices.Contains(s.Skipped, seed+1) {
+			s.Progress.step()
+			continue
+		}
 		played, err := play(seed + 1)
 		if err != nil {
 			return nil, err
 		}
 		cluster := played.Cluster()
+		observed, victims := s.Incident.ObserveRun(cluster, change.Postponed != nil || change.ShowsAt > 0)
 		runs = append(runs, Run{
-			Observed: s.Incident.ObserveRun(cluster, change.Postponed != nil || change.ShowsAt > 0),
+			Observed: observed,
+			Victims:  victims,
 			Service:  serviceIn(s.Incident, cluster.Record().Trace()),
 			Met:      played.Met(),
 		})

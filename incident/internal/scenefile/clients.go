@@ -20,8 +20,8 @@ func hasWorkloads(in *recorded.Incident) bool {
 	return in.KeyValue || in.HasTablets() || !in.Recording.History && in.Leader != ""
 }
 
-// patience is how long a client of a workload waits for an answer.
-func patience(in *recorded.Incident) trace.Time {
+// Patience is how long a client of a workload waits for an answer.
+func Patience(in *recorded.Incident) trace.Time {
 	if in.HasTablets() {
 		return writeDeadline
 	}
@@ -44,7 +44,7 @@ func clientsStop(in *recorded.Incident, changes []remedy.Change) trace.Time {
 			last = max(last, c.At)
 		}
 	}
-	recovery := 2*election + patience(in) + 2*in.ElectionTimeout()
+	recovery := 2*election + Patience(in) + 2*in.ElectionTimeout()
 	if in.HasTablets() {
 		recovery += in.Placement.OpenTime
 	}
@@ -56,7 +56,7 @@ func Length(in *recorded.Incident) trace.Time {
 	changes := remedy.Of(in)
 	length := clientsStop(in, changes)
 	if hasWorkloads(in) {
-		length += patience(in)
+		length += Patience(in)
 	}
 	for _, change := range changes {
 		length = max(length, change.ShowsAt)
@@ -79,8 +79,7 @@ func (s *script) startClients() {
 			tables = append(tables, table.Name)
 		}
 		s.until(s.LeadIn() - ahead)
-		writer := s.Clients[len(s.Clients)-1].Name
-		s.line("workload %s every=%s by=%s", strings.Join(tables, " "), recorded.Duration(s.writeRest()), writer)
+		s.line("workload %s every=%s by=%s", strings.Join(tables, " "), recorded.Duration(s.writeRest()), s.writer())
 	default:
 		// Keep creating tables only if there are no tablet servers. Otherwise each new table would put tablets on them,
 		// which this scene does not model.
@@ -90,6 +89,9 @@ func (s *script) startClients() {
 		s.line("keep-opening by=%s", s.Clients[1].Name)
 	}
 }
+
+// writer returns the client that writes to the tablets.
+func (s *script) writer() string { return s.Clients[len(s.Clients)-1].Name }
 
 // writeRest returns the time between two writes to a tablet. It is longer in a large scene, whose runs would otherwise
 // be too slow.

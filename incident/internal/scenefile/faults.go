@@ -78,6 +78,12 @@ func (s *script) command(variants string, c recorded.Cause, nodes []string) {
 		s.line("%senter-maintenance %s", variants, nodes[0])
 	}
 	s.line("%s%s", variants, strings.TrimSpace(strings.Join(slices.Concat([]string{c.Verb}, nodes, []string{c.Value}), " ")))
+	// A client that reached both sides would go on writing to the tablets that count as unavailable.
+	if s.CutsOffTablet(c) {
+		for _, node := range nodes {
+			s.line("%spartition %s %s", variants, s.writer(), node)
+		}
+	}
 	if c.InMaintenance && c.Verb == "restart" {
 		s.line("%sexit-maintenance %s", variants, nodes[0])
 	}

@@ -173,7 +173,7 @@ func Sources(in *recorded.Incident, c Choice) (lines []string) {
 	}
 	if HasLongRuns(in) {
 		own[recorded.Assumed] = []string{"a quiet machine",
-			"that a client waits " + trace.Duration(patience(in)) + " for an answer"}
+			"that a client waits " + trace.Duration(Patience(in)) + " for an answer"}
 	}
 	if in.KeyValue {
 		beat := recorded.SourceOf(in.Stated.Heartbeat)

@@ -114,7 +114,7 @@ func (s *script) finish() {
 	}
 	if hasWorkloads(s.Incident) {
 		s.line("stop-workload")
-		s.line("wait %s", recorded.Duration(patience(s.Incident))) // Wait, so that no request is open at the end.
+		s.line("wait %s", recorded.Duration(Patience(s.Incident))) // Wait, so that no request is open at the end.
 	}
 	if showsLater {
 		s.until(Length(s.Incident))
