@@ -7,8 +7,8 @@ import (
 )
 
 // AcrossCuts returns the statuses of a simulated tablet, with a health that also takes cut links into account. A voter
-// then counts as running only if it can reach the best-connected voter, and no partition separates it from most of the
-// masters. This matches the health that logs show, because in logs a server that is cut off looks like one that is down.
+// then counts as running only if it can reach the best-connected voter, and is not out of reach of the masters and a
+// client. This matches the health that logs show, because in logs a server that is cut off looks like one that is down.
 func (h *TabletHistory) AcrossCuts(t *trace.Trace) []TabletStatus {
 	changes := slices.Clone(t.Commands())
 	if len(changes) == 0 {
@@ -23,7 +23,7 @@ func (h *TabletHistory) AcrossCuts(t *trace.Trace) []TabletStatus {
 		status, exists := h.At(event)
 		if exists {
 			faults := LinkFaults(t, event)
-			status.Health = max(status.Health, status.healthAcross(faults, cutOffFromMasters(t, faults)))
+			status.Health = max(status.Health, status.healthAcross(faults, outOfReach(t, faults)))
 		}
 		status.Since = event
 		all = append(all, status)
@@ -31,8 +31,9 @@ func (h *TabletHistory) AcrossCuts(t *trace.Trace) []TabletStatus {
 	return all
 }
 
-// cutOffFromMasters returns the nodes that a partition or an isolation separates from most of the masters.
-func cutOffFromMasters(t *trace.Trace, faults []LinkFault) (all []trace.NodeID) {
+// outOfReach returns the nodes that a partition or an isolation separates from most of the masters, and that a client
+// cannot reach either. A tablet goes on serving the clients that reach it, even without a master.
+func outOfReach(t *trace.Trace, faults []LinkFault) (all []trace.NodeID) {
 	var masters []trace.NodeID
 	for i, n := range t.Nodes() {
 		if n.Kind == trace.Master {
@@ -48,7 +49,11 @@ func cutOffFromMasters(t *trace.Trace, faults []LinkFault) (all []trace.NodeID) 
 				lost++
 			}
 		}
-		if 2*lost > len(masters) {
+		cutsClient := func(f LinkFault) bool {
+			isOfClient := t.Node(f.A).Kind == trace.Client || t.Node(f.B).Kind == trace.Client
+			return f.Severed && isOfClient && (f.A == node || f.B == node)
+		}
+		if 2*lost > len(masters) && slices.ContainsFunc(faults, cutsClient) {
 			all = append(all, node)
 		}
 	}
