@@ -42,8 +42,10 @@ type workloadState struct {
 	// sentBack says that the client asked that master, and was sent to the tablet server that it had just tried.
 	sentBack bool
 	lastCall trace.Time
-	troubled bool // whether an outage has begun whose end has not been announced
-	cause    cause
+	// unansweredSince is when the client sent the message for whose answer it waits, or 0 if it waits for none.
+	unansweredSince trace.Time
+	troubled        bool // whether an outage has begun whose end has not been announced
+	cause           cause
 	// isExplained says that the narration has explained this series' outage by the state of the server that the client
 	// waits for. The explanation must be updated when the client turns to another server.
 	isExplained bool
@@ -128,6 +130,7 @@ func (n *Narrator) followRequests(id trace.EventID) {
 	case e.Kind == trace.Request && isClient(e.Node):
 		if open := c.callOf(query.InvokeBehind(n.trace, id)); open != nil && open.workload != nil {
 			n.noteAttempt(open.workload, e)
+			open.workload.unansweredSince = e.At
 		}
 	case e.Kind == trace.Drop && (isClient(e.Node) || isClient(e.Peer)) && n.cluster.runs(e.Node):
 		if open := c.callOf(query.InvokeBehind(n.trace, id)); open != nil && open.workload != nil {
@@ -136,7 +139,16 @@ func (n *Narrator) followRequests(id trace.EventID) {
 	case e.Kind == trace.Refusal && isClient(e.Peer):
 		if open := c.callOf(query.InvokeBehind(n.trace, id)); open != nil {
 			open.refusals++
+			n.endAttempt(open.workload)
 		}
+	}
+}
+
+// endAttempt records that a workload's request no longer waits for a server. The workload is nil for a user's request.
+func (n *Narrator) endAttempt(workload *workloadState) {
+	if workload != nil {
+		workload.unansweredSince = 0
+		n.cluster.changed = n.cluster.changed || workload.isExplained
 	}
 }
 
@@ -262,6 +274,8 @@ func (n *Narrator) explainOutage(f *fact, g *group, workload *workloadState) {
 	// key-value store keeps asking the same server.
 	movesOn := vocab.TraitsOf(n.trace).Catalog
 	staysInMinority := g.members != nil && (g.members[server].leads() || !movesOn) && !c.reachesMajority(g, server)
+	slowFollower := c.awaitedFollower(g, n.step.at)
+	waitsForOldLeader := server != g.leader && 0 < workload.unansweredSince && workload.unansweredSince < g.electedAt
 	switch {
 	case !c.runs(client):
 		f.obstacle = clientPaused
@@ -289,10 +303,26 @@ func (n *Narrator) explainOutage(f *fact, g *group, workload *workloadState) {
 		f.obstacle, f.peer, workload.cause = serverUnreached, g.leader, cause{what: cutOff, node: g.leader}
 	case g != c.main && n.trace.Node(server).Kind == trace.Master:
 		f.obstacle = noLeadingMaster
+	case waitsForOldLeader:
+		f.obstacle = sentBeforeElection
+	case slowFollower != 0:
+		f.obstacle, f.peer, workload.cause = followerSyncs, slowFollower, cause{what: waitedForDisk, node: slowFollower}
+		n.judgeAt(c.nodes[slowFollower].syncsUntil)
 	}
 	if f.peer != 0 {
 		f.causes = known(workload.cause)
 	}
+}
+
+// awaitedFollower returns a follower that waits for its disk while the leader has no majority without it, or else 0.
+func (c *cluster) awaitedFollower(g *group, now trace.Time) trace.NodeID {
+	isReady := func(node trace.NodeID) bool { return node == g.leader || c.nodes[node].syncsUntil <= now }
+	syncing := slices.DeleteFunc(slices.Clone(g.working), isReady)
+	othersSuffice := 2*(len(g.working)-len(syncing)) > len(g.voters)
+	if g.leader == 0 || othersSuffice || len(syncing) == 0 {
+		return 0
+	}
+	return syncing[0]
 }
 
 // answersAsMaster reports whether a node answers a client's questions about where tablets are. A master does so while

@@ -157,6 +157,7 @@ const (
 	messageLost
 	serverInMinority
 	serverSyncs
+	followerSyncs
 	sentBeforeElection
 	staleLocations
 )

@@ -29,11 +29,11 @@ func (f *fact) isLastingHarm() bool {
 
 // shownHeadline returns the fact to show as the headline, or nil if there is none. Normally that is the latest news. If
 // an outage has lasted a while, the worst such outage is shown instead. Only a user's action, or news that clients
-// notice, may interrupt that for a moment.
-func (n *Narrator) shownHeadline() *fact {
+// notice, may interrupt that for a moment. The second result is when that moment ends, or never.
+func (n *Narrator) shownHeadline(now trace.Time) (*fact, trace.Time) {
 	latest := n.news.headline
 	if !slices.Contains(n.news.items, latest) {
-		return nil
+		return nil, never
 	}
 	var gravest *fact
 	for _, it := range n.news.items {
@@ -42,15 +42,14 @@ func (n *Narrator) shownHeadline() *fact {
 		}
 	}
 	if gravest == nil {
-		return latest.fact
+		return latest.fact, never
 	}
 	mayInterrupt := latest.kind.isMove() || latest.kind.isFeltByClients() && !latest.isHarm()
 	freshUntil := min(n.news.heldUntil, latest.since+interruptionTime)
-	if mayInterrupt && n.step.at < freshUntil {
-		n.judgeAt(freshUntil)
-		return latest.fact
+	if mayInterrupt && now < freshUntil {
+		return latest.fact, freshUntil
 	}
-	return gravest
+	return gravest, never
 }
 
 // compareHarms orders harms by priority. A harm that has affected requests comes before one that has not yet, and then

@@ -15,7 +15,7 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-func (s sandbox) headline() protocol.Sentence { return s.NewsAt(s.step.last, nil).Main }
+func (s sandbox) headline() protocol.Sentence { return s.NewsAt(s.step.last, s.step.at, nil).Main }
 
 func (s sandbox) hasOutage() bool {
 	return slices.ContainsFunc(s.clients.log.Series, func(series *service.Series) bool {

@@ -156,10 +156,13 @@ func (n *Narrator) bulletinAt(here trace.EventID) *bulletin {
 	return &n.bulletins[i-1]
 }
 
-// NewsAt returns the narration just after an event, or nil if nothing has happened yet. The alarms are the findings
-// that show a failure.
-func (n *Narrator) NewsAt(here trace.EventID, alarms []check.Finding) *protocol.News {
+// NewsAt returns the narration at an instant, or nil if nothing has happened yet. The alarms are the findings that show
+// a failure.
+func (n *Narrator) NewsAt(here trace.EventID, now trace.Time, alarms []check.Finding) *protocol.News {
 	b := n.bulletinAt(here)
+	if b.later != nil && now >= b.expires {
+		b = b.later
+	}
 	if b.headline == nil {
 		return nil
 	}

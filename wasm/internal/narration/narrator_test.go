@@ -72,7 +72,7 @@ func (s sandbox) transcript() string {
 	var out strings.Builder
 	var headline, aside string
 	for i, b := range s.bulletins {
-		at, news := s.trace.TimeOf(b.since), s.NewsAt(b.since, nil)
+		at, news := s.trace.TimeOf(b.since), s.NewsAt(b.since, s.trace.TimeOf(b.since), nil)
 		if news == nil || i+1 < len(s.bulletins) && s.trace.TimeOf(s.bulletins[i+1].since)-at < frame {
 			continue
 		}
@@ -186,7 +186,7 @@ func BenchmarkDraggingBack(b *testing.B) {
 	s := openSandbox(b, "kudu-live")
 	s.play("crash ts-2", "10m")
 	for i := 0; b.Loop(); i++ {
-		s.NewsAt(s.step.last-trace.EventID(i*997%len(s.trace.Events)), nil)
+		s.NewsAt(s.step.last-trace.EventID(i*997%len(s.trace.Events)), 0, nil)
 	}
 }
 

@@ -52,6 +52,11 @@ type bulletin struct {
 	facts         []*fact // the most urgent first
 	timer         timer
 	hasManyTables bool
+
+	// At the time expires, the bulletin later takes this one's place. It is prepared in advance, because a cluster whose
+	// nodes are all down may have no event for many seconds.
+	expires trace.Time
+	later   *bulletin
 }
 
 func always() bool { return true }
@@ -280,9 +285,10 @@ func (n *Narrator) holdHeadline() {
 	}
 }
 
-func (n *Narrator) publish() {
+// compose returns the bulletin of the present news, as it is to be shown at the given time.
+func (n *Narrator) compose(at trace.Time) bulletin {
 	b := bulletin{since: n.step.first, move: n.news.move, timer: n.nextTimer(), hasManyTables: n.cluster.hasManyTables()}
-	b.headline = n.shownHeadline()
+	b.headline, b.expires = n.shownHeadline(at)
 	for _, it := range n.news.items {
 		if !it.isSpent() || n.news.isInHeadline(it) {
 			b.facts = append(b.facts, it.fact)
@@ -292,9 +298,18 @@ func (n *Narrator) publish() {
 			b.displaced = it.fact
 		}
 	}
+	return b
+}
+
+func (n *Narrator) publish() {
+	b := n.compose(n.step.at)
+	if b.expires != never {
+		n.judgeAt(b.expires)
+		b.later = new(n.compose(b.expires))
+	}
 	last := n.bulletinAt(b.since)
 	sameFacts := b.headline == last.headline && b.displaced == last.displaced && slices.Equal(b.facts, last.facts)
-	if !sameFacts || b.timer != last.timer || b.hasManyTables != last.hasManyTables {
+	if !sameFacts || b.timer != last.timer || b.expires != last.expires || b.hasManyTables != last.hasManyTables {
 		n.bulletins = append(n.bulletins, b)
 	}
 }

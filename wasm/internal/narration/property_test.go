@@ -133,7 +133,7 @@ func (s sandbox) hasMoveAt(at trace.Time) bool {
 	return slices.ContainsFunc(s.run.Journal, func(a scenes.Action) bool { return a.At == at })
 }
 
-func (s sandbox) newsAtTime(at trace.Time) *protocol.News { return s.NewsAt(s.trace.At(at), nil) }
+func (s sandbox) newsAtTime(at trace.Time) *protocol.News { return s.NewsAt(s.trace.At(at), at, nil) }
 
 // Run this test with -v to read the transcripts.
 func TestRandomMovesAreToldTruly(t *testing.T) {
@@ -153,6 +153,20 @@ func TestRandomMovesAreToldTruly(t *testing.T) {
 				s.checkTimer()
 			})
 		}
+	}
+}
+
+func TestAnOutageIsInTheHeadlineWithItsCause(t *testing.T) {
+	for name, c := range map[string]struct {
+		playground playground
+		seed       uint64
+	}{
+		"the only follower waits for its disk": {playgrounds[1], 46},
+		"no event follows the last crash":      {playgrounds[1], 65},
+		"a deposed leader holds the write":     {playgrounds[3], 104},
+	} {
+		s, _ := c.playground.improvise(t, c.seed)
+		assert.Empty(t, faultsOf(s, s.newsAtTime), name)
 	}
 }
 

@@ -266,6 +266,8 @@ func (w wording) obstacle(s story) string {
 			requests, server)
 	case serverSyncs:
 		return fmt.Sprintf("%s are stuck at %s, which waits for its disk.", requests, server)
+	case followerSyncs:
+		return fmt.Sprintf("%s, because the leader needs %s for a majority, and that node waits for its disk.", suffer, server)
 	case staleLocations:
 		return fmt.Sprintf("%s, because the client asks %s, which is out of touch with the leader.", suffer, server)
 	case serverUnreached:

@@ -15,6 +15,9 @@ import (
 // text and the faults that the headline names. It also points out each cause that was a command of the user's.
 func (n *Narrator) Explain(here trace.EventID, out *protocol.Inspection) {
 	b := n.bulletinAt(here)
+	if b.later != nil && protocol.EventNumber(b.headline.event) != out.Event.Event {
+		b = b.later
+	}
 	isHeadline := b.headline != nil && protocol.EventNumber(b.headline.event) == out.Event.Event
 	if isHeadline && !b.headline.kind.isMove() && out.Message == nil {
 		n.explainHeadline(b, here, out)

@@ -231,8 +231,9 @@ func (r *Live) DescribePlace(out *protocol.State, p *player.Player) {
 	if out.AtEnd {
 		out.Caption = strings.ToUpper(out.Live.Stopped[:1]) + out.Live.Stopped[1:] + "."
 	}
-	out.News = r.Narrator.NewsAt(p.Cursor().Event(), r.alarms())
-	out.Live.Timer = r.Narrator.TimerAt(p.Position())
+	here, now := p.Position()
+	out.News = r.Narrator.NewsAt(here, now, r.alarms())
+	out.Live.Timer = r.Narrator.TimerAt(here, now)
 	if c := r.Scene.Challenge; c != nil {
 		out.Challenge = &protocol.Challenge{
 			Goal: c.Goal, Allowed: c.Verbs, Labels: c.Labels(), Hints: append([]string{}, c.Hints...),
