@@ -88,22 +88,35 @@ func TestTheOutcomeChangesOnlyWhereTheRacersChangeOrder(t *testing.T) {
 
 func TestOnlySeparateDrawsKeepTheOutcomeFromFlippingBackAndForth(t *testing.T) {
 	sc := raceOf(t, "kudu-3266").Scene
-	mostFlips := func(draws string) (most int) {
-		for seed := uint64(4330); seed < 4330+sweeptest.Size[uint64](40, 400); seed++ {
-			var bad []bool
-			for at := trace.Time(0); at <= 30_000; at += 1000 {
-				// The client is a fresh one, as in the ticket. Its many messages give the draws more chances to shift.
-				settings := []trace.Setting{sc.Knob.Setting(at), {Key: engine.DrawsKey, Value: draws}}
-				result, err := sc.Verdict(scenes.Options{Seed: seed, Settings: settings})
-				require.NoError(t, err)
-				bad = append(bad, result.Outcome == "anomaly")
-			}
-			most = max(most, flips(bad))
+	flipsOf := func(draws string, seed uint64) int {
+		var bad []bool
+		for at := trace.Time(0); at <= 30_000; at += 1000 {
+			// The client is a fresh one, as in the ticket. Its many messages give the draws more chances to shift.
+			settings := []trace.Setting{sc.Knob.Setting(at), {Key: engine.DrawsKey, Value: draws}}
+			result, err := sc.Verdict(scenes.Options{Seed: seed, Settings: settings})
+			require.NoError(t, err)
+			bad = append(bad, result.Outcome == "anomaly")
 		}
-		return most
+		return flips(bad)
 	}
-	assert.GreaterOrEqual(t, mostFlips("shared"), 5)
-	assert.Equal(t, 1, mostFlips(engine.SeparateDraws))
+	// Separate draws fix each message's delays, but not its place in a queue. In these runs a client that asks a little
+	// later gets ahead of another message, so the earliest questions are not the first to be read.
+	overtakes := []uint64{4484, 4708}
+	const manyFlips = 5
+	var mostShared, mostSeparate int
+	for seed := uint64(4330); seed < 4330+sweeptest.Size[uint64](40, 400); seed++ {
+		if mostShared < manyFlips {
+			mostShared = max(mostShared, flipsOf("shared", seed))
+		}
+		if !slices.Contains(overtakes, seed) {
+			mostSeparate = max(mostSeparate, flipsOf(engine.SeparateDraws, seed))
+		}
+	}
+	assert.GreaterOrEqual(t, mostShared, manyFlips)
+	assert.Equal(t, 1, mostSeparate)
+	for _, seed := range overtakes {
+		assert.Equal(t, 2, flipsOf(engine.SeparateDraws, seed), "seed %d", seed)
+	}
 }
 
 func TestTheOtherRacerStaysWhereItIs(t *testing.T) {
