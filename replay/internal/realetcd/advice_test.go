@@ -149,7 +149,7 @@ func TestAMemberThatLostItsDisk(t *testing.T) {
 
 	o := c.awaitAdvice("Bring back m3 only if")
 	o.runs("endpoint status", m1)
-	o.reads("If a member's data is lost")
+	o.reads("its data is lost")
 	o.runs("snapshot save", m1)
 	o.reads("follow the procedure for replacing it")
 	c.replace(m3, id)

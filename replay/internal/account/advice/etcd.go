@@ -97,8 +97,12 @@ var afterCorruption = &plan{
 	}},
 }
 
-const restoreEarlierData = " If your keys are missing, you can restore a stopped member's copied file member/snap/db " +
-	"with --skip-hash-check, into new directories for all members. That loses the new cluster's writes, and any " +
+// lookForLastWrite asks for the newest write, because a member with outdated data has all the older ones.
+const lookForLastWrite = "Run `etcdctl get KEY --consistency=s --endpoints=ENDPOINT` against each running member, " +
+	"to see whether it has your last write from before the incident."
+
+const restoreEarlierData = " If writes are missing, you can restore a stopped member's copied file member/snap/db " +
+	"with --skip-hash-check, into new directories for all members. That loses the writes since it stopped, and any " +
 	"that had not reached that file." + restoringKubernetes
 
 var etcdPlans = map[claim.Kind]*plan{
@@ -114,8 +118,7 @@ var etcdPlans = map[claim.Kind]*plan{
 				"whether the forced cluster has your latest writes. Do not start that member with the flag again."),
 	},
 	claim.EndFoundedWithout: {
-		look: "Run `etcdctl get KEY --consistency=s --endpoints=ENDPOINT` against each running member, to see " +
-			"whether it has a key that you stored earlier.",
+		look: lookForLastWrite,
 		remedies: []remedy{{
 			when: claim.RunsAgain,
 			text: "The new leader can overwrite the earlier data on {nodes}, or may have done so, so delete nothing " +
@@ -127,6 +130,12 @@ var etcdPlans = map[claim.Kind]*plan{
 				"be the only copy of the earlier data. Keep a copy of every data directory." + restoreEarlierData,
 			page: takingSnapshots,
 		}},
+	},
+	claim.EndOutvoted: {
+		look: lookForLastWrite,
+		remedies: always(takingSnapshots,
+			"Until you know, keep {nodes} stopped and delete nothing: a start can overwrite what may be the only copy of "+
+				"some writes. Keep a copy of every data directory."+restoreEarlierData),
 	},
 	claim.EndTwoClusters: {
 		look: "Run `etcdctl endpoint status --endpoints=ENDPOINTS -w json`, and compare the cluster ids and revisions.",
@@ -147,8 +156,8 @@ var etcdPlans = map[claim.Kind]*plan{
 		look: "Run `etcdctl member list --endpoints=ENDPOINTS`. A member that has lost its data cannot " +
 			"come back under its old id.",
 		remedies: changeMembers(replaceMember,
-			"If a majority still runs and has your keys, keep a copy of the data directory of {nodes}, and follow the "+
-				"procedure for replacing a failed machine: it is removed first."),
+			"If a majority still runs and has your latest writes, keep a copy of the data directory of {nodes}, and "+
+				"follow the procedure for replacing a failed machine: it is removed first."),
 	},
 	claim.LacksVoters: {
 		look:     "Run `etcdctl endpoint status --endpoints=ENDPOINTS` to see which members answer.",
@@ -159,7 +168,7 @@ var etcdPlans = map[claim.Kind]*plan{
 			"stop no other.",
 		remedies: changeMembers(replaceMember,
 			"Keep a copy of each missing member's data directory. Bring back {nodes} only if the running members have "+
-				"your keys. If a member's data is lost or damaged and a majority still runs, first run "+
+				"your last writes from before it stopped. If they do, but its data is lost or damaged, first run "+
 				"`etcdctl snapshot save FILE --endpoints=ENDPOINT`, and then follow the procedure for replacing it."),
 	},
 	claim.LeaderDidNotAnswer: {

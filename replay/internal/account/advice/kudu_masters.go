@@ -142,7 +142,8 @@ var masterPlans = map[claim.Kind]*plan{
 				"a time, while ksck is healthy.",
 			page: ksck,
 		}, {
-			text: startWithOnDiskList + "Once ksck is healthy, follow the procedure for removing masters, one at a time.",
+			text: startWithOnDiskList + "Only if you want fewer masters and ksck is healthy, " +
+				"follow the procedure for removing masters, one at a time.",
 			page: removeMasters,
 		}, {
 			text: startWithOnDiskList + "Removing a master needs a " +

@@ -254,7 +254,9 @@ func (c *cluster) finalVoters() (e voterSet) {
 		if last := c.lastLeader(); last != nil && !removed(last.Node) {
 			member = last.Node
 		}
-		if listed := slices.DeleteFunc(slices.Clone(c.group.Voters(member, c.end)), removed); len(listed) > 0 {
+		listed := slices.DeleteFunc(slices.Clone(c.group.Voters(member, c.end)), removed)
+		forgotVoters := len(listed) < len(e.all) && c.awaitsLog(member)
+		if len(listed) > 0 && !forgotVoters {
 			e.all, e.listed = listed, true
 		}
 	}

@@ -16,11 +16,12 @@ import (
 // cluster under the old ids. A member that kept its data then accepts their leader, which overwrites that data.
 
 var (
-	// startsWithoutLog matches the line of a member that starts from an empty directory or a restored snapshot:
+	// startsWithoutLog matches the line of a member that starts from an empty directory or a restored snapshot.
+	// One that joins an existing cluster logs term 0.
 	//
 	//	c361… became follower at term 1
 	startsWithoutLog = evidence.Where(func(f *timeline.Fact) bool {
-		return f.Says(text.RoleIs) && f.Statement.Role == trace.Follower && f.Statement.Term == 1
+		return f.Says(text.RoleIs) && f.Statement.Role == trace.Follower && f.Statement.Term <= 1
 	})
 	connects    = evidence.OfKind(text.PeerUp)
 	knowsLeader = evidence.Where(func(f *timeline.Fact) bool {
@@ -88,14 +89,14 @@ func (c *cluster) keptEarlierLog(f founding, n roster.NodeIndex) bool {
 		return false
 	}
 	// If the member has run since then, only its own log can show with which data.
-	return c.Evidence.Started(n, f.started, c.end) || !c.joined(f, n)
+	return c.Evidence.Started(n, f.started, c.end) || !c.joined(n, f.started)
 }
 
-// joined reports whether a line shows a member in the founded cluster.
-func (c *cluster) joined(f founding, n roster.NodeIndex) bool {
-	since := corrected.Span{From: f.started, To: c.end}
+// joined reports whether a line shows a member in touch with its cluster after the given time.
+func (c *cluster) joined(n roster.NodeIndex, after corrected.Time) bool {
+	since := corrected.Span{From: after, To: c.end}
 	talkedTo := func(peer roster.NodeIndex) bool { return c.Evidence.Talked(evidence.Link{From: n, To: peer}, since) }
-	return slices.ContainsFunc(c.Members, talkedTo) || len(c.Evidence.Stated(n, knowsLeader).From(f.started)) > 0
+	return slices.ContainsFunc(c.Members, talkedTo) || len(c.Evidence.Stated(n, knowsLeader).From(after)) > 0
 }
 
 // neverJoined reports whether the founder's log shows that a member has been absent ever since the founding.
@@ -104,5 +105,50 @@ func (c *cluster) neverJoined(f founding, n roster.NodeIndex) bool {
 	logsConnections := len(c.Evidence.Stated(f.leader, connects).From(f.started)) > 0
 	whileLogging := corrected.Span{From: f.started, To: c.Evidence.Last(f.leader)}
 	wouldShow := logsConnections && len(c.Evidence.NotWhole(claim.Nodes{f.leader}, whileLogging)) == 0
-	return wouldShow && !c.joined(f, n) && len(c.Evidence.Stated(n, startsWithoutLog)) == 0
+	return wouldShow && !c.joined(n, f.started) && len(c.Evidence.Stated(n, startsWithoutLog)) == 0
+}
+
+var grantsVote = evidence.Where(func(f *timeline.Fact) bool {
+	return f.Says(text.Votes) && f.Statement.Won && !f.Statement.Pre
+})
+
+// lostLog returns the line with which a member that once had a leader last started without its Raft log, or nil.
+func (c *cluster) lostLog(n roster.NodeIndex) *timeline.Fact {
+	start := c.Evidence.Stated(n, startsWithoutLog).Last()
+	if start == nil || !c.Evidence.OfEtcdServer(n) {
+		return nil
+	}
+	earlier := c.Evidence.Stated(n, knowsLeader).Before(start.At).Last()
+	if earlier == nil || earlier.Statement.Node != start.Statement.Node { // A member that is added again has a new id, and has promised nothing.
+		return nil
+	}
+	return start
+}
+
+// awaitsLog reports whether a member has lost its Raft log, and has had no leader since. Its list of voters then comes
+// from its flags, which may be outdated.
+func (c *cluster) awaitsLog(n roster.NodeIndex) bool {
+	lost := c.lostLog(n)
+	return lost != nil && len(c.Evidence.Stated(n, knowsLeader).From(lost.At)) == 0
+}
+
+// outvoted finds a member that helped to elect a leader after it had lost its Raft log. Such a member votes even for a
+// candidate that lacks committed writes. Those writes may then be left only on the voters that have been absent since.
+func (c *cluster) outvoted() (emptied roster.NodeIndex, absent claim.Nodes) {
+	for _, n := range c.Members {
+		lost := c.lostLog(n)
+		if lost == nil {
+			continue
+		}
+		led := c.Evidence.Stated(n, knowsLeader).From(lost.At).First()
+		if led == nil || len(c.Evidence.Stated(n, grantsVote).Within(lost.At, led.At)) == 0 {
+			continue
+		}
+		tookPart := func(voter roster.NodeIndex) bool { return c.joined(voter, lost.At) }
+		absent = slices.DeleteFunc(c.finalVoters().missing, tookPart)
+		if len(absent) > 0 {
+			return n, absent
+		}
+	}
+	return roster.None, nil
 }

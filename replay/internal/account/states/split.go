@@ -26,6 +26,9 @@ func (c *cluster) findSplit() claim.Claim {
 		runs := slices.ContainsFunc(outside, c.takesPart)
 		return claim.New(claim.EndFoundedWithout).Of(outside...).With("runs", claim.Flag(runs))
 	}
+	if emptied, absent := c.outvoted(); len(absent) > 0 {
+		return claim.New(claim.EndOutvoted).Of(absent...).With("emptied", claim.Nodes{emptied})
+	}
 	return claim.Claim{}
 }
 

@@ -108,6 +108,7 @@ var tableSentences = map[claim.Kind]string{
 	claim.EndLeftOut: "{nodes} may have writes that the forced cluster lacks",
 	claim.EndFoundedWithout: "a majority started from empty directories or a snapshot without {nodes}, " +
 		"which may {runs:have had|have} earlier data",
+	claim.EndOutvoted:        "{emptied} voted after it had lost its data, so {nodes} may have writes that the others lack",
 	claim.EndTwoClusters:     "there are two clusters with different ids",
 	claim.LacksLeader:        "no member leads",
 	claim.LacksLeadingMaster: "no master leads",

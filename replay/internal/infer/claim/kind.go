@@ -388,6 +388,7 @@ const (
 	EndAfterFatalLine
 	EndWritesRefused
 	EndLeftOut
+	EndOutvoted
 	EndFoundedWithout
 	EndTwoClusters
 	LacksLeader

@@ -29,7 +29,7 @@ const widestTerminal = 512
 // header is a pattern for the start of a log record in any of the supported formats.
 const header = `(?:[IWEF]\d{4}(?:\d{4})? \d\d:\d\d:|(?:raft)?\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:` +
 	`|[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:` +
-	`|\{"@?(?:level|caller|ts|log)"|(?:TRACE|DEBUG|INFO|WARN|ERROR) +\[|==> |Log file created at)`
+	`|\{"@?(?:level|caller|ts|log)"|(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL) +\[|==> |Log file created at)`
 
 var (
 	bareRecord     = regexp.MustCompile(`^ *` + header)
