@@ -48,7 +48,8 @@ func describeClients(in *recorded.Incident) string {
 	case !in.HasTablets():
 		return "Without a client history, the figures are those of two assumed clients. " +
 			"One keeps creating tables, and waits " +
-			deadline + " for each. The other keeps opening the newest, at the leader that it knows, and waits 30 s."
+			deadline + " for each. The other keeps opening the newest table. " +
+			"It asks the master that it last saw leading, and waits 30 s."
 	}
 	text := "The figures are those of an assumed client that keeps writing to every tablet, with a deadline of " + deadline +
 		". Like Kudu's C++ client, it looks for another leader after a timeout."

@@ -103,6 +103,10 @@ func (f Fit) Summary() string {
 	if f.count(NoEvidence) > 0 {
 		text += " that the faults change"
 	}
+	if f.isUntypical() { // These rows are no evidence for the fit, but they do count against a run.
+		mostlyAgrees := func(o Observation) bool { return o.Verdict != NoEvidence || 2*o.Holds > o.Runs }
+		rare = append(rare, slices.DeleteFunc(f.Observations(), mostlyAgrees)...)
+	}
 	for _, o := range rare {
 		text += fmt.Sprintf(". For “%s”, it agrees with the recording in only %d of %d runs", o.What, o.Holds, o.Runs)
 	}
