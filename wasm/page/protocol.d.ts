@@ -33,6 +33,8 @@ export interface Argument {
 
 export interface Attempt {
   solved: boolean;
+  task: string;
+  moves: number;
 }
 
 export interface Bar {

@@ -56,7 +56,11 @@ func (t Table) Common(id string) []protocol.Shortcut {
 		return f.Severed && (f.A == node || f.B == node && !f.Wall)
 	})
 	if heal, ok := t.action(fault.Heal, protocol.Target{}); ok && cutOff {
-		all = append(all, shortcut(heal, "Reconnect all nodes"))
+		heal.Label = "Reconnect all nodes"
+		if t.Adjust != nil {
+			t.Adjust(&heal, "")
+		}
+		all = append(all, shortcut(heal, heal.Label))
 	} else if split, ok := t.action(fault.Split, protocol.Target{Node: id}); ok {
 		split.Args = split.Args[:1]
 		all = append(all, shortcut(split, split.Label))

@@ -22,6 +22,8 @@ type Table struct {
 	Cursor    *trace.Cursor
 	Group     trace.GroupID     // the raft group whose roles appear in the labels of nodes
 	Challenge *scenes.Challenge // nil unless the scene is a challenge
+	// Adjust may change the label and availability of an action on a node, whose id is empty for the cluster. It can be nil.
+	Adjust func(a *protocol.Action, node string)
 
 	// The remaining fields are set only for a live run that is not a challenge.
 	Free    bool // whether the user may give any command
@@ -83,6 +85,9 @@ func (t Table) For(target protocol.Target) []protocol.Action {
 		}
 		if o.Unavailable != nil && node != 0 {
 			a.Unavailable = o.Unavailable(t.Cursor, node)
+		}
+		if t.Adjust != nil {
+			t.Adjust(&a, target.Node)
 		}
 		for i, p := range params {
 			if value, ok := fixed[i]; ok {

@@ -15,7 +15,7 @@ func TestAnotherMoveThatReachesTheGoalGoesOnWithTheLesson(t *testing.T) {
 	atTask := n.View().Progress
 	do(t, n, protocol.Intent{Type: "attempt", Text: "split A"})
 
-	require.Equal(t, &protocol.Attempt{Solved: true}, n.Place().Attempt)
+	require.True(t, n.Place().Attempt.Solved)
 	assert.Equal(t, screen.Stop, n.Place().Screen)
 	assert.Contains(t, n.Place().Caption, "A believes that it still leads")
 	assert.Equal(t, atTask, n.View().Progress)
@@ -29,7 +29,7 @@ func TestAnotherMoveThatReachesTheGoalGoesOnWithTheLesson(t *testing.T) {
 func TestAMoveThatMissesTheGoalCanBeTriedAgain(t *testing.T) {
 	n := learning(t, "kudu-3266&guess=4:0&at=inbox")
 	do(t, n, protocol.Intent{Type: "attempt", Text: "pause C"})
-	require.Equal(t, &protocol.Attempt{Solved: false}, n.Place().Attempt)
+	require.False(t, n.Place().Attempt.Solved)
 	assert.Equal(t, "A is still paused.", n.Place().Caption)
 
 	do(t, n, protocol.Intent{Type: "attempt", Text: "crash A"})
@@ -58,6 +58,21 @@ func TestMovesAddUpAndCanBeTakenBack(t *testing.T) {
 	do(t, n, protocol.Intent{Type: "attempt", Text: "restart C", On: true})
 	assert.Nil(t, n.Place().Attempt)
 	assert.NotNil(t, n.Place().Turn)
+}
+
+func TestAMenuUndoesOnlyTheLearnersOwnMoves(t *testing.T) {
+	n := learning(t, "soft-state&at=why-soft")
+	do(t, n, protocol.Intent{Type: "attempt", Text: "crash M1"})
+	labels := func(node string) (all []string) {
+		for _, entry := range n.session.Menus().Common(node) {
+			all = append(all, entry.Label)
+		}
+		return all
+	}
+	const cutOff = "Cut off from the other nodes"
+	assert.Equal(t, []string{"Undo your crash", cutOff}, labels("M1"))
+	assert.Equal(t, []string{cutOff}, labels("M2"), "the script has crashed M2")
+	assert.Contains(t, n.Place().Attempt.Task, "We will do the same to the other two masters")
 }
 
 func TestTheSelectionEndsWithItsTask(t *testing.T) {

@@ -70,7 +70,8 @@ func (n *Navigator) Do(x protocol.Intent) protocol.Reply {
 		n.answers = answers
 		n.reply.Error = err.Error()
 	}
-	if task != nil && n.task() != task { // The learner selected a node only to act on it.
+	leavesTask := task != nil && (n.task() != task || n.session.Status().Moving)
+	if leavesTask { // The learner selected a node only to act on it.
 		n.session.Display.Deselect()
 	}
 	if x.Type != "counted" { // A finished count is not the user's action, so it must not clear their last error.

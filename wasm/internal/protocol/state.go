@@ -99,7 +99,9 @@ type Turn struct {
 // Attempt describes a run in which the learner gave a command of their own instead of the one that a stop asked for.
 // The last stop of that run reports the result.
 type Attempt struct {
-	Solved bool `json:"solved"`
+	Solved bool   `json:"solved"`
+	Task   string `json:"task"`  // the text that asked for a command
+	Moves  int    `json:"moves"` // how many moves were made together
 }
 
 // Latest describes the most recent small step of a live run: a message was sent, an entry stored or committed, or a

@@ -8,6 +8,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/trace/fault"
 	"tabletop/render/player"
+	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
 )
@@ -97,6 +98,34 @@ func ends(move, made engine.Command) bool {
 	return false
 }
 
+var undoLabels = map[string]string{
+	fault.Resume: "Undo your pause", fault.Restart: "Undo your crash", fault.Heal: "Undo your cuts",
+}
+
+// adjustToAttempt makes a menu say what a recovery does during an attempt. It undoes a move, so a node that is
+// "restarted" has never lost its memory. It cannot undo what the script does after the task has begun.
+func (s *Session) adjustToAttempt(a *protocol.Action, node string) {
+	attempt, move := s.Attempt(), engine.Command{Verb: a.Verb, Args: []string{node}}
+	isEnded := func(made engine.Command) bool { return ends(move, made) }
+	if a.Unavailable != "" {
+		return
+	}
+	if slices.ContainsFunc(attempt.Moves, isEnded) {
+		a.Label, a.Help = undoLabels[a.Verb], "play the task again without that move"
+		return
+	}
+	stops := s.run.Data().Stops
+	atTask := stops[len(stops)-2].Event // The last stop reports the result.
+	isScripted := func(given scenes.Action) bool {
+		stopsNode := given.Command.Verb == fault.Pause || given.Command.Verb == fault.Crash
+		return given.Before > int(atTask) && stopsNode && slices.Contains(given.Command.Args, node)
+	}
+	revives := a.Verb == fault.Resume || a.Verb == fault.Restart
+	if revives && slices.ContainsFunc(s.run.Data().Run.Journal, isScripted) {
+		a.Unavailable = "the lesson stops it after your moves"
+	}
+}
+
 // EndAttempt returns to the task in the lesson's own run.
 func (s *Session) EndAttempt() {
 	task := s.Attempt().Task
@@ -111,5 +140,5 @@ func (s *Session) describeOwnMove() *protocol.Attempt {
 	if attempt == nil {
 		return nil
 	}
-	return &protocol.Attempt{Solved: attempt.Solved}
+	return &protocol.Attempt{Solved: attempt.Solved, Task: attempt.Turn.Text, Moves: len(attempt.Moves)}
 }

@@ -88,6 +88,7 @@ func (s *Session) Menus() menu.Table {
 	// Only a fault can be added to the learner's attempt at a task. It is made at the task's stop, when the messages in
 	// the picture have not been sent yet.
 	if s.Attempt() != nil {
+		table.Adjust = s.adjustToAttempt
 		table.Offers = slices.DeleteFunc(slices.Clone(s.offers), func(o engine.Offer) bool {
 			verb := fault.Named(o.Name)
 			return verb == nil || verb.Target == fault.Message

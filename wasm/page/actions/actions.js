@@ -211,7 +211,7 @@ export class Actions {
     // stay available under "More".
     const isClient = nodes.some(({ id, kind }) => id === node && kind === "client");
     if ((turn || attempt) && isClient && !turn?.nodes.includes(node)) {
-      return [{ name: "For this task, choose a server", on: false, run: () => {} }];
+      return [{ name: "For this task, choose another node", on: false, run: () => {} }];
     }
     /** @type {Item[]} */
     const items = this.simulator.query("common", node)

@@ -2,7 +2,7 @@
 
 import { variantName } from "../lib/format.js";
 
-/** @import { Lesson } from "../protocol.js" */
+/** @import { Attempt, Lesson } from "../protocol.js" */
 /** @import { Words } from "./text.js" */
 
 /**
@@ -42,13 +42,13 @@ export function watchWords(lesson, number) {
 /**
  * Returns the text about the result of the learner's own move at a task.
  * @param {Lesson} lesson the run of the attempt, whose last stop describes the result
- * @param {boolean} solved
+ * @param {Attempt} attempt
  * @returns {Words}
  */
-export function attemptWords(lesson, solved) {
+export function attemptWords(lesson, { solved, task, moves }) {
   const caption = lesson.stops.at(-1)?.caption ?? "";
-  const works = "Your move works. Press Step to go on. The lesson reaches the same goal in another way.";
-  if (solved) return { caption, tone: "good", note: [works] };
-  const misses = "That does not reach the goal. Add another move, try again, or press Step to see the lesson's move.";
-  return { caption, note: [misses] };
+  const replayed = moves > 1 ? `This is a new run, with your ${moves} moves made at once. ` : "";
+  const works = "That works. Press Step to go on. The lesson reaches the same goal in another way.";
+  if (solved) return { caption, tone: "good", note: [replayed + works] };
+  return { caption, note: [`${replayed}Your task: ${task} Add a move, try again, or press Step.`] };
 }

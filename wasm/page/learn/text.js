@@ -127,7 +127,7 @@ export class LearnText {
     if (state.live) return liveWords(state, lesson, this.hints);
     const order = replays ? { below: "This is the other order." } : {};
     if (this.heading) return { ...watchWords(lesson, this.heading.stop), ...order };
-    if (state.attempt) return attemptWords(lesson, state.attempt.solved);
+    if (state.attempt) return attemptWords(lesson, state.attempt);
     return { ...(state.between ? { caption: state.caption, note: [] } : stopWords(lesson, state.step)), ...order };
   }
 
