@@ -5,10 +5,10 @@ on:
   pull_request:
   workflow_call:
     inputs:
-      long:
-        description: TABLETOP_LONG. With "all" every sweep runs whole, and the API is compared with every release.
+      part:
+        description: A part of .ci/release, to run in place of .ci/run.
         type: string
-        default: "1"
+        default: ""
   workflow_dispatch:
 
 permissions:
@@ -30,6 +30,9 @@ jobs:
           persist-credentials: false
       # Git refuses a checkout, and Firefox a home, that belongs to another user.
       - run: chown -R "$(id -u):$(id -g)" . "$HOME"
-      - run: .ci/run
+      - if: ${{ !inputs.part }}
+        run: .ci/run
+      - if: ${{ inputs.part }}
+        run: .ci/release "$PART"
         env:
-          TABLETOP_LONG: ${{ inputs.long || '1' }}
+          PART: ${{ inputs.part }}

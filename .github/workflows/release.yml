@@ -10,11 +10,12 @@ permissions:
 jobs:
   check:
     uses: ./.github/workflows/check.yml
-    with:
-      long: all
+
+  release-check:
+    uses: ./.github/workflows/release-check.yml
 
   release:
-    needs: check
+    needs: [check, release-check]
     runs-on: ubuntu-latest
     permissions:
       contents: write

@@ -100,6 +100,7 @@ func TestChallengesByClicks(t *testing.T) {
 		}},
 	} {
 		t.Run(c.scene, func(t *testing.T) {
+			oneWalk(t, c.scene == "challenge-both-writes")
 			t.Parallel()
 			p := person{openTab(t, sharedBrowser(t), sharedServer(t), "#scene="+c.scene, 1280, 720), "mouse"}
 			p.ready()

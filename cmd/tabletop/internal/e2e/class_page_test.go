@@ -73,6 +73,7 @@ func TestAChallengeIsFailedAndThenSolvedByItsHints(t *testing.T) {
 			func(p person) { p.chooseOn("node1", "Forget a node: node2"); write(p); write(p) }},
 	} {
 		t.Run(c.scene, func(t *testing.T) {
+			oneWalk(t, c.scene == "challenge-stuck-alter")
 			p := learner(t, "#scene="+c.scene, 1280, 720)
 			c.fail(p)
 			p.hurryUntil(`tabletop.state().challenge.failure`)

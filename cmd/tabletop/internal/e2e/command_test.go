@@ -116,7 +116,7 @@ func startServe(t testing.TB, scenesDir string) string {
 
 var serveOnce = sync.OnceValues(func() (string, error) {
 	cmd := exec.Command(filepath.Join(work, "tabletop"), "serve", "--addr", "127.0.0.1:0")
-	cmd.Stderr = os.Stderr
+	cmd.Stderr = io.MultiWriter(os.Stderr) // With a pipe of its own, a server that outlives a panic blocks nobody.
 	stdout, err := cmd.StdoutPipe()
 	if err != nil {
 		return "", err

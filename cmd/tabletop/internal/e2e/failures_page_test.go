@@ -7,7 +7,6 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/engine/sweeptest"
 	"tabletop/scenes"
 )
 
@@ -46,11 +45,8 @@ func TestTheFailureLessonsByClicks(t *testing.T) {
 	t.Parallel()
 	for _, id := range []string{"keeping-copies", "raft-commit-rule", "etcd-rejoin",
 		"etcd-flaky-link", "raft-livelock", "etcd-slow-disk", "lease-clock"} {
-		// etcd-slow-disk always runs, because it has a knob and a recording.
-		if id != "etcd-slow-disk" && !sweeptest.Takes(id, 8) {
-			continue
-		}
 		t.Run(id, func(t *testing.T) {
+			oneWalk(t, id == "etcd-slow-disk") // This lesson has a knob and a recording.
 			sc, err := scenes.Find(id)
 			require.NoError(t, err)
 			p := learner(t, "#scene="+id, 1280, 720)

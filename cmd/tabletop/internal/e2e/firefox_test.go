@@ -17,7 +17,6 @@ import (
 	"github.com/gobwas/ws/wsutil"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/cmd/tabletop/internal/longtest"
 	"tabletop/scenes"
 )
 
@@ -33,7 +32,7 @@ type firefox struct {
 type object = map[string]any
 
 func startFirefox(t *testing.T) *firefox {
-	longtest.Only(t)
+	onlyForRelease(t)
 	program, err := exec.LookPath("firefox-esr")
 	if err != nil {
 		program, err = exec.LookPath("firefox")

@@ -33,6 +33,7 @@ func TestHandsOn(t *testing.T) {
 		{"two inserts", "mouse", "#scene=sandbox-cassandra&set=paxos:v1,gossip:off", twoInserts},
 	} {
 		t.Run(c.name+" by "+c.device, func(t *testing.T) {
+			oneWalk(t, c.device != "mouse" || c.name == "two inserts")
 			t.Parallel()
 			width, height := int64(1280), int64(720)
 			if c.device == "touch" {

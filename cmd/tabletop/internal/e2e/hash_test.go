@@ -53,7 +53,7 @@ func everyVariant(t *testing.T, browser context.Context, base string) {
 	p.ready()
 	for _, sc := range slices.DeleteFunc(simulations(), func(sc *scenes.Scene) bool { return sc.Sandbox }) {
 		for _, v := range sc.Variants {
-			if !sweeptest.Takes(sc.ID+" "+v.ID, 16) {
+			if !sweeptest.Takes(sc.ID+" "+v.ID, 64) {
 				continue
 			}
 			run := ran(t, sc, scenes.Options{Variant: v.ID})

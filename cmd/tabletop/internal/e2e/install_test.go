@@ -57,6 +57,7 @@ func doesEverything(t *testing.T, browser context.Context, binary string, env []
 
 // This test installs from a clone, so it sees only committed changes.
 func TestInstalledFromAClone(t *testing.T) {
+	onlyForRelease(t)
 	t.Parallel()
 	browser, dir := startBrowser(t), t.TempDir()
 	checkout, err := filepath.Abs(root)
@@ -70,6 +71,7 @@ func TestInstalledFromAClone(t *testing.T) {
 }
 
 func TestPackageWithoutGo(t *testing.T) {
+	onlyForRelease(t)
 	t.Parallel()
 	if runtime.GOOS != "linux" {
 		t.Skip("it runs the package for Linux")

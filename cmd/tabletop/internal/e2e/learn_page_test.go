@@ -232,7 +232,7 @@ func TestEveryStopFitsInLearn(t *testing.T) {
 	for _, size := range [][2]int64{{1280, 720}, {1920, 1080}, {390, 844}, {844, 390}} {
 		p.run(chromedp.EmulateViewport(size[0], size[1]))
 		for _, sc := range scenes.Outlines() {
-			if sc.Sandbox || !sweeptest.Takes(fmt.Sprint(sc.ID, size), 6) {
+			if sc.Sandbox || !sweeptest.Takes(fmt.Sprint(sc.ID, size), 24) {
 				continue
 			}
 			require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, sc.ID)))

@@ -78,6 +78,7 @@ func TestASpeakerShowsThreeThingsInAFewActions(t *testing.T) {
 	t.Parallel()
 	for _, way := range []string{"mouse", "keyboard", "phone", "presenter"} {
 		t.Run(way, func(t *testing.T) {
+			oneWalk(t, way == "presenter")
 			s := newSpeaker(t, way)
 			room := s.room
 

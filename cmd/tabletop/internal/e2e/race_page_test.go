@@ -39,6 +39,7 @@ func TestTheStaleAnswerIsCausedByAPause(t *testing.T) {
 	t.Parallel()
 	for device, width := range map[string]int64{"mouse": 1280, "keyboard": 1280, "touch": 390} {
 		t.Run(device, func(t *testing.T) {
+			oneWalk(t, device == "touch")
 			p := learner(t, "#scene=kudu-3266&at=10", width, 844)
 			p.stepToScreen("remember")
 			p.press("#onward a:last-child")
@@ -93,6 +94,7 @@ func TestEachRaceIsDraggedToBothOutcomesAndReopened(t *testing.T) {
 	t.Parallel()
 	for device, width := range map[string]int64{"mouse": 1280, "keyboard": 1280, "touch": 390} {
 		t.Run(device, func(t *testing.T) {
+			oneWalk(t, device == "keyboard")
 			p := learner(t, "#scene=kudu-3266", width, 844)
 			p.device = device
 			for scene, outcomes := range map[string][2]string{ // The outcomes at the handle's first and last positions.

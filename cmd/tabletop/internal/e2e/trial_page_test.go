@@ -40,6 +40,7 @@ func TestAKnobIsDragged(t *testing.T) {
 	t.Parallel()
 	for _, device := range []string{"mouse", "touch", "keyboard"} {
 		t.Run(device, func(t *testing.T) {
+			oneWalk(t, device == "touch")
 			size := map[bool][2]int64{true: {390, 844}, false: {1280, 720}}[device == "touch"]
 			p := learner(t, "#scene=kudu-3266&at=10", size[0], size[1])
 			p.device = device
@@ -83,6 +84,7 @@ func TestTheCuresAreWalked(t *testing.T) {
 	t.Parallel()
 	for _, device := range []string{"mouse", "keyboard"} {
 		t.Run(device, func(t *testing.T) {
+			oneWalk(t, device == "mouse")
 			p := learner(t, "#scene=kudu-3266&knob=0s", 1280, 720)
 			p.device = device
 			p.press("#step")
@@ -121,6 +123,7 @@ func TestARunOfACureIsPickedAmongItsDots(t *testing.T) {
 	t.Parallel()
 	for _, device := range []string{"mouse", "keyboard"} {
 		t.Run(device, func(t *testing.T) {
+			oneWalk(t, device == "keyboard")
 			p := learner(t, "#scene=why-replicate&cure=ask-majority", 1280, 720)
 			p.device = device
 			p.seesCount("original")
@@ -205,6 +208,9 @@ func TestKnobsAndCuresFit(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=kudu-3266", 1280, 720)
 	for _, sc := range simulations() {
+		if sc.ID != "kudu-3266" && !sweeptest.Takes(sc.ID, 12) {
+			continue
+		}
 		for _, intent := range trialsOf(sc) {
 			require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, sc.ID)))
 			for _, size := range [][2]int64{{1280, 720}, {1024, 768}, {1920, 1080}, {390, 844}, {844, 390}} {

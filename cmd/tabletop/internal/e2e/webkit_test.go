@@ -14,8 +14,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"tabletop/cmd/tabletop/internal/longtest"
 )
 
 // webkit is a window of WebKitGTK, driven by WebDriver.
@@ -25,7 +23,7 @@ type webkit struct {
 }
 
 func startWebKit(t *testing.T) *webkit {
-	longtest.Only(t)
+	onlyForRelease(t)
 	for _, program := range []string{"WebKitWebDriver", "Xvfb"} {
 		if _, err := exec.LookPath(program); err != nil {
 			require.NotContains(t, os.Getenv("TABLETOP_REQUIRE"), "webkit", err)
