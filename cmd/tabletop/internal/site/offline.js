@@ -5,7 +5,7 @@
  * @typedef {object} Scope the global object of this worker; bundle writes `site` in front of this script
  * @property {{version: string, files: string[], digests: string[]}} site
  * @property {{scope: string}} registration
- * @property {{claim(): Promise<void>}} clients
+ * @property {{claim(): Promise<void>, matchAll(options: object): Promise<{url: string}[]>}} clients
  * @property {() => Promise<void>} skipWaiting
  * @property {(type: string, listener: (event: WorkerEvent) => void) => void} addEventListener
  * @typedef {{request: Request, waitUntil(work: Promise<unknown>): void, respondWith(response: Promise<Response>):
@@ -35,8 +35,12 @@ worker.addEventListener("install", (event) => event.waitUntil((async () => {
  * @param {string} address
  * @param {string} integrity
  */
-function keep(cache, address, integrity) {
-  return cache.add(new Request(address, { cache: "force-cache", integrity }))
+async function keep(cache, address, integrity) {
+  // Most visitors load index.html by the address of its folder, so that is where the browser has its copy.
+  const pages = await worker.clients.matchAll({ includeUncontrolled: true });
+  const cameAsFolder = address === `${scope}index.html` && pages.some(({ url }) => url.replace(/#.*/, "") === scope);
+  return fetch(cameAsFolder ? scope : address, { cache: "force-cache", integrity })
+    .then((response) => cache.put(address, response))
     .catch(() => cache.add(new Request(address, { cache: "no-cache" })));
 }
 
