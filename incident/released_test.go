@@ -15,7 +15,7 @@ import (
 // This file stops compiling if a name that the package exported at 5e0a983e is removed or changes its type.
 //
 // For other packages apidiff checks that. Here most types have become aliases of internal types. Programs that use them
-// still compile, but apidiff reports each as changed and compares it no further, so .ci/lint ignores those reports.
+// still compile, but apidiff reports each as changed and compares it no further, so .ci/api ignores those reports.
 
 func is[T any](T) {}
 

@@ -24,7 +24,9 @@ func TestTheWorkflowsFitTheRepository(t *testing.T) {
 	for name, wanted := range map[string][]string{
 		"check.yml":   {"golang:" + version + "-", "fetch-depth: 0"},
 		"pages.yml":   {`go-version: "` + version + `"`, "needs: check"},
-		"release.yml": {`go-version: "` + version + `"`, "needs: check", "site/" + site.SingleName},
+		"release.yml": {`go-version: "` + version + `"`, "needs: [check, release-check]", "site/" + site.SingleName},
+
+		"release-check.yml": {"schedule:", ".ci/release --list"},
 	} {
 		text := readFromRoot(t, ".github/workflows/"+name)
 		for _, want := range wanted {

@@ -94,6 +94,7 @@ func TestAFailedBuildIsShownAndEndsTheCommand(t *testing.T) {
 		"logs":      {"view " + root + "/scenes/recorded/kudu-3266-recorded", "worker", "#loading"},
 	} {
 		t.Run(name, func(t *testing.T) {
+			oneWalk(t, name == "simulator")
 			browser := context.WithValue(sharedBrowser(t), newcomer{}, true)
 			cmd, gates := serveWithEmptyCache(t, strings.Fields(c.args)...)
 			var stderr strings.Builder

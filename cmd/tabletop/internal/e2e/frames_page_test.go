@@ -110,6 +110,7 @@ func TestACaptionChangesTogetherWithItsPicture(t *testing.T) {
 		"no WebGL":               {flags: []chromedp.ExecAllocatorOption{chromedp.Flag("disable-3d-apis", true)}},
 	} {
 		t.Run(name, func(t *testing.T) {
+			oneWalk(t, name == "emulated graphics card")
 			found, captions := mismatches(paintsOf(t, c.script, "", c.flags...))
 			assert.Empty(t, found)
 			assert.GreaterOrEqual(t, captions, 8)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -136,8 +137,8 @@ func TestReleasedFilesKeepTheirMeaning(t *testing.T) {
 const allRunsCounted = `(({knob, cure}) => (!knob || knob.bars.every((bar) => bar.runs === knob.of)) &&
 	(!cure || [cure.original, cure.changed].every((side) => side.bad.length === cure.of)))(tabletop.state())`
 
-func TestReleasedLinksKeepTheirMeaning(t *testing.T) {
-	t.Parallel()
+// eachReleasedLink calls a function with every released link, and with the state that the link must give.
+func eachReleasedLink(t *testing.T, check func(link string, want any)) {
 	for _, dir := range releases {
 		var links map[string]any
 		readJSON(t, dir+"links.json", &links)
@@ -146,17 +147,54 @@ func TestReleasedLinksKeepTheirMeaning(t *testing.T) {
 			correctTrialLinks(t, links)
 		}
 		for _, link := range slices.Sorted(maps.Keys(links)) {
-			inSharedBrowser(t, link, func(t *testing.T, browser context.Context, base string) {
-				p := openTab(t, browser, base, link, 1280, 720)
-				p.ready()
-				p.until(allRunsCounted)
-				var got any
-				p.run(chromedp.Evaluate(`tabletop.state()`, &got))
-				keeps(t, "state", links[link], got)
-				p.quiet()
-			})
+			check(link, links[link])
 		}
 	}
+}
+
+func keepsState(t *testing.T, p *tab, link string, want any) {
+	p.until(allRunsCounted)
+	var got any
+	p.run(chromedp.Evaluate(`tabletop.state()`, &got))
+	keeps(t, link, want, got)
+	p.quiet()
+}
+
+// needsNewPage reports whether a link has a query, which only a new page reads, or has to fetch logs, which only
+// tabletop.ready waits for.
+var needsNewPage = regexp.MustCompile(`^\?|file=|-recorded|-log\b`).MatchString
+
+// One page follows all links, so that it starts once and counts the runs of each cure once.
+func TestReleasedLinksKeepTheirMeaning(t *testing.T) {
+	t.Parallel()
+	p := openTab(t, sharedBrowser(t), sharedServer(t), "", 1280, 720)
+	p.ready()
+	follow := func(link string) {
+		p.run(chromedp.Evaluate(fmt.Sprintf(`new Promise((resolve) => {
+			addEventListener("hashchange", () => setTimeout(resolve), {once: true});
+			location.hash = %q;
+		})`, link), nil, awaited))
+		p.until(`!document.querySelector("#stage[aria-busy=true]")`)
+	}
+	eachReleasedLink(t, func(link string, want any) {
+		if !needsNewPage(link) {
+			follow(link)
+			keepsState(t, p, link, want)
+		}
+	})
+}
+
+func TestReleasedLinksKeepTheirMeaningInANewPage(t *testing.T) {
+	t.Parallel()
+	eachReleasedLink(t, func(link string, want any) {
+		t.Run(link, func(t *testing.T) {
+			oneWalk(t, needsNewPage(link))
+			t.Parallel()
+			p := openTab(t, sharedBrowser(t), sharedServer(t), link, 1280, 720)
+			p.ready()
+			keepsState(t, p, link, want)
+		})
+	})
 }
 
 // correctTrialLinks replaces the expected states of three links into kudu-3266 with today's. In the release, its cures

@@ -19,7 +19,7 @@ const textFits = `(e => e.scrollHeight <= e.clientHeight + 1)(document.querySele
 func TestEachExampleOpensInOneClickAndPlaysWithItsLines(t *testing.T) {
 	t.Parallel()
 	for _, name := range []string{"stale-leader", "lost-tablets", "slow-disk", "cassandra-node"} {
-		if name != "lost-tablets" && !sweeptest.Takes(name, 6) {
+		if name != "lost-tablets" && !sweeptest.Whole() {
 			continue
 		}
 		p := learner(t, "#course", 1280, 720)
