@@ -150,7 +150,10 @@ func (l *Layout) enclose(side []trace.NodeID) (wall Wall) {
 		box := paint.Union(l.Masters[s.first].Box, l.Masters[s.end-1].Box)
 		corners := threeSides(box.Min.X+padding, box.Max.X+wallDistance, box.Min.Y-gap/2.0, box.Max.Y+gap/2.0)
 		if l.Upright {
-			corners = threeSides(box.Min.Y+padding, box.Max.Y+wallDistance, box.Min.X-gap/2.0, box.Max.X+gap/2.0)
+			// The masters fill the stage's width, so a line beyond the outer ones would reach into the margin.
+			left := max(box.Min.X-gap/2.0, l.Masters[0].Box.Min.X)
+			right := min(box.Max.X+gap/2.0, l.Masters[len(l.Masters)-1].Box.Max.X)
+			corners = threeSides(box.Min.Y+padding, box.Max.Y+wallDistance, left, right)
 			for i, corner := range corners {
 				corners[i] = draw.Point{X: corner.Y, Y: corner.X}
 			}
