@@ -50,5 +50,5 @@ export function attemptWords(lesson, { solved, task, moves }) {
   const replayed = moves > 1 ? `This is a new run, with your ${moves} moves made at once. ` : "";
   const works = "That works. Press Step to go on. The lesson reaches the same goal in another way.";
   if (solved) return { caption, tone: "good", note: [replayed + works] };
-  return { caption, note: [`${replayed}Your task: ${task} Add a move, try again, or press Step.`] };
+  return { caption, note: [`${replayed}Goal: ${task} Add a move, try again, or press Step.`] };
 }

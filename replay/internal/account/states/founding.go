@@ -119,7 +119,8 @@ func (c *cluster) lostLog(n roster.NodeIndex) *timeline.Fact {
 		return nil
 	}
 	earlier := c.Evidence.Stated(n, knowsLeader).Before(start.At).Last()
-	if earlier == nil || earlier.Statement.Node != start.Statement.Node { // A member that is added again has a new id, and has promised nothing.
+	// A member that is added again has a new id, and has promised nothing.
+	if earlier == nil || earlier.Statement.Node != start.Statement.Node {
 		return nil
 	}
 	return start
