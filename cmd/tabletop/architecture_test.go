@@ -148,9 +148,10 @@ func viewSteps() (all []string) {
 		shown    = "viewmodel kudu/content "
 		placed   = "route grouplayout kudu/matrix kudu/layout "
 		worded   = "machinetext eventtext frametext statetext "
-		painting = "canvas nodeicon annotation subject nodestate payload finding traffic highlight ringclient group coordinator ringreplicas lanes timeline kudu sequence"
+		painting = "canvas nodeicon annotation subject nodestate payload finding traffic highlight ringclient group coordinator ringreplicas lanes timeline kudu sequence "
+		moving = "transition stepplan"
 	)
-	for name := range strings.FieldsSeq(tools + shown + placed + worded + painting) {
+	for name := range strings.FieldsSeq(tools + shown + placed + worded + painting + moving) {
 		all = append(all, "render/view/internal/"+name)
 	}
 	return append(all, "render/view")

@@ -55,6 +55,9 @@ func (m *Master) reshelve(before *catalog.Image) {
 	}
 	m.shelve(trace.Memory, catalog.Write{Tables: m.image.Tables()})
 	for _, t := range m.image.Tables() {
+		if m.record.Detailed() {
+			m.record.Annotate(m.id, m.group, vocab.LoadedFromDisk{Key: vocab.Table.Key(t.Name)})
+		}
 		for _, tablet := range m.image.TabletsOf(t.ID) {
 			m.shelve(trace.Memory, catalog.Write{Tablets: []catalog.Tablet{tablet}})
 			m.showReported(tablet.ID)

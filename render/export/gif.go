@@ -126,7 +126,7 @@ type film struct {
 func (f *film) move() {
 	f.camera.Step()
 	micros := int64(frameMicros)
-	if !f.camera.Player.Paced() {
+	if _, planned := f.camera.Player.Played(); !planned {
 		micros /= 2
 	}
 	for frame := 1; ; frame++ {

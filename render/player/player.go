@@ -49,6 +49,7 @@ type movement struct {
 	began    int64         // wall time of it
 	micros   int64
 	paced    bool // it takes as long as its messages do
+	planned  bool // it follows a Plan
 }
 
 // Player is a position in one of several branches and what moves it.
@@ -77,7 +78,9 @@ type Player struct {
 	changed bool // since the last Tick
 	flights []flight
 	shown   []Flight
-	scrub   scrub
+
+	plans func(stop int) Plan // nil if steps have no plans
+	step  stepPosition
 }
 
 // New returns a stopped player before the first event. It steps by stops if the branch has any, else by events, plays
@@ -159,6 +162,9 @@ func (p *Player) Stop() {
 func (p *Player) Step() {
 	p.complete()
 	p.playing = false
+	if p.startPlanned() {
+		return
+	}
 	to, at, ok := p.next(p.unit)
 	if !ok {
 		to, at = trace.EventID(len(p.branch().Trace.Events)-1), p.end()
@@ -191,7 +197,7 @@ func (p *Player) Back() {
 		}
 		return
 	}
-	if n := p.StopNumber(); p.unit == UnitStop && p.scrub.stop > n { // no event need have come since that stop
+	if n := p.StopNumber(); p.unit == UnitStop && p.step.stop > n { // no event need have come since that stop
 		p.SeekStop(n)
 		return
 	}
@@ -242,7 +248,7 @@ func (p *Player) StopInSight() int {
 	if onward := p.playing || p.move != nil && p.unit == UnitStop; onward && n < len(stops) && (n == 0 || p.cursor.Event() > stops[n-1]) {
 		return n + 1
 	}
-	return max(n, p.scrub.stop)
+	return max(n, p.step.stop)
 }
 
 // Tick brings the player to an instant of the wall clock, in microseconds, and reports whether anything to be drawn
@@ -254,6 +260,8 @@ func (p *Player) Tick(now int64) (changed bool) {
 	}
 	p.now, p.ticked = now, true
 	switch {
+	case p.move != nil && p.move.planned:
+		p.advancePlanned(elapsed)
 	case p.move != nil && p.move.paced && p.Paced():
 		if p.walk(p.leg, elapsed) {
 			p.arrive()
@@ -349,6 +357,7 @@ func (p *Player) advancePlay(micros float64) {
 // show moves forward, so that the messages sent on the way are seen.
 func (p *Player) show(event trace.EventID, at trace.Time) {
 	event = max(event, p.cursor.Event()) // within one instant the position never falls back
+	p.step.stop = 0
 	p.launch(p.cursor.Event(), event)
 	p.cursor.Seek(event)
 	p.at = at
@@ -375,7 +384,7 @@ func (p *Player) complete() {
 }
 
 func (p *Player) halt() {
-	p.move, p.scrub.stop = nil, 0
+	p.move, p.step.stop = nil, 0
 	p.flights, p.shown = p.flights[:0], p.shown[:0]
 	p.ticked = false
 }

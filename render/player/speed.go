@@ -100,7 +100,8 @@ func notch(speed float64, by int) float64 {
 // SpeedWords compares the speed with that of the run itself: "20× slower" at 0.05.
 func (p *Player) SpeedWords() string {
 	factor, words := p.Speed(), "faster"
-	if p.Paced() && (p.playing || p.move != nil) && p.tempo > 0 {
+	varies := p.Paced() || p.plans != nil
+	if varies && (p.playing || p.move != nil) && p.tempo > 0 {
 		digit := math.Pow(10, math.Floor(math.Log10(max(p.tempo, 1/p.tempo)))) // more digits would flicker
 		if factor = math.Round(max(p.tempo, 1/p.tempo)/digit) * digit; p.tempo < 1 {
 			factor = 1 / factor

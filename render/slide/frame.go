@@ -54,6 +54,8 @@ type Camera struct {
 	list        draw.List
 	shown, from view.Layout // of the last frame, and where its nodes glide from
 	glided      float32
+	step        *view.Step // the motion that leads to the stop stepStop
+	stepStop    int
 }
 
 // NewCamera returns a camera that stands before the first event.
@@ -107,11 +109,11 @@ func (c *Camera) Frame() *draw.List {
 }
 
 func (c *Camera) stage(l *draw.List) {
-	c.model.Cursor, c.model.At, c.model.Flights = c.Player.Cursor(), c.Player.At(), c.Player.Flights()
-	c.look()
-	if c.learns() {
-		c.model.Settle()
+	if micros, ok := c.Player.Played(); ok {
+		c.stepTo(c.Player.StopInSight()).Draw(l, micros)
+		return
 	}
+	c.look(c.Player)
 	layout, scale := c.model.Fit(c.size)
 	c.shown = layout.Glide(c.from, c.glided)
 	first := len(l.Ops)
@@ -123,21 +125,36 @@ func (c *Camera) learns() bool { return len(c.story.Stops) > 0 && !c.story.Detai
 
 // Step sets out for the next stop. The picture goes there as the page does, so slowly that each message that matters is seen.
 func (c *Camera) Step() {
-	if c.from = c.shown; c.learns() {
-		c.Player.SetPace(func(send trace.EventID) bool {
-			c.model.Cursor = c.Player.Cursor()
-			return c.model.Prominence(send) == query.Shown
-		})
+	c.from = c.shown
+	if c.learns() {
+		c.Player.SetPlans(func(stop int) player.Plan { return c.stepTo(stop) })
 	}
 	c.Player.Step()
 }
 
-// Glide has the next frames draw the nodes a part of the way from where they stood before the last Step.
+// stepTo returns the motion that leads to a stop.
+func (c *Camera) stepTo(stop int) *view.Step {
+	modelAt := func(stop int) view.Model {
+		p := c.story.player()
+		p.SeekStop(stop)
+		c.look(p)
+		c.model.State() // Build the index now, so that the copies share it.
+		return c.model
+	}
+	if c.stepStop != stop {
+		c.step, c.stepStop = view.NewStep(modelAt(stop-1), modelAt(stop), c.size, ""), stop
+	}
+	return c.step
+}
+
+// Glide has the next frames draw the nodes a part of the way from where they stood before the last Step. The step
+// of a lesson moves the nodes by itself.
 func (c *Camera) Glide(part float32) { c.glided = part }
 
 // look has the stage show what the stop in sight says.
-func (c *Camera) look() {
-	stops, n := c.story.Stops, c.Player.StopInSight()
+func (c *Camera) look(p *player.Player) {
+	stops, n := c.story.Stops, p.StopInSight()
+	c.model.Cursor, c.model.At, c.model.Flights = p.Cursor(), p.At(), p.Flights()
 	c.model.Focus, c.model.Since, c.model.About = query.Focus{}, nil, nil
 	if n > 0 {
 		c.model.About = &stops[n-1].Event
@@ -154,6 +171,18 @@ func (c *Camera) look() {
 	if n > 1 {
 		c.model.Since = &stops[n-2].Event
 	}
+	if c.learns() {
+		c.model.Settle()
+	}
+}
+
+// captioned returns the stop whose caption is shown. During a step that is the stop ahead, since the earlier caption
+// would contradict the picture.
+func (c *Camera) captioned() int {
+	if _, inStep := c.Player.Played(); inStep {
+		return c.Player.StopInSight()
+	}
+	return c.Player.StopNumber()
 }
 
 // caption sets what is said there, at the last stop, or what the last event was where nothing is said.
@@ -161,7 +190,7 @@ func (c *Camera) caption() {
 	s, event := c.story, c.Player.Cursor().Event()
 	top := c.size.Y
 	box := draw.Box(frameMargin, top+8, Width-2*frameMargin, footTop-top-10)
-	n := c.Player.StopNumber()
+	n := c.captioned()
 	if 0 < n && n <= len(s.Grounds) && (c.says == "" || s.Stops[n-1].Event == event) {
 		box.Max.Y = c.grounds(box, s.Grounds[n-1])
 	}
@@ -200,7 +229,7 @@ func (c *Camera) foot() {
 	if c.story.Number != "" {
 		place = c.story.Number
 	} else if len(c.story.Stops) > 0 {
-		place = c.story.counter(c.Player.StopNumber()) + "   " + place
+		place = c.story.counter(c.captioned()) + "   " + place
 	}
 	c.list.Text(draw.Point{X: Width - frameMargin, Y: footTop + 14}, place, right)
 	room := Width - 2*frameMargin - assets.Width(int(draw.MonoMedium), size, place) - 24

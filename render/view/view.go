@@ -104,6 +104,8 @@ type Model struct {
 	Alone bool
 	// ReducedMotion puts every message in the middle of its way.
 	ReducedMotion bool
+	// playback is set in the frames of a Step.
+	playback *viewmodel.Playback
 	// kept is memory for the next frame. A model and its copies are therefore used one at a time.
 	kept *kept
 }
@@ -165,6 +167,7 @@ func (m *Model) request() viewmodel.Request {
 		Logged:        m.Wall,
 		AllMessages:   m.AllMessages,
 		ReducedMotion: m.ReducedMotion,
+		Playback:      m.playback,
 	}
 	r.Logged = r.Logged || r.State.Logged()
 	if m.HasTabletServers() {

@@ -148,7 +148,7 @@ export function createApp(go, front, extra) {
     stage, lessonPane,
     new CaptionAndPicture({ writers: [new Caption(), text], frames }),
     handsOn, new Card(services), new Pictures({ simulator }), new ProgressBar({ act }),
-    new Scrubber({ simulator, act }),
+    new Scrubber({ simulator, act, reduced: host.reduced }),
     new Counter({ simulator, toast, changed: () => renderer.schedule(), changedIdly: () => census.render(), busy }),
     new NodePane({ simulator, act, refresh, archive, actions }),
     new ChecksPane({ simulator, refresh, goTo }),
@@ -181,7 +181,7 @@ export function createApp(go, front, extra) {
     if (follow) location.hash = follow;
     if (exit === "logs") rehearsal.backToLogs();
     else if (exit) handToDeck(exit === "next-slide" ? "next" : "prev");
-    if (["next", "previous", "screen", "leave", "check"].includes(intent.type) && learning()) tabs.close("inspect");
+    if (["next", "solve", "again", "previous", "screen", "leave", "check"].includes(intent.type) && learning()) tabs.close("inspect");
     if (["choose", "answer"].includes(intent.type)) front.drillAnswered(simulator.query("place"));
     if (intent.type !== "open") return;
     toast.hide(); // it spoke of what was open before

@@ -1120,6 +1120,7 @@ export interface View {
   incident: number;
   onward: Onward;
   trying: boolean;
+  solved: string;
   changes: Changes | null;
   question: DrillQuestion | null;
   checks: DrillCheck[];

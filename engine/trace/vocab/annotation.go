@@ -68,6 +68,9 @@ type FullReportHad struct {
 	Term   uint64
 }
 
+// LoadedFromDisk says that a node has copied a cell from its disk into its memory, where it has the same key.
+type LoadedFromDisk struct{ Key string }
+
 // StoredServers is the list of tablet servers on a master's disk. Only some settings make masters keep that list.
 type StoredServers struct{ Names []string }
 

@@ -28,7 +28,8 @@ type Display struct {
 	lastDescribed *protocol.Latest
 	timeline      *view.Timeline // nil until a live run has been drawn
 	viewerChoice
-	race racePicture
+	race    racePicture
+	planned plannedStep
 	// asked is the paused node for which the learner wants to choose which waiting message it reads first; 0 for none.
 	asked      trace.NodeID
 	size       draw.Point // the stage's size in CSS pixels
@@ -194,6 +195,7 @@ func (d *Display) compare(c *comparison) {
 
 // Follow moves the model to the player's position.
 func (d *Display) Follow() {
+	d.setPlans()
 	if at := d.player.At(); at != d.model.At {
 		d.zoom = d.zoom.Follow(d.lanes.Whole().X(at))
 	}

@@ -25,6 +25,9 @@ type picture struct {
 	// recalled is the number of a stop to draw in place of the player's position, as on a closing card; 0 for none.
 	recalled int
 
+	step   *view.Step // the step that is played or rewound; nil at a stop
+	played int64      // the position in that step, in microseconds
+
 	from    view.Layout // where the nodes glide from
 	glided  float32     // how much of the glide is done, from 0 to 1
 	beganAt int64       // the wall-clock time at which the glide began; 0 before its first frame
@@ -45,12 +48,13 @@ func (p *Pane) OnStage() (*view.Model, view.Layout, float32) {
 
 // compose rebuilds and lays out each pane's picture at the pane's current position.
 func (d *Display) compose() {
+	if d.composeStep() {
+		return
+	}
 	m := d.pictureModel(&d.Pane)
 	d.player.SetPace(nil)
 	switch {
 	case d.Learning():
-		// In the Learn layout the caption says what is shown, so the picture needs no name.
-		m.Name = ""
 		d.markTargets(m)
 		d.player.SetPace(d.slowsFor)
 		d.player.SetLingering(d.lingers)
@@ -73,6 +77,9 @@ func (d *Display) pictureModel(p *Pane) *view.Model {
 	m, n := &p.picture.model, p.player.StopInSight()
 	m.AllMessages, m.LeastLabel = !d.Learning(), d.leastLabel
 	m.Brief = d.half.brief
+	if d.Learning() { // The caption says what is shown, so the picture needs no name.
+		m.Name = ""
+	}
 	m.Pointed, m.ActiveClientsOnly = p.picture.pointed, !p.run.Scene.Sandbox
 	hasNoDiagram := d.chosen == nil && m.Focus.Diagram == query.NoDiagram
 	if showsCatalog(p.run) || m.HasTabletServers() {
@@ -230,6 +237,10 @@ func (d *Display) Glide(now int64) bool {
 }
 
 func (p *picture) draw(l *draw.List) {
+	if p.step != nil {
+		p.step.Draw(l, p.played)
+		return
+	}
 	first := len(l.Ops)
 	p.model.Stage(l, p.shown())
 	l.Scale(first, p.scale)

@@ -14,7 +14,8 @@ import (
 // Task returns the command that the learner is asked to give at the player's position, or nil.
 func (d *Display) Task() *scenes.Turn {
 	n := d.player.StopNumber()
-	if n == 0 || d.run.Growing() || d.player.Playing() {
+	hasLeftStop := d.player.Playing() || d.player.StopInSight() > n
+	if n == 0 || d.run.Growing() || hasLeftStop {
 		return nil
 	}
 	if b, _ := d.player.Branch(); b.Stops[n-1] != d.player.Cursor().Event() {
@@ -86,6 +87,17 @@ func (d *Display) targets(turn *scenes.Turn) []trace.NodeID {
 // partitions, except in a cluster with tablet servers, where no straight line cuts off a single master.
 func (d *Display) dragged(turn *scenes.Turn) bool {
 	return divides(turn.Command) && len(d.model.State().NodesOf(trace.TabletServer)) == 0
+}
+
+// ShowsOneServer reports whether the picture has only clients besides one node.
+func (d *Display) ShowsOneServer() bool {
+	servers := 0
+	for _, place := range d.picture.layout.Places {
+		if place.Kind != trace.Client {
+			servers++
+		}
+	}
+	return servers == 1
 }
 
 // divides reports whether a command partitions the cluster as a line across the stage does.

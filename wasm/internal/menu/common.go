@@ -40,7 +40,10 @@ func (t Table) Common(id string) []protocol.Shortcut {
 	}
 	offered := t.For(protocol.Target{Node: id})
 	all = append(all, t.askStaleMaster(node)...)
-	alternatives := [][]string{{fault.Pause, fault.Resume}, {fault.Crash, fault.Restart}, {"wipe-server"}}
+	alternatives := [][]string{{fault.Pause, fault.Resume}, {fault.Crash, fault.Restart}}
+	if !t.AtTask {
+		alternatives = append(alternatives, []string{"wipe-server"})
+	}
 	if t.Free {
 		alternatives = append(alternatives, []string{"enter-maintenance", "exit-maintenance"})
 	}
@@ -61,9 +64,12 @@ func (t Table) Common(id string) []protocol.Shortcut {
 			t.Adjust(&heal, "")
 		}
 		all = append(all, shortcut(heal, heal.Label))
-	} else if split, ok := t.action(fault.Split, protocol.Target{Node: id}); ok {
+	} else if split, ok := t.action(fault.Split, protocol.Target{Node: id}); ok && !t.Alone {
 		split.Args = split.Args[:1]
 		all = append(all, shortcut(split, split.Label))
+	}
+	if t.AtTask {
+		return all
 	}
 	// A client that knows only a paused master gets nothing from it but a ConfigurationError.
 	isPausedMaster := tr.Node(node).Kind == trace.Master && inbox.IsPaused(t.Cursor, node)

@@ -22,6 +22,9 @@ type Table struct {
 	Cursor    *trace.Cursor
 	Group     trace.GroupID     // the raft group whose roles appear in the labels of nodes
 	Challenge *scenes.Challenge // nil unless the scene is a challenge
+	// AtTask says that a lesson asks the learner for a move. A server then offers only its common faults, since a request
+	// would end the lesson. Alone says that the task's picture has no other server to be cut off from.
+	AtTask, Alone bool
 	// Adjust may change the label and availability of an action on a node, whose id is empty for the cluster. It can be nil.
 	Adjust func(a *protocol.Action, node string)
 

@@ -21,6 +21,7 @@ type decoder func(*Navigator, protocol.Intent) error
 var decoders = map[string]decoder{
 	"next":         func(n *Navigator, x protocol.Intent) error { return n.press(stepButton, x.Unit, x.Animate) },
 	"previous":     func(n *Navigator, x protocol.Intent) error { return n.press(backButton, x.Unit, x.Animate) },
+	"solve":        func(n *Navigator, x protocol.Intent) error { return n.solve(x.Animate) },
 	"screen":       decodeScreen,
 	"address":      func(n *Navigator, x protocol.Intent) error { return n.goToAddress(x.Text) },
 	"leave":        func(n *Navigator, x protocol.Intent) error { return n.leave(n.positionIn(x), x.Animate) },
@@ -70,6 +71,7 @@ func (n *Navigator) Do(x protocol.Intent) protocol.Reply {
 		n.answers = answers
 		n.reply.Error = err.Error()
 	}
+	n.forgetSolvedTask()
 	leavesTask := task != nil && (n.task() != task || n.session.Status().Moving)
 	if leavesTask { // The learner selected a node only to act on it.
 		n.session.Display.Deselect()
@@ -123,7 +125,7 @@ func (n *Navigator) forward(x protocol.Intent) error {
 // keepsAttempt applies while the stage shows the result of a command that the learner gave instead of the requested
 // one. It reports whether that run stays on the stage when the intent is carried out.
 func (n *Navigator) keepsAttempt(x protocol.Intent) bool {
-	isAnyScreens := slices.Contains([]string{"counted", "inspect", "marks", "show", "belief"}, x.Type)
+	isAnyScreens := slices.Contains([]string{"counted", "inspect", "marks", "show", "belief", "again", "scrub"}, x.Type)
 	endsMotion := x.Type == "next" && x.Animate && n.session.Status().Moving
 	addsMove := x.Type == "attempt" && x.On
 	return addsMove || isAnyScreens || endsMotion || n.keepsScreen(x)

@@ -22,6 +22,7 @@ type Navigator struct {
 	session *session.Session
 	shown   screen.Screen
 	answers screen.Answers
+	solved  solvedTask
 	layout  screen.Layout // the layout that the viewer has chosen
 	trial   *trial        // nil unless a knob or a cure is shown
 	aside   *setAside

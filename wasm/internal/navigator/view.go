@@ -60,6 +60,7 @@ func (n *Navigator) View() protocol.View {
 		Guesses:  map[int]int{},
 		Incident: cmp.Or(n.shown.Incident, o.Run.MainIncident),
 		Onward:   n.course.After(n.scene().ID),
+		Solved:   n.solved.text,
 		Trying:   o.Run.Tried,
 		Question: n.describeQuestion(),
 		Checks:   n.describeChecks(),

@@ -29,7 +29,9 @@ type View struct {
 	Incident   int             `json:"incident"` // the incident's number in the report; 0 for none
 	Onward     Onward          `json:"onward"`
 	// Trying says that the learner is playing a proposed fix's run by itself, and not beside the original run.
-	Trying   bool           `json:"trying"`
+	Trying bool `json:"trying"`
+	// Solved is the text of the task that the learner has just solved, at the stop that shows its result.
+	Solved   string         `json:"solved"`
 	Changes  *Changes       `json:"changes"`
 	Question *DrillQuestion `json:"question"`
 	Checks   []DrillCheck   `json:"checks"`

@@ -101,6 +101,15 @@ func (r *Content) DescribePlace(out *protocol.State, p *player.Player) {
 	r.describeStop(out, p, r.betweenStops(out))
 }
 
+// WatchOf returns the sentence that is shown during the step to the stop at a position. If it is empty, the stop's
+// caption is shown from the start.
+func (r *Content) WatchOf(position int) string {
+	if stop := r.Stops[position-1]; stop.Occurred {
+		return stop.Watch
+	}
+	return ""
+}
+
 func (r *Content) DescribeLesson(out *protocol.Lesson) { out.Axis = axis(*out) }
 
 // describeStop writes the last stop that the player has reached, and its caption, into out. If between is true, the
@@ -127,7 +136,8 @@ func (r *Content) betweenStops(st *protocol.State) bool {
 		return false // The run that is shown beside this one may have a stop at this time.
 	}
 	atEvent := st.Event > 0 && st.AtUs == st.EventAtUs
-	restsAtEvent := atEvent && !st.Playing && !st.AtEnd
+	isInStep := st.InSight > 0 && protocol.EventID(st.Event) < r.StopEvents()[st.InSight-1]
+	restsAtEvent := atEvent && !st.Playing && !st.AtEnd && !isInStep
 	return restsAtEvent && !slices.Contains(r.StopEvents(), protocol.EventID(st.Event))
 }
 

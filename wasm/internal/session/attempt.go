@@ -69,6 +69,7 @@ func (s *Session) BeginAttempt(text string, animate bool) error {
 		return err
 	}
 	run.Attempt.Task = soFar.Task
+	run.Stops[len(run.Stops)-1].Watch = "Watch what your move does." // The caption would give the result away.
 	s.Display.Deselect()
 	s.enterWith(s.tree.Current, run)
 	s.player.SeekStop(len(run.Stops) - 1)

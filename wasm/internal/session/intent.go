@@ -37,6 +37,7 @@ var decoders = map[string]decoder{
 	"back":      decodeBack,
 	"next-send": infallible(func(s *Session, _ protocol.Intent) { s.nextSend() }),
 	"seek":      decodeSeek,
+	"again":     func(s *Session, x protocol.Intent) error { return s.again(x.Animate) },
 	"scrub":     decodeScrub,
 	"reset":     infallible(func(s *Session, _ protocol.Intent) { s.reset() }),
 	"unit":      func(s *Session, x protocol.Intent) error { return s.setUnit(x.Unit) },

@@ -9,7 +9,6 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/view"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
@@ -86,7 +85,7 @@ func (s *Session) Lesson() protocol.Lesson {
 		out.Stops = append(out.Stops, protocol.Stop{Number: number, Name: stop.Name,
 			Subject: protocol.EventNumber(subject), Event: protocol.EventNumber(events[i]),
 			AtUs:    r.Trace.TimeOf(events[i]),
-			Caption: stop.Caption, Note: stop.Note, Watch: cmp.Or(stop.Watch, view.Watch(r.Trace, stop.Focus().Subjects)),
+			Caption: stop.Caption, Note: stop.Note, Watch: r.WatchOf(i + 1),
 			Occurred: stop.Occurred, Instead: stop.Instead, Decides: stop.Decision != nil && !stop.Decision.Race})
 		r.DescribeGrounds(&out.Stops[i], i+1)
 	}

@@ -85,6 +85,8 @@ func (s *Session) Menus() menu.Table {
 	}
 	sc := s.tree.Scene
 	table := menu.Table{Offers: s.offers, Cursor: s.player.Cursor(), Group: s.Display.Group(), Challenge: sc.Challenge}
+	table.AtTask = s.Attempt() != nil || s.Display.Learning() && s.Display.Task() != nil
+	table.Alone = table.AtTask && s.Display.ShowsOneServer()
 	// Only a fault can be added to the learner's attempt at a task. It is made at the task's stop, when the messages in
 	// the picture have not been sent yet.
 	if s.Attempt() != nil {

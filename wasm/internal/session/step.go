@@ -216,6 +216,15 @@ func (s *Session) scrub(share float64) error {
 	return nil
 }
 
+// again plays the step that leads to the current stop once more.
+func (s *Session) again(animate bool) error {
+	if s.Scrubbed() == nil {
+		return errors.New("again: there is no step here to play")
+	}
+	s.player.SeekStop(s.player.StopInSight() - 1)
+	return s.Step(player.UnitStop.String(), animate)
+}
+
 // Scrubbed returns how much of the step to the current stop has been played, from 0 to 1. It is nil if there is no step
 // to scrub through.
 func (s *Session) Scrubbed() *float64 {

@@ -52,7 +52,7 @@ export class Actions {
    * @returns {boolean} whether it was carried out
    */
   command(text) {
-    if (learning() && this.simulator.query("isTurn", text)) return !!this.act({ type: "next" });
+    if (learning() && this.simulator.query("isTurn", text)) return !!this.act({ type: "solve" });
     const isLearner = learning() && currentLayout() !== "present"; // A speaker's commands are not graded.
     const before = this.simulator.query("place");
     if ((isLearner || before.attempt) && this.simulator.query("isAttempt", text)) {
@@ -226,7 +226,7 @@ export class Actions {
     if (resume >= 0) items.splice(resume + 1, 0, chooseFirst);
     if (!turn?.nodes.includes(node)) return items;
     const own = items.find((item) => item.key) ??
-      { name: commandName(turn.command, turn.nodes, node), key: "your turn", on: true, run: () => this.act({ type: "next" }) };
+      { name: commandName(turn.command, turn.nodes, node), key: "your turn", on: true, run: () => this.act({ type: "solve" }) };
     if (turn.hinted) return [own];
     return [...new Set([...items, own])].map((item) => ({ ...item, key: "" }));
   }

@@ -29,14 +29,14 @@ function openingWords(lesson) {
 
 /**
  * Returns the text that says what to watch while the picture moves to a stop. It never reveals the result. If the stop
- * has no such text or does not occur, the previous stop's text stays.
+ * has no such text, its caption is shown from the start.
  * @param {Lesson} lesson
  * @param {number} number the stop's position
  * @returns {Words}
  */
 export function watchWords(lesson, number) {
   const stop = lesson.stops[number - 1];
-  return stop?.occurred && stop.watch ? { caption: stop.watch, note: [], watch: true } : stopWords(lesson, number - 1);
+  return stop?.watch ? { caption: stop.watch, note: [], watch: true } : stopWords(lesson, number);
 }
 
 /**
@@ -48,7 +48,7 @@ export function watchWords(lesson, number) {
 export function attemptWords(lesson, { solved, task, moves }) {
   const caption = lesson.stops.at(-1)?.caption ?? "";
   const replayed = moves > 1 ? `This is a new run, with your ${moves} moves made at once. ` : "";
-  const works = "That works. Press Step to go on. The lesson reaches the same goal in another way.";
+  const works = "✓ That works. Press Step to go on. The lesson reaches the same goal in another way.";
   if (solved) return { caption, tone: "good", note: [replayed + works] };
   return { caption, note: [`${replayed}Goal: ${task} Add a move, try again, or press Step.`] };
 }

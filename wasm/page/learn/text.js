@@ -4,6 +4,7 @@ import { button, element } from "../lib/controls.js";
 import { el, fill, setText, withLinks } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
+import { currentLayout } from "../lib/look.js";
 import { lessonLink } from "../open/taught.js";
 import { wakingWords } from "../race/waking.js";
 import { screens, showsRun } from "../screens/table.js";
@@ -35,10 +36,20 @@ import { Overflow } from "./overflow.js";
  * @param {State} state
  */
 function howToAct({ drag, nodes, hinted }, state) {
-  if (!hinted) return drag ? "Drag a line to cut the network, or press Step." : "Choose a node to act on, or press Step.";
-  if (drag) return "Drag along the dotted line, or press Step.";
+  if (!hinted) return drag ? "Drag a line to cut the network." : "Choose a node to act on.";
+  if (drag) return "Drag along the dotted line.";
   const names = state.nodes.filter(({ id }) => nodes.includes(id)).map(({ name }) => name);
-  return names.length ? `Click ${names.join(" or ")}, or press Step.` : "Press Step.";
+  return names.length ? `Click ${names.join(" or ")}.` : "Skip makes the move for you.";
+}
+
+/**
+ * Turns Step into a small link while the learner has a move to make. A speaker's Step stays as it is.
+ * @param {boolean} hasMove
+ */
+function offerToSkip(hasMove) {
+  const skips = hasMove && currentLayout() !== "present";
+  element("step").classList.toggle("skips", skips);
+  setText(element("step-name"), skips ? "Skip" : "Step");
 }
 
 export class LearnText {
@@ -46,8 +57,9 @@ export class LearnText {
   turn = "";
   hints = 0;
   scene = "";
-  /** @type {{version: number, stop: number} | undefined} While a step is being animated, the stop that it leads to. */
-  heading;
+  /** While a step is played or rewound, this is the stop that it leads to. Otherwise it is 0. */
+  heading = 0;
+  praise = el("p", { id: "solved", class: "good", role: "status" });
   overflow = new Overflow(element("text"));
 
   /**
@@ -81,6 +93,7 @@ export class LearnText {
     this.scene = state.scene;
     if (!learning()) {
       this.shown = "";
+      offerToSkip(false);
       return;
     }
     // For logs, space for quoted lines is reserved at every stop. Simulations rarely quote lines, so they get that
@@ -89,7 +102,8 @@ export class LearnText {
       : lesson.stops.slice(Math.max(0, state.step - 1), state.step);
     document.body.classList.toggle("quotes", showsRun(state) && nearStops.some((stop) => stop.lines.length));
     const underWay = (state.moving || state.in_sight > state.step) && !state.live && !state.leaving;
-    this.heading = underWay ? { version: state.version, stop: this.headsFor(state, lesson) } : undefined;
+    this.heading = underWay ? state.in_sight : 0;
+    element("text").classList.toggle("under-way", !!this.heading);
     const words = screens[state.screen].words?.({ ...this.services, state, lesson, view }) ??
       wakingWords(state, view) ?? this.ofRun(state, lesson, view);
     const shown = JSON.stringify([state.scene, words]), fresh = shown !== this.shown;
@@ -97,24 +111,13 @@ export class LearnText {
     element("caption").setAttribute("aria-live", state.live && state.playing ? "off" : "polite");
     if (fresh) this.write(words, state, lesson);
     this.shown = shown;
-    this.ask(state, lesson, fresh);
+    this.ask(state, lesson, view);
     const showsTempo = state.moving && (state.playing || state.in_sight !== state.step || state.live);
     const timelineHasClock = !element("timeline").hidden;
     const atRest = timelineHasClock && !state.at_end ? "stopped: press ▶" : "";
-    const tempo = timelineHasClock ? state.speed_words : `${state.speed_words} · ${instant(state.at_us)}`;
+    // A lesson's step has no one speed, since its clock stands still while a value travels.
+    const tempo = [state.live && state.speed_words, !timelineHasClock && instant(state.at_us)].filter(Boolean).join(" · ");
     setText(element("tempo-now"), showsTempo ? tempo : atRest);
-  }
-
-  /**
-   * Returns the stop that the animation is moving towards, which is normally step + 1. But `step` already names the new
-   * stop while that stop's last messages are still arriving. The previous result, in `heading`, tells these cases
-   * apart.
-   * @param {State} state
-   * @param {Lesson} lesson
-   */
-  headsFor({ version, step, at_us }, lesson) {
-    const landing = this.heading?.version === version && this.heading.stop === step && at_us === lesson.stops[step - 1]?.at_us;
-    return landing ? step : step + 1;
   }
 
   /**
@@ -126,7 +129,7 @@ export class LearnText {
   ofRun(state, lesson, { replays }) {
     if (state.live) return liveWords(state, lesson, this.hints);
     const order = replays ? { below: "This is the other order." } : {};
-    if (this.heading) return { ...watchWords(lesson, this.heading.stop), ...order };
+    if (this.heading) return { ...watchWords(lesson, this.heading), ...order };
     if (state.attempt) return attemptWords(lesson, state.attempt);
     return { ...(state.between ? { caption: state.caption, note: [] } : stopWords(lesson, state.step)), ...order };
   }
@@ -152,7 +155,7 @@ export class LearnText {
     else delete element("caption").dataset.clock;
     fill(element("lines"), ...this.lines.of(stop, lesson));
     fill(element("note"), ...this.glossary.explain(note.filter(Boolean).map((text) => el("p", {}, ...linked(text)))));
-    const link = !watch && showsRun(state) && lessonLink(lesson.stops[state.step - 1], this.simulator.catalogue);
+    const link = !watch && showsRun(state) && lessonLink(lesson.stops[(this.heading || state.step) - 1], this.simulator.catalogue);
     if (link) (element("note").lastElementChild ?? element("note")).append(" ", link);
     element("note").scrollTop = element("ask").scrollTop = 0;
     // A live run's text changes often, and must not jump while the user scrolls.
@@ -161,13 +164,12 @@ export class LearnText {
   }
 
   /**
-   * Shows a stop's task and question once the picture has stopped moving. If the old caption stays during the next
-   * step, the space for them stays reserved, so that the caption's lines do not rewrap.
+   * Shows a stop's task and question once the picture has stopped moving.
    * @param {State} state
    * @param {Lesson} lesson
-   * @param {boolean} fresh whether the text was just written
+   * @param {View} view
    */
-  ask(state, lesson, fresh) {
+  ask(state, lesson, { solved }) {
     const box = element("ask"), turn = this.heading ? null : state.turn;
     if (this.quiz.box.parentNode !== box) box.append(this.quiz.box);
     if (JSON.stringify(turn) !== this.turn) {
@@ -176,12 +178,15 @@ export class LearnText {
       fill(element("turn"), ...(turn ? this.turnCard(turn, state, lesson) : []));
       if (hadFocus) element("step").focus();
     }
-    const asksNothing = !turn && !this.quiz.box.firstChild;
+    if (!this.praise.isConnected) box.prepend(this.praise);
+    setText(this.praise, solved && !this.heading ? "✓ You solved the task." : "");
+    const asksNothing = !turn && !solved && !this.quiz.box.firstChild;
     const silent = !!state.live || !!this.heading || !showsRun(state) || asksNothing;
     if (silent && box.contains(document.activeElement)) element("step").focus();
     if (box.hidden !== silent) this.overflow.changed();
     box.hidden = silent;
-    if (fresh || !this.heading) element("text").classList.toggle("asks", !silent);
+    element("text").classList.toggle("asks", !silent);
+    offerToSkip(!silent && (!!turn || !!box.querySelector(".answer")));
   }
 
   /**

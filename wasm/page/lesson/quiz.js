@@ -29,6 +29,7 @@ export class Quiz {
     }
     this.version = lesson.version;
     this.guesses = view.guesses;
+    this.hasTask = !!state.turn;
     this.set = (text) => (learning() ? withNames(text, state, lesson.names) : unbroken(text));
     this.path = view.learn ? view.path : [];
     // Learn tells no answer to a question that it has not asked.
@@ -58,6 +59,7 @@ export class Quiz {
     for (const { stop } of asked) {
       const input = this.box.querySelector(`[data-key="ask-${stop}-${this.guesses[stop]}"]`);
       if (input) input.checked = true;
+      for (const answer of this.box.querySelectorAll(`.answer[data-key^="ask-${stop}-"]`)) answer.setAttribute("aria-pressed", answer === input);
     }
   }
 
@@ -82,6 +84,7 @@ export class Quiz {
   // question offers the options, as a group of radio buttons. Enter goes on; up and down choose.
   question(q) {
     const id = `ask-${q.stop}`;
+    if (learning()) return this.questionWithButtons(q, id);
     return [
       el("p", { class: "lead", id }, el("span", { class: "k" }, "What do you expect?"), ...this.set(q.text)),
       el("fieldset", { role: "radiogroup", "aria-labelledby": id, "aria-live": "off", onkeydown: (e) => this.enter(e) },
@@ -89,6 +92,20 @@ export class Quiz {
           el("input", { type: "radio", name: id, value: i, "data-key": `${id}-${i}`, checked: this.guesses[q.stop] === i,
             onchange: () => this.act({ type: "guess", step: q.stop, option: i }) }),
           el("span", {}, ...this.set(o.text))))),
+    ];
+  }
+
+  // questionWithButtons is the question of the Learn layout. An answer plays on, unless that would skip a task.
+  questionWithButtons(q, id) {
+    const choose = (option) => {
+      this.act({ type: "guess", step: q.stop, option });
+      if (!this.hasTask) this.act({ type: "next" });
+    };
+    return [
+      el("p", { class: "lead", id }, ...this.set(q.text)),
+      el("fieldset", { "aria-labelledby": id, "aria-live": "off" },
+        ...q.options.map((o, i) => el("button", { type: "button", class: "answer", "data-key": `${id}-${i}`,
+          "aria-pressed": String(this.guesses[q.stop] === i), onclick: () => choose(i) }, ...this.set(o.text)))),
     ];
   }
 

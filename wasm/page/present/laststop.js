@@ -44,7 +44,7 @@ export class LastStop {
    */
   heard({ type = "", step }) {
     this.opened ||= type === "open" || type === "part";
-    const steps = ["open", "part", "next", "previous", "step", "back", "reset"].includes(type);
+    const steps = ["open", "part", "next", "solve", "previous", "step", "back", "reset"].includes(type);
     if (steps || (type === "seek" && step != null)) this.following = true;
     else if (improvising.includes(type)) this.following = false;
   }

@@ -1,6 +1,6 @@
-// The scrubber, which lets the viewer drag through the step that was just played.
+// The scrubber, which lets the viewer drag through the step that was just played, and the button that plays it again.
 
-import { element } from "../lib/controls.js";
+import { button, element } from "../lib/controls.js";
 import { el, setText } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
@@ -32,8 +32,10 @@ export class Scrubber {
    * @param {object} needs
    * @param {Simulator} needs.simulator
    * @param {Dispatch} needs.act
+   * @param {boolean} needs.reduced whether the viewer prefers reduced motion, with which a step only jumps
    */
-  constructor({ simulator, act }) {
+  constructor({ simulator, act, reduced }) {
+    this.again = button("Again", () => act({ type: "again" }), { class: "big", id: "again", hidden: reduced });
     this.simulator = simulator;
     this.act = act;
     const { box } = this;
@@ -72,11 +74,12 @@ export class Scrubber {
     const atStop = isLearner && isScripted && showsRun(state);
     const share = atStop ? this.simulator.query("scrubbed") : null, { box } = this;
     if (share === null) {
-      if (document.activeElement === box) element("step").focus();
+      if (document.activeElement === box || document.activeElement === this.again) element("step").focus();
       box.remove();
+      this.again.remove();
       return;
     }
-    if (!box.isConnected) element("learn-why").after(box);
+    if (!box.isConnected) element("learn-why").after(box, this.again);
     this.share = share;
     box.style.setProperty("--share", String(share));
     if (state.moving) return; // A screen reader would speak every frame.

@@ -77,7 +77,7 @@ func exampleCaption() (string, error) {
 	}
 	var steps []step
 	for _, stop := range exampleStops {
-		steps = append(steps, step{Stop: stop, Watch: run.Stops[stop-1].Watch})
+		steps = append(steps, step{Stop: stop, Watch: cmp.Or(run.Stops[stop-1].Watch, run.Stops[stop-1].Caption)})
 	}
 	listed, err := json.Marshal(steps)
 	return fmt.Sprintf(`<p id="hero-caption" data-scene="%s" data-steps="%s">%s</p>`,

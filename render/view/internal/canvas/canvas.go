@@ -4,6 +4,7 @@
 package canvas
 
 import (
+	"iter"
 	"slices"
 
 	"tabletop/engine/trace"
@@ -131,6 +132,17 @@ func (b *Board) CorneredBy(box draw.Rect, longest float32) Shape {
 			b.Pen.List.Polyline(bold, arm(corner, before), corner, arm(corner, next))
 		}
 	}}
+}
+
+// Items returns everything that was drawn, each with its box.
+func (b *Board) Items() iter.Seq2[query.Subject, draw.Rect] {
+	return func(yield func(query.Subject, draw.Rect) bool) {
+		for i := range b.drawn {
+			if !yield(b.drawn[i].item, b.drawn[i].Box) {
+				return
+			}
+		}
+	}
 }
 
 // Under returns the subject that was drawn at a point. It ignores containers, such as nodes, disks, memories, log

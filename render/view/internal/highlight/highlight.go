@@ -59,6 +59,9 @@ func Point(f *viewmodel.Frame, b *canvas.Board, picture Picture, targets []trace
 		shape, _ := b.Where(query.Subject{Kind: query.NodeSubject, Node: n})
 		outline(shape)
 	}
+	for _, shape := range announced(f, b) {
+		outline(shape)
+	}
 	for _, mark := range marks {
 		if len(targets) == 0 {
 			outline(mark.Shape)
@@ -75,6 +78,25 @@ func Point(f *viewmodel.Frame, b *canvas.Board, picture Picture, targets []trace
 		}
 	}
 	return marks
+}
+
+// announced returns the shapes to highlight while a step is played. If none of the next stop's subjects is in the
+// picture yet, they are those of the subjects' nodes.
+func announced(f *viewmodel.Frame, b *canvas.Board) []canvas.Shape {
+	var own, nodes []canvas.Shape
+	for _, s := range f.Announced() {
+		// A message is plain to see while it moves, and a client still shows its previous answer.
+		comesLater := s.Kind == query.MessageSubject || s.Kind == query.AnswerSubject
+		if shape, drawn := b.Where(s); drawn && !comesLater {
+			own = append(own, shape)
+		}
+		node, _ := b.Where(query.Subject{Kind: query.NodeSubject, Node: s.Node})
+		nodes = append(nodes, node)
+	}
+	if len(own) > 0 {
+		return own
+	}
+	return nodes
 }
 
 // Outline highlights an item that the viewer has clicked. If the canvas has no shape for the item, as for a message

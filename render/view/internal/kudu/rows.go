@@ -8,6 +8,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/paint"
@@ -88,6 +89,9 @@ func (k *Picture) drawTablets(listing content.Listing, area draw.Rect) {
 		k.drawTabletBlock(box, tablet)
 		k.drawRows(box, listing.Key, tablet.Keys, mostRows)
 		k.pen.Take(box)
+		if k.Frame.Playback != nil { // A step takes the tablet's replicas from here to their servers.
+			k.Board.Drew(query.Subject{Kind: query.CellSubject, Name: vocab.Replica.Key(tablet.Tablet)}, box)
+		}
 		if k.Matrix == nil { // If the servers are drawn, a stop highlights the tablet's column in the matrix instead.
 			k.Board.DrewShape(tabletSubject(tablet.Number), k.Board.Rounded(box, blockRadius))
 		}

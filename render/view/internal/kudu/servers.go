@@ -37,7 +37,8 @@ func (k *Picture) drawServers() {
 		if !k.Frame.Finding() && !k.Frame.Lens {
 			row = k.rowShape(server)
 		}
-		if !slices.ContainsFunc(k.Frame.Focus.Subjects, func(s query.Subject) bool { return s.Node == n }) || !withReplicas {
+		isSubject := slices.ContainsFunc(k.Frame.Focus.Subjects, func(s query.Subject) bool { return s.Node == n })
+		if !isSubject && k.Frame.Playback == nil || !withReplicas {
 			k.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: n}, row)
 			continue
 		}

@@ -174,7 +174,9 @@ func (p *Painter) drawHeld(n trace.NodeID, area draw.Rect, values []heldValue, z
 	for i, box := range boxes {
 		widget.Tile{Value: values[i].Value, Holding: p.holding(n, values[i]), Size: z.text}.Draw(p.Pen, box)
 		p.Drew(shelf(n, trace.Memory), box)
-		if !values[i].waiting {
+		if values[i].waiting {
+			p.Drew(query.Subject{Kind: query.EntrySubject, Node: n, Index: values[i].index}, box)
+		} else {
 			p.Drew(cell(n, trace.Memory, vocab.Value.Key(values[i].Key)), box)
 		}
 		next = draw.Point{X: min(box.Max.X+z.gap+2*z.text, area.Max.X), Y: paint.Centre(box).Y}

@@ -182,8 +182,5 @@ func TestACoreLessonAsksAQuestionAndLeadsOn(t *testing.T) {
 			assert.NotEmpty(t, sc.Happened, id)
 			assert.NotEmpty(t, sc.Next, id)
 		}
-		for i, stop := range l.Run.Stops {
-			assert.NotEmpty(t, stop.Watch, "%s, stop %d", id, i+1)
-		}
 	}
 }

@@ -78,6 +78,9 @@ func (r *Picture) placeLabels() {
 			trip.Wordless = true
 			continue
 		}
+		if r.Frame.Playback != nil { // A step moves the label along the whole path.
+			continue
+		}
 		rests := r.Frame.AtStop() && r.Frame.Still(trip.Message)
 		trip.Done = first + (1-first)*trip.Done
 		if rests {

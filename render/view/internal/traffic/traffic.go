@@ -156,7 +156,8 @@ func (t *Painter) drawPayload(trip *route.Trip) bool {
 	carried := t.Payload(trip.Message)
 	label := Label{Way: trip.Way, Size: carried.Size}
 	slot, fills := t.Board.Place(carried.Slot)
-	fills = fills && !t.coversState(paint.Around(slot, 1, 1))
+	// In a step, the value travels on by itself once the message is read.
+	fills = fills && f.Playback == nil && !t.coversState(paint.Around(slot, 1, 1))
 	isReport := trip.Form == viewmodel.Report
 	// A label normally moves into its slot, the place in the receiver's state that the message fills. If the stop
 	// points at the message, the label stays on its path to remain visible. A tablet report moves in even then, because
@@ -200,7 +201,19 @@ func (t *Painter) drawPayload(trip *route.Trip) bool {
 	// Record where the label is even while it moves, so that it can be highlighted. A message may still be moving when
 	// playback reaches the stop that points at it.
 	t.Board.DrewShape(trip.Subject(), shape)
+	if trip.Count > 0 {
+		t.drawCount(box, trip.Count)
+	}
 	return true
+}
+
+// drawCount writes below a message's label how often the message has been sent.
+func (t *Painter) drawCount(label draw.Rect, count int) {
+	p, style, words := t.Board.Pen, paint.Centred(paint.Strong(draw.Background)), "sent "+trace.Counted(count, "time")
+	at := draw.Point{X: paint.Centre(label).X, Y: label.Max.Y + paint.LineHeight/2}
+	box := Label{Size: draw.Point{X: paint.Measure(style, words) + 12, Y: paint.LineHeight}}.around(p, at)
+	p.List.Rect(box, 5, draw.Style{Fill: draw.Solid(draw.Text)})
+	p.Write(box, style, words)
 }
 
 func (t *Painter) coversState(box draw.Rect) bool {

@@ -16,6 +16,10 @@ func (f *Frame) readMessages() {
 	if f.Lens || f.Finding() {
 		return
 	}
+	if f.Playback != nil {
+		f.readPlayed()
+		return
+	}
 	t := f.Trace()
 	f.Crowded = f.AllMessages && f.inFlightCount() > crowdedAbove
 	for _, flight := range f.State.Flights() {
@@ -127,8 +131,7 @@ func (f *Frame) readArrived() {
 			continue
 		}
 		n := f.Node(t.Events[flight.Send].Peer)
-		cameInPause := n != nil && (n.Process == trace.Paused || flight.Arrive < n.State.Process.Source)
-		if !cameInPause && f.prominence(flight.Send) == query.Shown {
+		if !n.wasPausedAt(flight.Arrive) && f.prominence(flight.Send) == query.Shown {
 			f.addArrived(flight.Send)
 		}
 	}

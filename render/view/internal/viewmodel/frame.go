@@ -30,7 +30,9 @@ type Request struct {
 	Lens bool
 	// Flights lists the messages whose animation lasts longer than their real flight.
 	Flights []Flight
-	Illegal map[trace.EventID]bool
+	// Playback is set between two stops, while a step is played. It then replaces Flights.
+	Playback *Playback
+	Illegal  map[trace.EventID]bool
 	// Logged is true if the trace was imported from logs, and false if it was simulated.
 	Logged        bool
 	AllMessages   bool
@@ -44,6 +46,7 @@ type Request struct {
 type Flight struct {
 	Send     trace.EventID
 	Progress float32
+	Count    int // Count is how often the message has been sent by now, if it stands for its repetitions.
 }
 
 // Trace returns the trace that is shown.
@@ -157,7 +160,8 @@ func (f *Frame) Node(id trace.NodeID) *Node {
 
 // AtStop reports whether playback has reached the lesson's stop at the event About, and the nodes have stopped moving.
 func (f *Frame) AtStop() bool {
-	return f.About != trace.NoEvent && f.State.Event() == f.About && f.At == f.Trace().TimeOf(f.About) && !f.gliding
+	moves := f.gliding || f.Playback != nil
+	return f.About != trace.NoEvent && f.State.Event() == f.About && f.At == f.Trace().TimeOf(f.About) && !moves
 }
 
 // Subjects returns the things that the stop points at. It returns nil until playback reaches the stop, and while the

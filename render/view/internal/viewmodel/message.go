@@ -17,6 +17,7 @@ type Message struct {
 	Text  string
 	Form  Form
 	Done  float32 // Done is the fraction of its path that the message has covered, from 0 to 1.
+	Count int     // Count is that of Flight.
 
 	OfClient bool // The sender or the receiver is a client.
 	Stale    bool // The message's term is older than its receiver's term.
@@ -72,6 +73,9 @@ func (f *Frame) Lost(m *Message) bool {
 // is paused. Playback counts as paused if no message is being animated and the time shown is exactly that of the
 // current event. With AllMessages set, the time does not matter.
 func (f *Frame) Still(m *Message) bool {
+	if f.Playback != nil {
+		return false
+	}
 	atRest := len(f.Flights) == 0 && (f.AllMessages || f.At == f.Trace().TimeOf(f.State.Event()))
 	return m.Arrived || m.Done == 0 || atRest
 }

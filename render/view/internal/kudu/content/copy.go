@@ -25,6 +25,9 @@ const (
 )
 
 func readCopies(f *viewmodel.Frame) (all []Copy) {
+	if f.Playback != nil { // In a step, the replica itself travels.
+		return nil
+	}
 	t, now := f.Trace(), max(f.At, f.Trace().TimeOf(f.State.Event()))
 	for _, c := range f.State.AllTablets().Copies {
 		if c.Began > f.State.Event() {

@@ -42,6 +42,8 @@ func (w *World) explain(f *viewmodel.Frame) {
 		}
 		switch {
 		case named, f.SinglesOut(m.Send):
+		case f.Playback != nil:
+			m.Wordless = WithinTablet(f, m)
 		case explains >= 0:
 			const mostLabelled = 4
 			e := all[explains]

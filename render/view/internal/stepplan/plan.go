@@ -1,0 +1,208 @@
+// Package stepplan decides what is played between two stops, and for how long.
+//
+// It starts from what the second stop points at. It finds the events that visibly change those subjects (changes.go),
+// follows their causes back to the messages that led to them (causes.go), and looks up where each new value came from
+// (effects.go). It then gives each of these its time, in the order of the trace (schedule.go). Nothing else gets any.
+//
+// The package knows no kind of picture. To learn whether an event can be seen, it compares the pictures before and
+// after that event.
+package stepplan
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/render/view/internal/transition"
+	"tabletop/render/view/internal/viewmodel"
+)
+
+// Position is an instant of a trace: the last event that has happened, and the time, which may be later.
+type Position struct {
+	Event trace.EventID
+	At    trace.Time
+}
+
+// Stop is one end of a step.
+type Stop struct {
+	Position
+	Picture  *transition.Picture
+	Messages []viewmodel.Flight // Messages are those that rest in the picture.
+}
+
+// message returns how far along its path the stop's picture draws a message, and whether it draws it at all.
+func (s Stop) message(send trace.EventID) (progress float32, drawn bool) {
+	for _, m := range s.Messages {
+		if m.Send == send {
+			return m.Progress, true
+		}
+	}
+	return 0, false
+}
+
+// Step is what a plan is made from.
+type Step struct {
+	// Request asks for the picture of the stop To.
+	viewmodel.Request
+	From, To Stop
+	OnStage  []trace.NodeID
+	// Draw returns the picture at a position, without messages and highlights.
+	Draw func(Position) *transition.Picture
+	// ShowsTime says that the picture changes as time passes, as a timeout's bar does.
+	ShowsTime bool
+	// ReadingMicros is the time that the viewer needs for a sentence which goes away when the step ends.
+	ReadingMicros int64
+}
+
+// Kind says what happens during a phase.
+type Kind uint8
+
+// The kinds of phase.
+const (
+	Open   Kind = iota // The first stop's picture gives way to one in which the new subjects are highlighted.
+	Hold               // Nothing moves.
+	Travel             // A message travels.
+	Wait               // Time passes.
+	Change             // The picture at From turns into the picture at To.
+	Close              // The picture turns into that of the second stop.
+)
+
+// Phase is a part of a step in which one thing happens.
+type Phase struct {
+	Kind     Kind
+	Micros   int64 // Micros is the duration in wall time.
+	From, To Position
+	Motion   transition.Motion
+	// Withheld is left out of the pictures, until a Change brings it to its place.
+	Withheld transition.Cutout
+	legs     []leg
+}
+
+// leg is the part of its path that a message covers in one phase.
+type leg struct {
+	*message
+	from, to float32
+	counted  bool // The message rests, and stands for its repetitions.
+}
+
+// Plan has the phases of a step, in order.
+type Plan []Phase
+
+// longestMicros is the duration beyond which a step leaves out the more distant causes of its subject.
+const longestMicros = 8_000_000
+
+// planner has what has been found out about a step so far.
+type planner struct {
+	Step
+	trace    *trace.Trace
+	pictures map[Position]*transition.Picture
+	// ends has, by its send, the event of the step that reads or drops a message.
+	ends     map[trace.EventID]trace.EventID
+	messages []*message
+	// changes are those of the subjects. They are played even without the messages that lead to them.
+	changes []span
+	// landmarks are faults, elections and tablet copies, which the viewer must not miss whatever the subject is.
+	landmarks []effect
+	effects   map[span][]effect
+}
+
+// New plans a step.
+func New(s Step) Plan {
+	p := &planner{
+		Step:     s,
+		trace:    s.Trace(),
+		pictures: map[Position]*transition.Picture{},
+		ends:     map[trace.EventID]trace.EventID{},
+		effects:  map[span][]effect{},
+	}
+	if s.To.Event <= s.From.Event { // The stop only points at something else.
+		p.From.Position = s.To.Position
+		return p.schedule(0)
+	}
+	p.findCauses(p.findChanges())
+	plan := p.schedule(0)
+	for distance := 1; distance <= farthestCause; distance++ {
+		longer := p.schedule(distance)
+		if longer.Micros() > longestMicros {
+			break
+		}
+		plan = longer
+	}
+	plan.hurry(s.ReadingMicros)
+	return plan
+}
+
+// picture returns the picture after an event, at a time.
+func (p *planner) picture(event trace.EventID, at trace.Time) *transition.Picture {
+	position := Position{Event: event, At: at}
+	if p.pictures[position] == nil {
+		p.pictures[position] = p.Draw(position)
+	}
+	return p.pictures[position]
+}
+
+// around returns the pictures before and after some events. Both are for the same time, so only the events can make
+// them differ.
+func (p *planner) around(s span) (before, after *transition.Picture) {
+	at := p.trace.TimeOf(s.last)
+	return p.picture(s.first-1, at), p.picture(s.last, at)
+}
+
+func (p *planner) contains(e trace.EventID) bool { return p.From.Event < e && e <= p.To.Event }
+
+// Micros returns how long the step takes.
+func (p Plan) Micros() (sum int64) {
+	for i := range p {
+		sum += p[i].Micros
+	}
+	return sum
+}
+
+// hurry shortens a step that is too long even with only its direct causes, as far as the eye can still follow.
+func (p Plan) hurry(readingMicros int64) {
+	const leastPercent = 70
+	percent := max(leastPercent, 100*longestMicros/p.Micros())
+	if percent >= 100 || p.Micros()*percent/100 <= readingMicros {
+		return
+	}
+	for i := range p {
+		p[i].Micros = p[i].Micros * percent / 100
+	}
+}
+
+// At returns the phase that plays so long after the step has begun, and how much of it is done, from 0 to 1.
+func (p Plan) At(micros int64) (phase *Phase, part float32) {
+	for i := range p {
+		if micros < p[i].Micros {
+			return &p[i], float32(max(0, micros)) / float32(p[i].Micros)
+		}
+		micros -= p[i].Micros
+	}
+	return &p[len(p)-1], 1
+}
+
+// Position returns where the run is when a part of the phase is done.
+func (p *Phase) Position(t *trace.Trace, part float32) Position {
+	switch {
+	case part <= 0:
+		return p.From
+	case part >= 1:
+		return p.To
+	}
+	at := p.From.At + trace.Time(float64(p.To.At-p.From.At)*float64(part))
+	return Position{Event: max(p.From.Event, min(t.At(at), p.To.Event)), At: at}
+}
+
+// Messages returns the messages to draw when a part of the phase is done, and the run is at the given event.
+func (p *Phase) Messages(part float32, event trace.EventID) (all []viewmodel.Flight) {
+	for _, l := range p.legs {
+		flight := viewmodel.Flight{Send: l.send, Progress: l.from + (l.to-l.from)*transition.Eased(part)}
+		if l.counted {
+			flight.Count, _ = slices.BinarySearch(l.repetitions, event+1)
+		}
+		isUnderWay := !l.counted && event < l.end
+		if isUnderWay || flight.Count > 1 {
+			all = append(all, flight)
+		}
+	}
+	return all
+}

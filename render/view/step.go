@@ -1,0 +1,174 @@
+package view
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/stepplan"
+	"tabletop/render/view/internal/transition"
+	"tabletop/render/view/internal/viewmodel"
+)
+
+// wordMicros is the time that a viewer needs to read one word.
+const wordMicros = 250_000
+
+// Step is the motion from one stop's picture to the next. It plays the causes of what the second stop points at, one
+// after another. Each frame depends only on the time since the step began, so frames can be drawn in any order.
+//
+// A Step is a player.Plan. It shares the memory of the models that it was made from, so they are used one at a time.
+type Step struct {
+	target     Model
+	size       draw.Point
+	from, to   stepplan.Stop
+	fromLayout Layout
+	plan       stepplan.Plan
+	cursor     *trace.Cursor
+
+	// transition is kept for the further frames of the phase that was drawn last.
+	transition *transition.Transition
+	phase      *stepplan.Phase
+}
+
+// NewStep plans the motion between the pictures of two models of one trace, on a stage of the given size. The step
+// lasts at least as long as the sentence takes to read.
+func NewStep(from, to Model, size draw.Point, sentence string) *Step {
+	s := &Step{size: size, cursor: to.Cursor.Trace().Cursor()}
+	s.from, s.fromLayout = from.stop(size)
+	var layout Layout
+	s.to, layout = to.stop(size)
+	s.target = to
+	s.plan = stepplan.New(stepplan.Step{
+		Request:       to.request(),
+		From:          s.from,
+		To:            s.to,
+		OnStage:       layout.nodes(),
+		ShowsTime:     to.showsTime(layout),
+		ReadingMicros: wordMicros * int64(len(strings.Fields(sentence))),
+		Draw: func(at stepplan.Position) *transition.Picture {
+			m := s.modelAt(at, &viewmodel.Playback{Bare: true})
+			picture, _ := m.picture(size)
+			return picture
+		},
+	})
+	return s
+}
+
+func (l Layout) nodes() (all []trace.NodeID) {
+	for _, p := range l.Places {
+		all = append(all, p.Node)
+	}
+	return all
+}
+
+func (m *Model) picture(size draw.Point) (*transition.Picture, Layout) {
+	layout, scale := m.Fit(size)
+	p := &transition.Picture{Scale: scale}
+	m.Stage(&p.List, layout)
+	p.List.Scale(0, scale)
+	if !m.showsTimeline() {
+		p.Board = m.kept.board
+	}
+	return p, layout
+}
+
+func (m *Model) stop(size draw.Point) (stepplan.Stop, Layout) {
+	picture, layout := m.picture(size)
+	stop := stepplan.Stop{Position: stepplan.Position{Event: m.Cursor.Event(), At: m.At}, Picture: picture}
+	for _, message := range m.kept.frame.Messages {
+		if !message.Faint && !m.showsTimeline() {
+			stop.Messages = append(stop.Messages, viewmodel.Flight{Send: message.Send, Progress: message.Done})
+		}
+	}
+	return stop, layout
+}
+
+// showsTime reports whether the passing of time is a part of what the picture shows.
+func (m *Model) showsTime(layout Layout) bool {
+	timed := []query.SubjectKind{query.TimeoutSubject, query.LeaseSubject, query.ClockSubject, query.CountdownSubject}
+	if slices.ContainsFunc(m.Focus.Subjects, func(s query.Subject) bool { return slices.Contains(timed, s.Kind) }) {
+		return true
+	}
+	switch m.Focus.Diagram {
+	case query.ElectionDiagram, query.ClocksDiagram, query.TimelineDiagram:
+		return true
+	case query.ValuesDiagram:
+		return false
+	}
+	if layout.kudu != nil {
+		return m.kept.history.HasWriters()
+	}
+	return m.Group != 0 && !m.Wall && m.Focus.Omit&query.OmitTimeouts == 0
+}
+
+// Micros returns how long the step takes, in microseconds of wall time.
+func (s *Step) Micros() int64 { return s.plan.Micros() }
+
+// Position returns where the run is so long after the step has begun.
+func (s *Step) Position(micros int64) (trace.EventID, trace.Time) {
+	phase, part := s.plan.At(micros)
+	at := phase.Position(s.cursor.Trace(), part)
+	return at.Event, at.At
+}
+
+// Model returns the model of a frame, to ask it what lies under a point. It is valid until the step is used for another
+// frame.
+func (s *Step) Model(micros int64) Model { return s.modelIn(s.plan.At(micros)) }
+
+func (s *Step) modelIn(phase *stepplan.Phase, part float32) Model {
+	at := phase.Position(s.cursor.Trace(), part)
+	playback := &viewmodel.Playback{Messages: phase.Messages(part, at.Event), Waiting: phase.Kind == stepplan.Wait}
+	return s.modelAt(at, playback)
+}
+
+func (s *Step) modelAt(at stepplan.Position, playback *viewmodel.Playback) Model {
+	s.cursor.Seek(at.Event)
+	m := s.target
+	m.Cursor, m.At, m.playback = s.cursor, at.At, playback
+	m.Targets, m.ReducedMotion = nil, false
+	return m
+}
+
+// Draw adds the frame to a display list, in the pixels of the stage.
+func (s *Step) Draw(l *draw.List, micros int64) {
+	phase, part := s.plan.At(micros)
+	if phase.Kind == stepplan.Hold || phase.Kind == stepplan.Change || phase.Kind == stepplan.Close {
+		s.transitionOf(phase).Draw(l, part)
+		return
+	}
+	m := s.modelIn(phase, part)
+	layout, scale := m.Fit(s.size)
+	if phase.Kind == stepplan.Open {
+		layout = layout.Glide(s.fromLayout, part)
+		nodesMove := layout.group != nil && layout.group.Gliding && scale == s.from.Picture.Scale
+		if !nodesMove || part == 0 {
+			s.transitionOf(phase).Draw(l, part)
+			return
+		}
+	}
+	first := len(l.Ops)
+	m.Stage(l, layout)
+	l.Scale(first, scale)
+}
+
+func (s *Step) transitionOf(phase *stepplan.Phase) *transition.Transition {
+	if s.phase == phase {
+		return s.transition
+	}
+	defer s.cursor.Seek(s.cursor.Event()) // The caller may still use the result of Model.
+	before, after := s.from.Picture, s.to.Picture
+	if phase.Kind != stepplan.Open {
+		m := s.modelIn(phase, 0)
+		before, _ = m.picture(s.size)
+		before.Erase(phase.Withheld)
+	}
+	if phase.Kind != stepplan.Close {
+		m := s.modelIn(phase, 1)
+		after, _ = m.picture(s.size)
+		after.Erase(phase.Withheld.Without(phase.Motion.Values()))
+	}
+	s.phase, s.transition = phase, transition.New(before, after, phase.Motion)
+	return s.transition
+}

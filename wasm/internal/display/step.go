@@ -1,0 +1,79 @@
+package display
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/player"
+	"tabletop/render/view"
+	"tabletop/wasm/internal/runs"
+)
+
+// plannedStep is the step that was planned last. Planning draws many pictures, so it is not repeated for each frame.
+type plannedStep struct {
+	*view.Step
+	inputs stepInputs
+}
+
+// stepInputs is everything that a step's pictures depend on.
+type stepInputs struct {
+	run        *runs.Content
+	stop       int
+	size       draw.Point
+	leastLabel float32
+	choice     viewerChoice
+	selected   trace.NodeID
+	mode       view.Mode
+	inspected  *trace.EventID
+	brief      *view.Brief
+}
+
+// setPlans makes the player follow planned steps in the Learn layout. A live run has no stops to plan for.
+func (d *Display) setPlans() {
+	if !d.Learning() || d.run.Growing() {
+		d.player.SetPlans(nil)
+		return
+	}
+	d.player.SetPlans(func(stop int) player.Plan { return d.stepTo(stop) })
+}
+
+// stepTo returns the motion that leads to a stop.
+func (d *Display) stepTo(stop int) *view.Step {
+	inputs := stepInputs{
+		run: d.run, stop: stop, size: d.placeLanes(stop), leastLabel: d.leastLabel, brief: d.half.brief,
+		choice: d.viewerChoice, selected: d.selection(), mode: d.model.Mode, inspected: d.model.Inspected,
+	}
+	if d.planned.inputs == inputs {
+		return d.planned.Step
+	}
+	sentence := d.run.WatchOf(stop)
+	if d.inTrial { // The screen has a text of its own, which stays.
+		sentence = ""
+	}
+	d.planned = plannedStep{Step: view.NewStep(d.modelAt(stop-1), d.modelAt(stop), inputs.size, sentence), inputs: inputs}
+	return d.planned.Step
+}
+
+// modelAt returns the model of the Learn picture when the player rests at a stop.
+func (d *Display) modelAt(stop int) view.Model {
+	branch, _ := d.player.Branch()
+	pane := Pane{run: d.run, player: player.New(branch), model: d.model}
+	pane.player.SeekStop(stop)
+	pane.model.Cursor, pane.model.At, pane.model.Flights = pane.player.Cursor(), pane.player.At(), nil
+	d.setFocus(&pane)
+	return *d.pictureModel(&pane)
+}
+
+// composeStep makes the picture a frame of the step that is played, and reports whether there is such a step.
+func (d *Display) composeStep() bool {
+	p := &d.picture
+	p.step = nil
+	played, inStep := d.player.Played()
+	if !inStep || p.recalled > 0 {
+		return false
+	}
+	p.step, p.played = d.stepTo(d.player.StopInSight()), played
+	p.model = p.step.Model(played)
+	p.layout, p.scale = p.model.Fit(d.planned.inputs.size)
+	p.glided = 1
+	return true
+}
