@@ -358,8 +358,10 @@ func (p *page) recover() {
 	}
 }
 
-// now is the wall clock in microseconds.
-func now() int64 { return time.Now().UnixMicro() }
+var started = time.Now()
+
+// now is the page's age in microseconds. Unlike the time of day, it does not jump when the system's clock is set.
+func now() int64 { return time.Since(started).Microseconds() }
 
 func encode(v any) string {
 	text, err := json.Marshal(v)

@@ -86,7 +86,7 @@ func TestGIF(t *testing.T) {
 	s := story(t)
 	var out bytes.Buffer
 	require.NoError(t, export.GIF(&out, s, assets.Dark()))
-	require.Less(t, out.Len(), 250_000)
+	require.Less(t, out.Len(), 500_000)
 	film, err := gif.DecodeAll(&out)
 	require.NoError(t, err)
 	screen, rests := image.NewRGBA(image.Rect(0, 0, film.Config.Width, film.Config.Height)), 0

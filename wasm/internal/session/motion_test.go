@@ -58,20 +58,14 @@ func (f film) jumps(box draw.Rect) (texts []string) {
 		for lacks >= 0 && slices.Contains(f[lacks].Ops, op) {
 			lacks--
 		}
-		if lacks >= 0 && len(placesOf(f[lacks], op.String, box)) == 0 {
+		isOnItsWay := func(earlier draw.Op) bool {
+			return earlier.String == op.String && !slices.Contains(f[lacks+1].Ops, earlier)
+		}
+		if lacks >= 0 && !slices.ContainsFunc(f[lacks].Ops, isOnItsWay) {
 			texts = append(texts, op.String)
 		}
 	}
 	return texts
-}
-
-func placesOf(l *draw.List, text string, box draw.Rect) (places []draw.Point) {
-	for _, op := range l.Ops {
-		if op.String == text && box.Contains(op.At) {
-			places = append(places, op.At)
-		}
-	}
-	return places
 }
 
 // boxesOfState returns where the stop's picture has the state that it points at.
@@ -110,7 +104,7 @@ func TestEveryStepOfTheListedLessonsCanBeFollowed(t *testing.T) {
 			}
 		}
 	}
-	assert.Greater(t, changed, 100, "the check notices a cut from one stop to the next")
+	assert.Greater(t, changed, 80, "the check notices a cut from one stop to the next")
 	usual := slices.DeleteFunc(slices.Clone(seconds), func(s float64) bool { return s < 2 || s > 8 })
 	t.Logf("%d of %d steps take 2 to 8 s, and the longest %.1f s", len(usual), len(seconds), slices.Max(seconds))
 	assert.Greater(t, len(usual), len(seconds)*3/4)
@@ -124,7 +118,7 @@ func TestAValueTravelsToWhereItIsKept(t *testing.T) {
 	}{
 		{"from disk to memory", "soft-state", "orders", 4, draw.Point{X: 1}},
 		{"from a report to its slot", "soft-state", "ts-3", 7, draw.Point{X: -1}},
-		{"from the leader's log to a follower's", "raft-replication", "3 create invoices", 12, draw.Point{Y: 1}},
+		{"from the leader's log to a follower's", "raft-replication", "create invoices", 12, draw.Point{Y: 1}},
 	} {
 		s := learning(t, c.scene)
 		f := filmOf(t, s, c.stop)

@@ -99,7 +99,7 @@ export class LearnText {
     // For logs, space for quoted lines is reserved at every stop. Simulations rarely quote lines, so they get that
     // space only at such stops.
     const nearStops = lesson.recorded || lesson.trace ? lesson.stops
-      : lesson.stops.slice(Math.max(0, state.step - 1), state.step);
+      : lesson.stops.slice(Math.max(0, state.in_sight - 1), state.in_sight);
     document.body.classList.toggle("quotes", showsRun(state) && nearStops.some((stop) => stop.lines.length));
     const underWay = (state.moving || state.in_sight > state.step) && !state.live && !state.leaving;
     this.heading = underWay ? state.in_sight : 0;

@@ -70,7 +70,7 @@ export class Scrubber {
   /** @param {State} state */
   render(state) {
     const isLearner = learning() && !currentLayout();
-    const isScripted = !state.live && !state.trace && state.screen !== "drill-check";
+    const isScripted = !state.live && (!state.trace || state.screen === "watch") && state.screen !== "drill-check";
     const atStop = isLearner && isScripted && showsRun(state);
     const share = atStop ? this.simulator.query("scrubbed") : null, { box } = this;
     if (share === null) {

@@ -109,8 +109,7 @@ func TestThreeLearnersLinksMakeATable(t *testing.T) {
 	guess := func(option int) {
 		require.Empty(t, p.do(`{type: "open", scene: "kudu-3266"}`))
 		p.press(`#stops [data-stop="4"]`)
-		p.press(fmt.Sprintf("#ask label:nth-of-type(%d)", option))
-		p.press("#step")
+		p.press(fmt.Sprintf("#ask .answer:nth-of-type(%d)", option))
 		p.sees("#ask", "xpected")
 	}
 	guess(2)
@@ -162,8 +161,7 @@ func TestALinkFromThePageKeepsItsGradeAfterAnEdit(t *testing.T) {
 	saveInto(t, dir, "own.scene", unwatched)
 	p := person{openTab(t, browser, startServe(t, dir), "#scene=unwatched&at=1", 1280, 720), "mouse"}
 	p.ready()
-	p.press("#ask label:nth-of-type(1)")
-	p.press("#step")
+	p.press("#ask .answer:nth-of-type(1)")
 	p.seesStop(2)
 	saveInto(t, dir, "links", p.resultLink(""))
 

@@ -20,10 +20,13 @@ func (p person) walk(want *scenes.Run) {
 		stop := want.Stops[n-1]
 		p.until(fmt.Sprintf(`tabletop.state().step === %d && !tabletop.state().moving`, want.StopNumber(n)))
 		p.sees("#caption", stop.Caption)
-		if q := stop.Question; q != nil {
-			p.press(fmt.Sprintf("#ask label:nth-of-type(%d)", q.Answer+1))
-		}
 		p.shot(fmt.Sprintf("%s-%d", want.Scene.ID, n))
+		if q := stop.Question; q != nil {
+			p.press(fmt.Sprintf("#ask .answer:nth-of-type(%d)", q.Answer+1))
+			if stop.Turn == nil { // The answer has played on.
+				continue
+			}
+		}
 		if stop.Turn == nil || n == want.PathEnd() {
 			p.press("#step")
 			continue

@@ -181,9 +181,10 @@ func TestTheLearnerCausesTheFailureAndTriesACure(t *testing.T) {
 	hash = p.state().TraceHash
 	p.verb("A", "pause")
 	p.until(fmt.Sprintf(`tabletop.state().step === 4 && tabletop.state().trace_hash === %q`, hash))
-	p.press(`#ask label:nth-of-type(2)`)
+	p.sees("#solved", "You solved the task")
+	p.sees("#step", "Skip")
 	p.accessible()
-	p.press("#step")
+	p.press(`#ask .answer:nth-of-type(2)`)
 	p.sees("#ask strong.bad", "✗ You expected")
 
 	p.press(`#stops [data-stop="12"]`)
@@ -201,7 +202,7 @@ func TestTheLearnerCausesTheFailureAndTriesACure(t *testing.T) {
 }
 
 // whatIsCut lists the elements that are not fully visible without scrolling, at every stop of the open lesson. On a
-// phone the text scrolls, so that the stage keeps its size. In landscape a question may be below the edge, provided
+// phone the note scrolls or is folded. In landscape a question may be below the edge, provided
 // that the page shows a sign of it and scrolling reveals each element fully.
 const whatIsCut = `(async () => {
 	const cut = [], {scene} = tabletop.state();
@@ -209,9 +210,9 @@ const whatIsCut = `(async () => {
 	for (let step = 0; await goesTo(step); step++) {
 		const panel = document.querySelector("#text"), text = panel.getBoundingClientRect(), ask = document.querySelector("#ask");
 		const scrolls = getComputedStyle(panel).overflowY === "auto";
-		for (const part of document.querySelectorAll("#stage, #caption, #ask .lead[id], #ask label, #turn .lead, #step")) {
+		for (const part of document.querySelectorAll("#stage, #caption, #ask .lead[id], #ask .answer, #turn .lead, #step")) {
 			if (scrolls && ask.contains(part) && part.getBoundingClientRect().bottom > text.bottom + 1) {
-				if (innerHeight > 800) cut.push([scene, step, "below the edge:", part.textContent].join(" "));
+				if (innerHeight > 600) cut.push([scene, step, "below the edge:", part.textContent].join(" "));
 				await new Promise(requestAnimationFrame);
 				if (!panel.matches(".overflows")) cut.push([scene, step, "no sign of more"].join(" "));
 				part.scrollIntoView({block: "nearest"});
@@ -219,7 +220,7 @@ const whatIsCut = `(async () => {
 			const box = part.getBoundingClientRect(), bottom = ask.contains(part) ? Math.min(text.bottom, ask.getBoundingClientRect().bottom) : part.id === "caption" ? text.bottom : innerHeight;
 			if (box.height < 1 || box.top < 0 || box.bottom > bottom + 1 || box.right > innerWidth + 1) cut.push([scene, step, part.id || part.textContent].join(" "));
 		}
-		if (document.querySelector("#stage").clientHeight < 380) cut.push([scene, step, "a low stage"].join(" "));
+		if (document.querySelector("#stage").clientHeight < (innerHeight === 664 ? 340 : 380)) cut.push([scene, step, "a low stage"].join(" "));
 	}
 	return cut;
 })()`
@@ -229,7 +230,7 @@ func TestEveryStopFitsInLearn(t *testing.T) {
 	p := learner(t, "#scene=kudu-3266", 1280, 720)
 	// Only the layout is checked, so drawing is switched off.
 	p.run(chromedp.Evaluate(`Object.assign(tabletopHost.frames, {drawFrame() {}, resizeCanvas() {}}) && true`, nil))
-	for _, size := range [][2]int64{{1280, 720}, {1920, 1080}, {390, 844}, {844, 390}} {
+	for _, size := range [][2]int64{{1280, 720}, {1920, 1080}, {390, 844}, {390, 664}, {844, 390}} {
 		p.run(chromedp.EmulateViewport(size[0], size[1]))
 		for _, sc := range scenes.Outlines() {
 			if sc.Sandbox || !sweeptest.Takes(fmt.Sprint(sc.ID, size), 24) {

@@ -23,7 +23,7 @@ var packedCourse = regexp.MustCompile(`<script type="text/plain" id="file:extra/
 const shownToTheRoom = `(() => {
 	const visible = (selector) => [...document.querySelectorAll(selector)].filter((e) => e.checkVisibility());
 	return {
-		asks: visible("#ask label, #decision .way").length > 0,
+		asks: visible("#ask .answer, #decision .way").length > 0,
 		markup: visible("#closing .card-text :is(li, code, strong, a)").map((e) => e.localName + ": " + e.textContent),
 		images: visible("#closing .card-body img").map((e) => ({description: e.alt, width: e.naturalWidth})),
 	};

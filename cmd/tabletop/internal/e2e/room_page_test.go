@@ -20,7 +20,7 @@ func TestPresentLeavesTheStageItsShare(t *testing.T) {
 			p.run(chromedp.EmulateViewport(size[0], size[1]))
 			p.holds(fmt.Sprintf(`Math.abs(document.querySelector("#stage").clientHeight - innerHeight * %v) < 2`, share))
 			p.holds(`document.querySelector("#caption").clientWidth > innerWidth * 0.9`)
-			p.holds(`[...document.querySelectorAll("#caption, #lines code, #ask label")].every((text) =>
+			p.holds(`[...document.querySelectorAll("#caption, #lines code, #ask .answer")].every((text) =>
 				parseFloat(getComputedStyle(text).fontSize) >= innerHeight * 0.028)`)
 		}
 	}
@@ -42,7 +42,7 @@ func TestAZoomedPageScrollsAndKeepsItsStage(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=kudu-3266&at=7", 683, 330)
 	p.holds(`document.querySelector("#stage").clientHeight >= 400`)
-	p.holds(`[...document.querySelectorAll("#ask label, #step")].every((part) => {
+	p.holds(`[...document.querySelectorAll("#ask .answer, #step")].every((part) => {
 		part.scrollIntoView({block: "nearest"});
 		const {x, y, height} = part.getBoundingClientRect();
 		return part.contains(document.elementFromPoint(x + 20, y + height / 2));

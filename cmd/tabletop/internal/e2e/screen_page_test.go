@@ -36,9 +36,10 @@ func (p person) reload() {
 func TestAReloadAndTheBrowsersBackKeepTheScreenAndItsAnswers(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=kudu-3266&at=4", 1280, 720)
-	p.press(`#ask label:nth-of-type(3)`)
+	p.press(`#ask .answer:nth-of-type(3)`)
+	p.press("#back")
 	p.reload()
-	p.holds(`document.querySelector("#ask input:checked").value === "2"`)
+	p.holds(`document.querySelector("#ask .answer:nth-of-type(3)").ariaPressed === "true"`)
 	p.stepToScreen("changes")
 	p.press(`[data-variant="check-quorum"]`)
 	p.press("#back")
@@ -68,13 +69,13 @@ func TestAGuessThatALinkBringsWithItsAnswerIsNotTheLearners(t *testing.T) {
 func TestAGuessCountsAfterALookAtTheLastCardAndAtTheFrontPage(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=raft-leader-election&at=12", 1280, 720)
-	p.press(`#ask label:nth-of-type(1)`)
+	require.Empty(t, p.do(`{type: "guess", step: 12, option: 0}`)) // A click would play on to the answer.
 	p.press("#home")
 	p.press("#start")
 	p.shows("raft-leader-election")
 	p.press(`#stops [data-screen="remember"]`)
 	p.press(`#stops [data-stop="12"]`)
-	p.holds(`document.querySelector("#ask input:checked").value === "0"`)
+	p.holds(`document.querySelector("#ask .answer").ariaPressed === "true"`)
 	const atItsStop = `JSON.parse(localStorage["tabletop-results"] ?? "{}").guesses?.find((g) => g.stop === 12)`
 	p.holds("!" + atItsStop)
 	p.press("#step")

@@ -174,7 +174,8 @@ func (k *Picture) outcomeOf(c content.Client, room draw.Rect) (outcome, bool) {
 	}
 	// Hide "waiting" while a labelled message to or from the client is drawn, or it would seem to be that message's
 	// label.
-	if waits && k.Frame.AtStop() && slices.ContainsFunc(k.Frame.Messages, speaks) {
+	isScripted := k.Frame.AtStop() || k.Frame.Playback != nil
+	if waits && isScripted && slices.ContainsFunc(k.Frame.Messages, speaks) {
 		return outcome{}, false
 	}
 	wordings, failed := eventtext.Outcome(k.Frame.Trace(), c.Invoke, c.Return)

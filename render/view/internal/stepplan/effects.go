@@ -28,6 +28,9 @@ func (p *planner) effectsOf(s span) []effect {
 			continue
 		}
 		part := p.batch(span{first: id, last: s.last})
+		if p.trace.Events[id].Kind == trace.TermAdvanced {
+			part = p.changeOfTerm(span{first: id, last: s.last})
+		}
 		if before, after := p.around(part); !before.Equal(after) {
 			all = append(all, p.effectOf(part))
 		}
@@ -35,6 +38,19 @@ func (p *planner) effectsOf(s span) []effect {
 	}
 	p.effects[s] = all
 	return all
+}
+
+// changeOfTerm returns the first of some events, which raises a node's term, with those that complete that change. The
+// trace records the new role and vote later than the term. In between, an old leader would seem to lead the new term.
+func (p *planner) changeOfTerm(s span) span {
+	mayHaveVoted := p.trace.Events[s.first].Term > 1
+	endsOldTerm := func(c trace.Change) bool {
+		return c.Field == trace.FieldRole || c.Field == trace.FieldLeader || c.Field == trace.FieldVote && mayHaveVoted
+	}
+	for s.last > s.first && !slices.ContainsFunc(p.trace.Changes(s.last), endsOldTerm) {
+		s.last--
+	}
+	return s
 }
 
 // batch returns the first of some events or, if many of its kind follow, all of those. A follower that catches up gets

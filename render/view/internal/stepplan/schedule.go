@@ -12,9 +12,9 @@ import (
 // These durations are in microseconds of wall time.
 const (
 	fadeMicros     = 300_000
-	changeMicros   = 450_000
+	changeMicros   = 500_000
 	holdMicros     = 500_000
-	unpackMicros   = 700_000 // for a value that travels on from a message's label
+	unpackMicros   = 800_000 // for a value that travels on from a message's label
 	travelMicros   = 1_000_000
 	faultMicros    = 700_000
 	lossMicros     = 1_400_000

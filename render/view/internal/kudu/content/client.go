@@ -70,6 +70,9 @@ func (w *World) readClient(c *viewmodel.Client) Client {
 	if c.Invoke != trace.NoEvent && about(f, c.ID, query.AnswerSubject) && !remembered {
 		client.HasOutcome = true
 	}
+	if f.Playback != nil && !waits && c.Return <= f.Since { // It would be taken for the outcome of this step's request.
+		client.HasOutcome = false
+	}
 	client.Faded = isBystander(c) && !c.Wrong() && !w.isContradicted(client)
 	return client
 }

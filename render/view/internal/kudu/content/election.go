@@ -124,6 +124,9 @@ func (e *Election) count(f *viewmodel.Frame, campaign trace.EventID, config voca
 // campaign, if that stop points only at nodes, including the candidate. A stop's options can hide the votes.
 func showsCampaign(f *viewmodel.Frame, candidate trace.NodeID, ended trace.EventID, e Election) bool {
 	aboutMore := slices.ContainsFunc(f.Focus.Subjects, func(s query.Subject) bool { return s.Kind != query.NodeSubject })
+	if f.Playback != nil && !about(f, candidate, query.NodeSubject) { // It would distract from the step's subject.
+		return false
+	}
 	isOld := e.Won && !f.Logged && f.Now()-f.Trace().TimeOf(ended) > electionRecalled
 	stopIsAboutIt := !aboutMore && !isOld && ended > f.Since && about(f, candidate, query.NodeSubject)
 	open := !e.Won && (f.Unscripted() && f.Node(candidate).Role != trace.Follower || !hasLeader(f))
