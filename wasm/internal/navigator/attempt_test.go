@@ -110,3 +110,20 @@ func TestSelectingAReplicaDoesNotMakeItTheCoordinator(t *testing.T) {
 	}
 	assert.NotZero(t, before[0].X)
 }
+
+func TestASolvedTaskIsAcknowledgedAtItsResultOnly(t *testing.T) {
+	n := learning(t, "keeping-copies&at=1")
+	var verbs []string
+	for _, move := range n.session.Menus().Common("A") {
+		verbs = append(verbs, move.Verb)
+	}
+	assert.Equal(t, []string{"pause", "crash"}, verbs, "a lone server cannot be cut off from others")
+
+	task := n.Place().Turn.Text
+	do(t, n, protocol.Intent{Type: "solve", Animate: true}, protocol.Intent{Type: "stop"}, protocol.Intent{Type: "again"})
+	assert.Equal(t, task, n.View().Solved)
+	assert.Contains(t, n.Do(protocol.Intent{Type: "solve"}).Error, "not the learner's turn")
+
+	do(t, n, previous, next)
+	assert.Empty(t, n.View().Solved, "the task was skipped this time")
+}

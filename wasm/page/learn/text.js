@@ -198,7 +198,7 @@ export class LearnText {
     const hint = !turn.hinted && button("Hint", () => this.services.act({ type: "hint" }), { class: "link", id: "turn-hint" });
     return [
       el("p", { class: "lead" }, el("span", { class: "k" }, "Your turn"), ...withNames(turn.text, state, lesson.names)),
-      el("p", {}, howToAct(turn, state), " ", hint),
+      el("p", {}, el("span", { class: "how" }, howToAct(turn, state)), " ", hint),
     ];
   }
 }

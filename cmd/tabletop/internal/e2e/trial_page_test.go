@@ -216,7 +216,9 @@ func TestKnobsAndCuresFit(t *testing.T) {
 			for _, size := range [][2]int64{{1280, 720}, {1024, 768}, {1920, 1080}, {390, 844}, {844, 390}} {
 				p.run(chromedp.EmulateViewport(size[0], size[1]))
 				require.Empty(t, p.do(intent))
-				p.holds(trialIsCut + `.length === 0`)
+				var cut []string
+				p.run(chromedp.Evaluate(`tabletopHost.frames.shown().then(() => `+trialIsCut+`)`, &cut, awaited))
+				assert.Empty(t, cut, "%s, %s at %v", sc.ID, intent, size)
 			}
 		}
 	}
