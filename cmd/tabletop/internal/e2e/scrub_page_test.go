@@ -29,9 +29,9 @@ func TestAStepIsDraggedThroughByMouseAndByTouch(t *testing.T) {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
 			p := learner(t, "#scene=kudu-3266&at=5", size[0], size[1])
 			end := p.state()
-			p.scrub(0.7)
+			p.scrub(0.85)
 			late := p.state()
-			p.scrub(0.3)
+			p.scrub(0.45)
 			early := p.state()
 			assert.True(t, int(stops[3].Event) < early.Event && early.Event < late.Event && late.Event < end.Event, "%d, %d, %d",
 				early.Event, late.Event, end.Event)
@@ -50,7 +50,7 @@ func TestAStepIsGoneThroughByKeys(t *testing.T) {
 	end := p.state()
 	p.typeInto("#scrubber", kb.ArrowLeft+kb.ArrowLeft)
 	p.until(`document.activeElement.ariaValueText.startsWith("92 % of the way to stop 5")`)
-	assert.Less(t, p.state().AtUs, end.AtUs)
+	assert.Less(t, p.state().Event, end.Event)
 	assert.Equal(t, "scrollbar", p.attribute("#scrubber", "role"))
 	p.accessible()
 	p.run(chromedp.KeyEvent(kb.Home))

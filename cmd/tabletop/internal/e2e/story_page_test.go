@@ -102,7 +102,7 @@ func TestStepDuringMotionFinishesItAndStays(t *testing.T) {
 	p := learner(t, "#scene=kudu-3266", 1280, 720)
 	p.withMotion()
 	// Freeze the clock, so that no animation ends by itself.
-	p.run(chromedp.Evaluate(`{ const now = Date.now(); Date.prototype.getTime = () => now; }`, nil))
+	p.run(chromedp.Evaluate(`{ const now = performance.now(); performance.now = () => now; }`, nil))
 	for _, step := range []func(){
 		func() { p.press("#step") },
 		func() { p.run(chromedp.KeyEvent(kb.ArrowRight)) },

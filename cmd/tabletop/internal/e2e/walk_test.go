@@ -67,7 +67,7 @@ func walk(t *testing.T, browser context.Context, base string) {
 	p.click(`button[aria-label="Play"]`)
 	p.until(`tabletop.state().step === 1 && !tabletop.state().playing`)
 	// Freeze the clock, so that the run cannot stop before the click.
-	p.run(chromedp.Evaluate(`{ const now = Date.now(); Date.prototype.getTime = () => now; }`, nil))
+	p.run(chromedp.Evaluate(`{ const now = performance.now(); performance.now = () => now; }`, nil))
 	p.click(`button[aria-label="Play"]`)
 	p.until(`tabletop.state().playing`)
 	p.click(`button[aria-label="Stop"]`)
