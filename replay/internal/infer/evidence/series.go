@@ -66,6 +66,9 @@ func (s Series) Lines() (all []logfile.Ref) {
 // and the first line of each kind of warning.
 func (s Series) Telling() []logfile.Ref {
 	const few = 10
+	if len(s) == 0 {
+		return nil
+	}
 	all, seen := []logfile.Ref{s.Longest().Ref}, map[uint16]bool{}
 	for i, f := range s {
 		if i < few || !seen[f.Statement.Warning] {
