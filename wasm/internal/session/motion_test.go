@@ -12,6 +12,7 @@ import (
 
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 )
@@ -169,4 +170,32 @@ func TestRewindingAndPlayingAgainShowTheSameFrames(t *testing.T) {
 	}
 	s.Tick(0)
 	assert.False(t, s.Tick(filmMicros), "a rewound step draws no frames")
+}
+
+func TestAPhoneShowsEveryNodeAndSubject(t *testing.T) {
+	drawn := func(s *Session, stage draw.Point) (subjects []string) {
+		s.Display.Arrange(stage, draw.Rect{})
+		m, layout, _ := s.Display.OnStage()
+		for _, place := range layout.Places {
+			subjects = append(subjects, s.Trace().Node(place.Node).Name)
+		}
+		for _, mark := range m.Marked(layout) {
+			if !mark.Told {
+				subjects = append(subjects, view.SubjectText(s.Trace(), mark.Subject))
+			}
+		}
+		return subjects
+	}
+	for _, id := range scenes.CorePath() {
+		s := learning(t, id)
+		for i, stop := range s.run.Data().Stops {
+			do(t, s, protocol.Intent{Type: "seek", Step: new(i + 1), ByPosition: true})
+			phone := draw.Point{X: 390, Y: 432} // This is the stage in a window of 390×664.
+			followsQuestion := i > 0 && s.run.Data().Stops[i-1].Question != nil
+			if stop.Question != nil || stop.Turn != nil || followsQuestion {
+				phone.Y = 387
+			}
+			assert.Subset(t, drawn(s, phone), drawn(s, draw.Point{X: 1280, Y: 468}), "%s, stop %d", id, i+1)
+		}
+	}
 }

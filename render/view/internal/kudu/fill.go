@@ -85,7 +85,7 @@ func (s *shelf) fill(area draw.Rect, collect func()) {
 	}
 	bottom = bottom[:min(len(bottom), max(room-min(1, len(top)), 0))]
 	if left := room - len(bottom); len(top) > left {
-		top = top[:left]
+		top = s.mostNeeded(top, left)
 		last := top[left-1]
 		last[len(last)-1].Words += "…"
 	}
@@ -108,6 +108,18 @@ func (s *shelf) fill(area draw.Rect, collect func()) {
 	if s.placeholder != "" && len(s.top) == 0 && free.Dy() >= placeholderLine {
 		s.writeCentred(draw.Box(free.Min.X+2, free.Min.Y, free.Dx()-4, free.Dy()), s.placeholder, s.placeholderInk)
 	}
+}
+
+// mostNeeded shortens a list of lines to a length. It drops the last lines, but first those that the stop does not
+// point at.
+func (s *shelf) mostNeeded(lines [][]entry, length int) [][]entry {
+	isSubject := func(e entry) bool { return slices.ContainsFunc(e.subjects, s.Board.About) }
+	for i := len(lines) - 1; i >= 0 && len(lines) > length; i-- {
+		if !slices.ContainsFunc(lines[i], isSubject) {
+			lines = slices.Delete(lines, i, i+1)
+		}
+	}
+	return lines[:length]
 }
 
 // tooWide reports whether an entry is too wide for the disk or memory, so that a lower level of detail must be tried.

@@ -15,6 +15,7 @@ import (
 
 const (
 	inboxRow     = 26
+	lowInboxRow  = 19
 	inboxPadding = 8
 	inboxRadius  = 8
 	// mostInboxRows is how many messages an open inbox lists. A last row stands for any others.
@@ -39,21 +40,26 @@ func (k *Picture) drawOpenInbox(n *viewmodel.Node) bool {
 	for _, row := range rows {
 		width = max(width, paint.Measure(rowStyle, row)+2*inboxPadding)
 	}
-	size := draw.Point{X: paint.Ceil(width) + 2*inboxPadding, Y: float32(len(rows)+1)*inboxRow + inboxPadding}
+	width = paint.Ceil(width)
 	master := k.Layout.Master(n.ID).Box
-	box := draw.Box(master.Max.X+10, master.Min.Y, size.X, size.Y)
-	if k.Layout.Upright {
-		box = draw.Box(master.Min.X, master.Max.Y+10, size.X, size.Y)
+	corner, columns, pitch := draw.Point{X: master.Max.X + 10, Y: master.Min.Y}, 1, float32(inboxRow)
+	if k.Layout.Upright { // Between the masters and the client there is more width than height.
+		corner, columns, pitch = draw.Point{X: master.Min.X, Y: master.Max.Y + 5}, 2, lowInboxRow
 	}
+	lines := 1 + (len(rows)+columns-1)/columns
+	size := draw.Point{X: float32(columns)*(width+inboxPadding) + inboxPadding, Y: float32(lines)*pitch + inboxPadding}
+	box := draw.Box(k.pen.Within(corner.X, size.X), corner.Y, size.X, size.Y)
 	if !k.pen.Free(box) {
 		return false
 	}
-
+	cell := func(column, line int) draw.Rect {
+		at := box.Min.Add(inboxPadding+float32(column)*(width+inboxPadding), float32(line)*pitch+2)
+		return draw.Box(at.X, at.Y, width, pitch-3)
+	}
 	k.pen.List.Rect(box, inboxRadius, draw.Style{Fill: draw.Solid(draw.Background)})
-	line := draw.Box(box.Min.X+inboxPadding, box.Min.Y+2, size.X-2*inboxPadding, inboxRow-3)
-	k.pen.Write(line, titleStyle, title)
+	k.pen.Write(cell(0, 0), titleStyle, title)
 	for i, row := range rows {
-		line = draw.Box(line.Min.X, box.Min.Y+float32(i+1)*inboxRow+2, line.Dx(), line.Dy())
+		line := cell(i%columns, 1+i/columns)
 		k.pen.List.Rect(line, 4, draw.Style{Fill: draw.Fade(draw.Muted, 0.15)})
 		k.pen.Write(draw.Box(line.Min.X+inboxPadding, line.Min.Y, line.Dx()-inboxPadding, line.Dy()), rowStyle, row)
 	}

@@ -91,13 +91,20 @@ func (k *Picture) Paint() {
 	k.annotateServers()
 	k.drawCopies()
 	highlight.DrawChips(k.Frame, k.Board)
+	// A label at rest takes its place before the unread messages do, while one that moves passes over them.
+	labelsMove := k.Frame.Playback != nil
+	if labelsMove {
+		k.drawUnreadOfMasters()
+	}
 	k.traffic.DrawMessages()
 	if k.placesMessagesFirst() && !k.Frame.Finding() {
 		for i := range k.Layout.Masters {
 			k.annotateShelves(&k.Layout.Masters[i])
 		}
 	}
-	k.drawUnreadOfMasters()
+	if !labelsMove {
+		k.drawUnreadOfMasters()
+	}
 	k.labelWalls()
 	k.registerInboxes()
 	flows.DrawLabels(k.Board)

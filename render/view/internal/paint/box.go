@@ -108,3 +108,8 @@ func Union(a, b draw.Rect) draw.Rect {
 func Around(at draw.Point, width, height float32) draw.Rect {
 	return draw.Box(at.X-width/2, at.Y-height/2, width, height)
 }
+
+// Nearest returns the point of a box that is nearest to another point.
+func Nearest(r draw.Rect, to draw.Point) draw.Point {
+	return draw.Point{X: max(r.Min.X, min(to.X, r.Max.X)), Y: max(r.Min.Y, min(to.Y, r.Max.Y))}
+}

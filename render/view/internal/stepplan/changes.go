@@ -50,7 +50,7 @@ func (p *planner) findChanges() (ofSubjects [][]trace.EventID) {
 		switch e := &p.trace.Events[id]; {
 		case e.Kind == trace.Receive, e.Kind == trace.Drop:
 			p.ends[e.Cause] = id
-		case e.Kind == trace.Elected && p.From.At > 0: // The elections of the first step only set the scene.
+		case e.Kind == trace.Elected && p.isLandmark(e):
 			elections = append(elections, id)
 		case isFault(e.Kind):
 			faults = p.withFault(faults, id)
@@ -71,6 +71,14 @@ func (p *planner) findChanges() (ofSubjects [][]trace.EventID) {
 		ofSubjects = append(ofSubjects, p.visible(s, latest(candidates[i], mostCompared)))
 	}
 	return ofSubjects
+}
+
+// isLandmark reports whether an election gets time of its own. Those of the first step only set the scene, and that of
+// a tablet matters only if the stop is about the tablet servers.
+func (p *planner) isLandmark(elected *trace.Event) bool {
+	isOfServer := func(s query.Subject) bool { return s.Node != 0 && p.trace.Node(s.Node).Kind == trace.TabletServer }
+	isAboutServers := p.Focus.Diagram == query.TabletsDiagram || slices.ContainsFunc(p.Focus.Subjects, isOfServer)
+	return p.From.At > 0 && (elected.Group == p.Group || isAboutServers)
 }
 
 // faultEffects returns the faults that can be seen. If they are too many, it leaves out the nodes that end the step as

@@ -81,7 +81,7 @@ func (p *planner) effectOf(s span) effect {
 		if setter == trace.NoEvent || !after.Cut(item).SaysMoreThan(before.Cut(item)) {
 			continue
 		}
-		value := after.Cut(item).Without(before.Cut(item)).Without(moved)
+		value := after.Cut(item).NewSince(before.Cut(item)).Without(moved)
 		from, found := p.origin(setter, item, before)
 		// On a master's disk, an applied entry turns into its table where it is.
 		staysInPlace := from.Kind == query.EntrySubject && item.Shelf == trace.Disk && after.Where(from).Empty()

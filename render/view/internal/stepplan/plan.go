@@ -159,7 +159,7 @@ func (p Plan) Micros() (sum int64) {
 
 // hurry shortens a step that is too long even with only its direct causes, as far as the eye can still follow.
 func (p Plan) hurry(readingMicros int64) {
-	const leastPercent = 70
+	const leastPercent = 80
 	percent := max(leastPercent, 100*longestMicros/p.Micros())
 	if percent >= 100 || p.Micros()*percent/100 <= readingMicros {
 		return

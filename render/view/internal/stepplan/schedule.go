@@ -26,6 +26,9 @@ const (
 // longGap is the trace time between two events from which on the viewer should notice that time passes.
 const longGap trace.Time = 200_000
 
+// noticeable is the least part of its path for which a message is worth moving.
+const noticeable = 0.2
+
 // scheduler lays out the phases of a step, from its beginning to its end.
 type scheduler struct {
 	*planner
@@ -64,9 +67,6 @@ func (p *planner) schedule(distance int) Plan {
 	}
 	s.close()
 	s.shortenWaits()
-	if p.ReadingMicros == 0 && len(tasks) > 0 { // The stop's caption stays, but the viewer begins to read it first.
-		s.plan[hold].Micros += holdMicros
-	}
 	s.plan[hold].Micros += max(0, p.ReadingMicros-s.plan.Micros())
 	return s.plan
 }
@@ -149,8 +149,9 @@ func (s *scheduler) open() (hold int) {
 	}
 	s.add(Phase{Kind: Open, Micros: fadeMicros, To: s.now, Withheld: withheld})
 	hold = len(s.plan)
-	// The viewer reads about half of the sentence before anything moves.
-	s.add(Phase{Kind: Hold, Micros: max(holdMicros, s.ReadingMicros/2-fadeMicros), To: s.now, Withheld: withheld})
+	// The viewer begins to read before anything moves. After a longer pause they would press Step again.
+	reading := max(holdMicros, min(s.ReadingMicros/2-fadeMicros, 2*holdMicros))
+	s.add(Phase{Kind: Hold, Micros: reading, To: s.now, Withheld: withheld})
 	for _, motion := range placements {
 		s.add(Phase{Kind: Change, Micros: placeMicros, To: s.now, Motion: motion, Withheld: withheld})
 		withheld = withheld.Without(motion.Values())
@@ -191,7 +192,7 @@ func (s *scheduler) underWay(at trace.Time) map[*message]float32 {
 	targets := map[*message]float32{}
 	for _, m := range s.played {
 		arrival := s.trace.Arrival(m.send)
-		if m.send > s.now.Event || arrival <= s.now.Event || s.progress[m] == 1 {
+		if m.send > s.now.Event || arrival <= s.now.Event || s.progress[m] >= s.destination(m) {
 			continue
 		}
 		sent := s.trace.TimeOf(m.send)
@@ -203,11 +204,20 @@ func (s *scheduler) underWay(at trace.Time) map[*message]float32 {
 	return targets
 }
 
+// destination returns how far a message travels. If it is still unread at the stop, it goes only to where that picture
+// has it, or it would have to jump back.
+func (s *scheduler) destination(m *message) float32 {
+	if rest, stays := s.To.message(m.send); stays && m.end == never && rest > noticeable {
+		return rest
+	}
+	return 1
+}
+
 // deliver lets a message travel to its receiver. Those that are not far behind travel with it, and wait there to be
 // read in their true order.
 func (s *scheduler) deliver(m *message) {
 	const notFarBehind = 0.3
-	if s.progress[m] == 1 {
+	if s.progress[m] >= s.destination(m) {
 		return
 	}
 	to := s.justBefore(m.arrival)
@@ -221,10 +231,10 @@ func (s *scheduler) deliver(m *message) {
 	targets := s.underWay(to.At)
 	for other, progress := range targets {
 		if progress >= notFarBehind && other.arrival != never {
-			targets[other] = 1
+			targets[other] = s.destination(other)
 		}
 	}
-	targets[m] = 1
+	targets[m] = s.destination(m)
 	if to.At-s.now.At < longGap { // Nothing else may change while the viewer follows the message.
 		to.Event = s.now.Event
 	}
@@ -273,11 +283,13 @@ func (s *scheduler) change(x effect) {
 		s.skipTo(s.justBefore(x.first))
 	}
 	s.add(phase)
+	if kind := s.trace.Events[x.first].Kind; kind == trace.Crash || kind == trace.Pause { // The node may soon be back.
+		s.add(Phase{Kind: Hold, Micros: holdMicros, To: s.now})
+	}
 }
 
 // close takes the messages that are still travelling to where the stop's picture has them, and ends in that picture.
 func (s *scheduler) close() {
-	const noticeable = 0.2
 	if s.now.Event < s.To.Event {
 		s.waitFor(s.To.Event)
 	}
@@ -296,7 +308,7 @@ func (s *scheduler) close() {
 	}
 	phase := Phase{Kind: Close, Micros: fadeMicros, To: s.To.Position, Motion: motion}
 	if len(motion.Transfers) > 0 {
-		phase.Micros = travelMicros
+		phase.Micros = unpackMicros
 	}
 	s.add(phase)
 }

@@ -39,7 +39,7 @@ func callout(p *paint.Pen, at, within draw.Rect, words string) {
 				box, lines = narrow, wrapped
 			}
 		}
-		if from, to := nearest(box, paint.Centre(at)), nearest(at, paint.Centre(box)); clearBetween(p, from, to) {
+		if from, to := paint.Nearest(box, paint.Centre(at)), paint.Nearest(at, paint.Centre(box)); clearBetween(p, from, to) {
 			p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeChip}, from, to)
 		}
 	}
@@ -98,7 +98,7 @@ func beside(p *paint.Pen, at, within draw.Rect, size draw.Point) draw.Rect {
 			if p.Crossed(box) {
 				cost += onLine
 			}
-			if cost < least && !clearBetween(p, nearest(box, middle), nearest(at, centre)) {
+			if cost < least && !clearBetween(p, paint.Nearest(box, middle), paint.Nearest(at, centre)) {
 				cost += outside
 			}
 			if cost < least {
@@ -119,10 +119,6 @@ func clearBetween(p *paint.Pen, from, to draw.Point) bool {
 		}
 	}
 	return true
-}
-
-func nearest(r draw.Rect, to draw.Point) draw.Point {
-	return draw.Point{X: max(r.Min.X, min(to.X, r.Max.X)), Y: max(r.Min.Y, min(to.Y, r.Max.Y))}
 }
 
 // DrawChips draws chips, which are short framed texts, as close to the box near as there is free space. It returns

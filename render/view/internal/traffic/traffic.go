@@ -178,6 +178,9 @@ func (t *Painter) drawPayload(trip *route.Trip) bool {
 			return false
 		}
 		p.Take(box)
+	case f.Playback != nil && t.endsAtCrashedNode(trip):
+		// Lost halfway, it would suggest a fault of the network.
+		box = label.around(p, label.along(trip.Done))
 	case (f.Lost(trip.Message) || trip.Blocked) && trip.Done > 0.5 && !f.IsSubject(trip.Send):
 		trip.At = label.along(lostAt(trip))
 		p.List.Circle(trip.At, 13, draw.Style{Fill: draw.Solid(draw.Background)})
@@ -214,6 +217,11 @@ func (t *Painter) drawCount(label draw.Rect, count int) {
 	box := Label{Size: draw.Point{X: paint.Measure(style, words) + 12, Y: paint.LineHeight}}.around(p, at)
 	p.List.Rect(box, 5, draw.Style{Fill: draw.Solid(draw.Text)})
 	p.Write(box, style, words)
+}
+
+func (t *Painter) endsAtCrashedNode(trip *route.Trip) bool {
+	receiver := t.Frame.Node(trip.Event.Peer)
+	return receiver != nil && receiver.Process == trace.Crashed && !trip.Blocked
 }
 
 func (t *Painter) coversState(box draw.Rect) bool {

@@ -134,6 +134,18 @@ func (c Cutout) Without(other Cutout) Cutout {
 	return slices.DeleteFunc(slices.Clone(c), func(s shape) bool { return slices.ContainsFunc(other, s.equal) })
 }
 
+// NewSince returns the shapes that an earlier cutout lacks, and the fills behind their texts. A light text could not be
+// read without its fill.
+func (c Cutout) NewSince(earlier Cutout) Cutout {
+	added := c.Without(earlier)
+	return slices.DeleteFunc(slices.Clone(c), func(s shape) bool {
+		needsIt := func(a shape) bool {
+			return a.equal(s) || a.op.Kind == draw.TextOp && s.op.Style.Fill.Opacity > 0 && s.bounds().Contains(a.op.At)
+		}
+		return !slices.ContainsFunc(added, needsIt)
+	})
+}
+
 // SaysMoreThan reports whether the cutout has a text that another lacks. It tells a new value from one that has only
 // moved or changed its style.
 func (c Cutout) SaysMoreThan(other Cutout) bool {

@@ -144,12 +144,15 @@ func (t *Transition) drawTransfer(l *draw.List, x Transfer, part float32) {
 		return
 	}
 	from, to := paint.Centre(source), paint.Centre(target)
+	if x.From.Kind == query.NodeSubject { // From its middle, the value would seem to come out of what is drawn there.
+		from = paint.Nearest(source, to)
+	}
 	at := paint.Between(from, to, Eased(within(part, 0, landed)))
 	opacity := within(part, 0, lifted)
 	emphasis := opacity - within(part, landed, 1)
 	ink := draw.Fade(draw.Text, emphasis)
 	if !source.Contains(at) && x.From.Kind != query.MessageSubject { // A message's arrow shows the way already.
-		edge := draw.Point{X: max(source.Min.X, min(at.X, source.Max.X)), Y: max(source.Min.Y, min(at.Y, source.Max.Y))}
+		edge := paint.Nearest(source, at)
 		l.Polyline(draw.Style{Stroke: ink, Width: paint.StrokeChip * scale}, edge, at)
 		l.Circle(edge, 3*scale, draw.Style{Fill: ink})
 	}

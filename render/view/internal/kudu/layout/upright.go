@@ -29,7 +29,7 @@ func (l *Layout) upright(r Request) {
 		beside := func(rows int) float32 {
 			return area.Dy() - clients - ballotStrip - matrixHeadings - leastRow*float32(rows)
 		}
-		height = max(lowest, min(roomy, beside(2)), min(highest, beside(min(r.Servers, 5))))
+		height = max(lowest, min(roomy, beside(3)), min(highest, beside(min(r.Servers, 5))))
 		height = max(min(height, ample), height-float32(r.Servers)*(labelledRow-leastRow))
 	case len(r.Clients) == 0:
 		area.Min.Y += (area.Dy() - height - 2*ballotStrip) / 2
@@ -48,8 +48,18 @@ func (l *Layout) upright(r Request) {
 		left = area.Min.X + 104
 	}
 	l.Space = between(area.Min.X, below.Min.Y, left, area.Max.Y-clients)
-	l.Matrix = between(left, below.Min.Y+ballotStrip, area.Max.X, area.Max.Y-clients)
+	l.serversBesideSpace(r, area)
 	l.clientsBelowServers(r, area)
+}
+
+// serversBesideSpace puts the tablet servers to the right of the free space. They take some of the strip below the
+// masters if each then gets a row of its own.
+func (l *Layout) serversBesideSpace(r Request, area draw.Rect) {
+	strip := l.Space.Dy() - matrixHeadings - leastRow*float32(r.Servers)
+	if strip < 0 || strip > ballotStrip {
+		strip = ballotStrip
+	}
+	l.Matrix = between(l.Space.Max.X, l.Space.Min.Y+strip, area.Max.X, l.Space.Max.Y)
 }
 
 func (l *Layout) clientsBelowServers(r Request, area draw.Rect) {

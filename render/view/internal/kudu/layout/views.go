@@ -69,7 +69,7 @@ func (l *Layout) catalogBesideServers(r Request) {
 	if l.Upright {
 		box = between(area.Min.X, area.Min.Y, area.Max.X, area.Min.Y+uprightHeight)
 		l.Space = between(area.Min.X, box.Max.Y, area.Min.X+0.3*area.Dx(), area.Max.Y-clients)
-		l.Matrix = between(l.Space.Max.X, box.Max.Y+ballotStrip, area.Max.X, area.Max.Y-clients)
+		l.serversBesideSpace(r, area)
 		l.clientsBelowServers(r, area)
 	} else {
 		box = between(area.Min.X, area.Min.Y, area.Min.X+max(172, 0.27*area.Dx()), area.Max.Y)
