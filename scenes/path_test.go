@@ -20,8 +20,13 @@ func TestTheCorePathHasAllFourTickets(t *testing.T) {
 }
 
 func TestAQuestionComesOneStepBeforeItsAnswer(t *testing.T) {
-	// At these released questions, one step of the mechanism that leads to the answer has a stop of its own.
-	stopsBetween := map[string]int{"When is the client told OK?": 1, "The network is about to heal. What becomes of drafts?": 1}
+	// At these released questions, the steps of the mechanism that leads to the answer have stops of their own.
+	stopsBetween := map[string]int{
+		"When is the client told OK?":                                               1,
+		"The network is about to heal. What becomes of drafts?":                     1,
+		"A will crash, and E will campaign. Can x = 1 still be lost?":               1,
+		"The shop wants to store order 8. Which server should it send that row to?": 2,
+	}
 	for _, s := range simulations() {
 		if s.Unlisted || s.IsDrill() {
 			continue
