@@ -149,7 +149,7 @@ func viewSteps() (all []string) {
 		placed   = "route grouplayout kudu/matrix kudu/layout "
 		worded   = "machinetext eventtext frametext statetext "
 		painting = "canvas nodeicon annotation subject nodestate payload finding traffic highlight ringclient group coordinator ringreplicas lanes timeline kudu sequence "
-		moving = "transition stepplan"
+		moving   = "transition stepplan"
 	)
 	for name := range strings.FieldsSeq(tools + shown + placed + worded + painting + moving) {
 		all = append(all, "render/view/internal/"+name)
