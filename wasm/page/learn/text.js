@@ -4,7 +4,6 @@ import { button, element } from "../lib/controls.js";
 import { el, fill, setText, withLinks } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
-import { currentLayout } from "../lib/look.js";
 import { lessonLink } from "../open/taught.js";
 import { wakingWords } from "../race/waking.js";
 import { screens, showsRun } from "../screens/table.js";
@@ -40,16 +39,6 @@ function howToAct({ drag, nodes, hinted }, state) {
   if (drag) return "Drag along the dotted line.";
   const names = state.nodes.filter(({ id }) => nodes.includes(id)).map(({ name }) => name);
   return names.length ? `Click ${names.join(" or ")}.` : "Skip makes the move for you.";
-}
-
-/**
- * Turns Step into a small link while the learner has a move to make. A speaker's Step stays as it is.
- * @param {boolean} hasMove
- */
-function offerToSkip(hasMove) {
-  const skips = hasMove && currentLayout() !== "present";
-  element("step").classList.toggle("skips", skips);
-  setText(element("step-name"), skips ? "Skip" : "Step");
 }
 
 export class LearnText {
@@ -93,7 +82,6 @@ export class LearnText {
     this.scene = state.scene;
     if (!learning()) {
       this.shown = "";
-      offerToSkip(false);
       return;
     }
     // For logs, space for quoted lines is reserved at every stop. Simulations rarely quote lines, so they get that
@@ -186,7 +174,6 @@ export class LearnText {
     if (box.hidden !== silent) this.overflow.changed();
     box.hidden = silent;
     element("text").classList.toggle("asks", !silent);
-    offerToSkip(!silent && (!!turn || !!box.querySelector(".answer")));
   }
 
   /**
@@ -198,7 +185,7 @@ export class LearnText {
     const hint = !turn.hinted && button("Hint", () => this.services.act({ type: "hint" }), { class: "link", id: "turn-hint" });
     return [
       el("p", { class: "lead" }, el("span", { class: "k" }, "Your turn"), ...withNames(turn.text, state, lesson.names)),
-      el("p", {}, el("span", { class: "how" }, howToAct(turn, state)), " ", hint),
+      el("p", {}, el("span", { class: "how" }, howToAct(turn, state)), " ", hint, " ", this.quiz.skipLink()),
     ];
   }
 }

@@ -102,11 +102,16 @@ export class Quiz {
       if (!this.hasTask) this.act({ type: "next" });
     };
     return [
-      el("p", { class: "lead", id }, ...this.set(q.text)),
-      el("fieldset", { "aria-labelledby": id, "aria-live": "off" },
+      el("p", { class: "lead", id }, ...this.set(q.text), " ", !this.hasTask && this.skipLink()),
+      el("fieldset", { "aria-label": q.text, "aria-live": "off" },
         ...q.options.map((o, i) => el("button", { type: "button", class: "answer", "data-key": `${id}-${i}`,
           "aria-pressed": String(this.guesses[q.stop] === i), onclick: () => choose(i) }, ...this.set(o.text)))),
     ];
+  }
+
+  // skipLink goes on without an answer or a move.
+  skipLink() {
+    return el("button", { type: "button", class: "link skips", onclick: () => this.act({ type: "next" }) }, "Skip");
   }
 
   enter(event) {

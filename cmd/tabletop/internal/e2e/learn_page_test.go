@@ -182,7 +182,7 @@ func TestTheLearnerCausesTheFailureAndTriesACure(t *testing.T) {
 	p.verb("A", "pause")
 	p.until(fmt.Sprintf(`tabletop.state().step === 4 && tabletop.state().trace_hash === %q`, hash))
 	p.sees("#solved", "You solved the task")
-	p.sees("#step", "Skip")
+	p.sees("#ask .skips", "Skip")
 	p.accessible()
 	p.press(`#ask .answer:nth-of-type(2)`)
 	p.sees("#ask strong.bad", "✗ You expected")

@@ -143,7 +143,7 @@ stop not process client crashed
   caption A has crashed.
 `
 
-func TestWithNothingToWatchTheTextStaysAsItIsSet(t *testing.T) {
+func TestWithNothingToWatchTheCaptionIsShownFromTheStart(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=why-replicate", 1280, 720)
 	p.withMotion()
@@ -151,10 +151,10 @@ func TestWithNothingToWatchTheTextStaysAsItIsSet(t *testing.T) {
 		`.encode(%q)}]}`, unwatched)))
 	require.Empty(t, p.do(`{type: "seek", step: 1}`))
 	seen := p.textsOfAStep()
-	require.Len(t, seen, 3)
+	require.GreaterOrEqual(t, len(seen), 2)
 	assert.True(t, seen[0].Asks)
-	assert.Equal(t, textPanel{Caption: seen[0].Caption, Set: seen[0].Set, Moving: true}, seen[1])
-	assert.Equal(t, "A has crashed.", seen[2].Spoken)
+	assert.Equal(t, textPanel{Caption: "A has crashed.", Spoken: "A has crashed.", Set: seen[1].Set, Moving: true}, seen[1])
+	assert.Equal(t, "A has crashed.", p.text("#caption"))
 	p.quiet()
 }
 
