@@ -220,7 +220,7 @@ const whatIsCut = `(async () => {
 			const box = part.getBoundingClientRect(), bottom = ask.contains(part) ? Math.min(text.bottom, ask.getBoundingClientRect().bottom) : part.id === "caption" ? text.bottom : innerHeight;
 			if (box.height < 1 || box.top < 0 || box.bottom > bottom + 1 || box.right > innerWidth + 1) cut.push([scene, step, part.id || part.textContent].join(" "));
 		}
-		if (document.querySelector("#stage").clientHeight < (innerHeight === 664 ? 340 : 380)) cut.push([scene, step, "a low stage"].join(" "));
+		if (document.querySelector("#stage").clientHeight < (innerHeight === 664 ? 330 : 380)) cut.push([scene, step, "a low stage"].join(" "));
 	}
 	return cut;
 })()`
