@@ -59,7 +59,9 @@ export class Quiz {
     for (const { stop } of asked) {
       const input = this.box.querySelector(`[data-key="ask-${stop}-${this.guesses[stop]}"]`);
       if (input) input.checked = true;
-      for (const answer of this.box.querySelectorAll(`.answer[data-key^="ask-${stop}-"]`)) answer.setAttribute("aria-pressed", answer === input);
+      for (const answer of this.box.querySelectorAll(`.answer[data-key^="ask-${stop}-"]`)) {
+        answer.setAttribute("aria-pressed", answer === input);
+      }
     }
   }
 

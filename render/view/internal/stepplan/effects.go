@@ -122,7 +122,7 @@ func (p *planner) setter(s span, item query.Subject) trace.EventID {
 	return trace.NoEvent
 }
 
-// origin returns where the value came from that an event gives to an item. It reports false if the trace does not say.
+// origin returns the source of an item's new value, which the event id has set. It reports false if the trace does not say.
 func (p *planner) origin(id trace.EventID, item query.Subject, before *transition.Picture) (query.Subject, bool) {
 	e := &p.trace.Events[id]
 	ifDrawn := func(s query.Subject) (query.Subject, bool) { return s, !before.Where(s).Empty() }

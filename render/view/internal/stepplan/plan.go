@@ -72,7 +72,7 @@ type Phase struct {
 	Micros   int64 // Micros is the duration in wall time.
 	From, To Position
 	Motion   transition.Motion
-	// Withheld is left out of the pictures, until a Change brings it to its place.
+	// Withheld has the replicas that are not drawn yet, because this phase or a later one moves them to their servers.
 	Withheld transition.Cutout
 	legs     []leg
 }
@@ -95,7 +95,7 @@ type planner struct {
 	Step
 	trace    *trace.Trace
 	pictures map[Position]*transition.Picture
-	// ends has, by its send, the event of the step that reads or drops a message.
+	// ends maps a message's send event to the event that reads or drops it, if that happens within the step.
 	ends     map[trace.EventID]trace.EventID
 	messages []*message
 	// changes are those of the subjects. They are played even without the messages that lead to them.
