@@ -25,6 +25,7 @@ type injected struct {
 	kind     report.CauseKind
 	nodes    []string
 	from, to time.Time
+	reason   string // Only a reported error has a reason.
 }
 
 // faultRun is a real cluster's logs and client history, with what was done to it.
@@ -152,7 +153,7 @@ func causesOf(t *testing.T, r report.Report, names map[string]string) (all []inj
 	}
 	for _, k := range faultsOf(r) {
 		for _, s := range k.Spans {
-			f := injected{kind: k.Kind}
+			f := injected{kind: k.Kind, reason: k.Reason}
 			require.NoError(t, f.from.UnmarshalText([]byte(s.From)))
 			require.NoError(t, f.to.UnmarshalText([]byte(s.To)))
 			for _, id := range k.Nodes {
@@ -170,6 +171,12 @@ func causesOf(t *testing.T, r report.Report, names map[string]string) (all []inj
 func (f injected) within(truth injected) bool {
 	return f.kind == truth.kind && f.to.After(truth.from) && f.from.Before(truth.to.Add(truth.to.Sub(truth.from))) &&
 		!slices.ContainsFunc(f.nodes, func(n string) bool { return !slices.Contains(truth.nodes, n) })
+}
+
+// isRefusedDuring reports whether a reported cause is a refused connection at a time when another node really was down.
+func (f injected) isRefusedDuring(truth injected) bool {
+	otherIsDown := (truth.kind == report.CauseShutdown || truth.kind == report.CauseCrash) && !slices.Equal(f.nodes, truth.nodes)
+	return f.reason == "connection refused" && otherIsDown && f.from.After(truth.from) && f.from.Before(truth.to)
 }
 
 func (f injected) String() string {
@@ -234,7 +241,8 @@ func TestAPartOfARecordingNeverContradictsItsTruth(t *testing.T) {
 			m, _ := readPart(t, files)
 			requireSoundIncidents(t, m.Report)
 			for _, f := range causesOf(t, m.Report, names) {
-				if f.kind != report.CauseUnknown && !slices.ContainsFunc(c.faults, f.within) {
+				isTrue := slices.ContainsFunc(c.faults, f.within) || slices.ContainsFunc(c.faults, f.isRefusedDuring)
+				if f.kind != report.CauseUnknown && !isTrue {
 					t.Errorf("%s, seed %d, %s: %v, but done was %v", c.name, seed, how, f, c.faults)
 				}
 			}

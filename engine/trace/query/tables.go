@@ -97,6 +97,8 @@ func (t *Tablets) Tables() []*TableHistory {
 	}
 	for _, table := range t.tables {
 		table.count()
+		// A line can name a tablet without showing any of its replicas.
+		table.Tablets = slices.DeleteFunc(table.Tablets, func(h *TabletHistory) bool { return len(h.Statuses) == 0 })
 	}
 	t.tables = slices.DeleteFunc(t.tables, func(h *TableHistory) bool { return h.Size == 0 })
 	rank := func(h *TableHistory) int {

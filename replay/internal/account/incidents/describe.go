@@ -19,7 +19,7 @@ import (
 // describe fills in an incident's headline and the other claims that a report makes about it.
 func (c *cluster) describe(n *Incident) {
 	slices.Sort(n.Findings)
-	n.backdate()
+	c.backdate(n)
 	if n.Cause.Kind == claim.Unrecognised {
 		c.standInForCause(n)
 	}

@@ -111,6 +111,11 @@ func (c *cluster) planned(e effect) *Incident {
 		if !f.Claim.Span().Overlaps(e.From-startSlack, e.From+startSlack) {
 			continue
 		}
+		// A leader without a log may have failed for a reason of its own.
+		isUnseen := func(n roster.NodeIndex) bool { return !c.Nodes[n].HasLines && !slices.Contains(f.Claim.Nodes, n) }
+		if e.ofLeader && slices.ContainsFunc(e.nodes, isUnseen) {
+			continue
+		}
 		return c.addPlanned(f)
 	}
 	return nil
@@ -296,7 +301,7 @@ func (n *Incident) beginningIsEstimated() bool {
 
 // backdate moves an incident's estimated start back to its first loss of a leader, since a cause cannot follow its
 // effect.
-func (n *Incident) backdate() {
+func (c *cluster) backdate(n *Incident) {
 	first := n.From
 	for _, gap := range n.Gaps {
 		first = min(first, gap.From())
@@ -309,7 +314,10 @@ func (n *Incident) backdate() {
 	}
 	f := n.Faults[0]
 	// The fault's own start time is supported by log lines. Leave it unchanged, and move only the incident's start.
-	if f.Cause != report.CauseUnknown || f.Kind == claim.Silent {
+	wroteSince := func(node roster.NodeIndex) bool { return c.Evidence.Wrote(node, corrected.Span{From: first, To: f.From()}) }
+	meansDown := slices.Equal(f.Candidates, claim.Causes{report.CauseCrash, report.CauseShutdown})
+	stillRan := meansDown && slices.ContainsFunc(f.Nodes, wroteSince)
+	if f.Cause != report.CauseUnknown || f.Kind == claim.Silent || stillRan {
 		n.From = first
 		return
 	}

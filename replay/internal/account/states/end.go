@@ -216,6 +216,9 @@ func (c *cluster) noneLeads() bool {
 	if running && c.Evidence.AnyOmits(voters.all[0], since) { // The missing lines may contain an election.
 		return false
 	}
+	if running && last != nil && c.hasNamedSuccessor(last) {
+		return false
+	}
 	// One side of a split cluster may have lost its leader while the other side still has one.
 	if running && c.wasSplit() {
 		return false

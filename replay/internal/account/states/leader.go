@@ -212,6 +212,12 @@ func (c *cluster) ofMinority(gap *leadership.Gap) bool {
 	return gap.Kind == claim.KnewNoLeader && len(gap.Nodes) > 0 && !slices.ContainsFunc(gap.Nodes, reaches)
 }
 
+// hasNamedSuccessor reports whether a leader has since named another node as its leader. Logs that begin late may show
+// neither its step-down nor the election.
+func (c *cluster) hasNamedSuccessor(l *election.Leadership) bool {
+	return c.group.Follows.After(l.From+threshold.TooLate).Find(func(f *timeline.Fact) bool { return f.Node == l.Node }) != nil
+}
+
 // stillLeads reports whether a leader is known to still lead when the logs end. It is not enough that no line says
 // otherwise: the log of the leader or of a follower must be complete enough to have shown a change.
 func (c *cluster) stillLeads(l *election.Leadership) bool {
@@ -230,6 +236,9 @@ func (c *cluster) stillLeads(l *election.Leadership) bool {
 	}
 	laterTerm := func(f *timeline.Fact) bool { return l.Term > 0 && timeline.OwnTerm(f) > l.Term }
 	if !c.Evidence.Covers(l.Node, c.end) && c.group.Raft.From(l.From).Find(laterTerm) != nil {
+		return false
+	}
+	if c.hasNamedSuccessor(l) {
 		return false
 	}
 	if c.holdsToEnd(l.Node, l.From) {

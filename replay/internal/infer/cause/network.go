@@ -156,7 +156,8 @@ func (c *cut) explain() {
 	var links, others []*linkFailure
 	for _, b := range rest {
 		oneWay := b.markedDown() && b.Until.Sub(b.First) > c.Patience(b.From) && c.follows(pairOf(b.Link), b.First)
-		onlyThisLink := oneWay || sideOf(joined, b.From) == sideOf(joined, b.To)
+		connected := sideOf(joined, b.From) == sideOf(joined, b.To) && !c.logBeginsLate(b.From) && !c.logBeginsLate(b.To)
+		onlyThisLink := oneWay || connected
 		switch {
 		case c.proven(b) && onlyThisLink:
 			links = append(links, b)
@@ -174,6 +175,14 @@ func (c *cut) explain() {
 	if len(others) > 0 {
 		c.unknown(others)
 	}
+}
+
+// logBeginsLate reports whether a node's log begins just before the cut, and after those of the others. Its other
+// links may then have failed in the lines that are missing.
+func (c *cut) logBeginsLate(n roster.NodeIndex) bool {
+	before := c.fresh[0].Begun - sameCutWindow
+	_, startIsLogged := c.Start(n, c.at)
+	return c.Node(n).HasLines && !startIsLogged && c.Extent(n).From < before && before < c.First(n)
 }
 
 // silentFollower handles a suspected network cut whose only evidence is timed-out calls to one silent follower. This is
@@ -335,7 +344,7 @@ func (c *cut) proven(b *linkFailure) bool {
 	// A node that refused connections may have been down. Only a log that has its start can rule that out.
 	mayHaveBeenDown := false
 	if b.closedBy != roster.None {
-		_, startIsLogged := c.Start(b.closedBy, b.Until)
+		_, startIsLogged := c.Start(b.closedBy, b.First)
 		mayHaveBeenDown = !startIsLogged
 	}
 	logsComplete := !filtered && !omitted && !mayHaveBeenDown

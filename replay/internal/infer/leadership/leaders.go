@@ -79,13 +79,26 @@ func leaderClaim(r *evidence.Record, l election.Leadership) claim.Claim {
 		own = l.From
 	}
 	if l.Heard {
-		heard = max(own, heard.Add(-longerWait(r, l.Node)))
+		heard = max(own, whileRunning(r, l, heard.Add(-longerWait(r, l.Node))))
 	}
 	if !wrote {
 		return says.Over(claim.Span{From: from, To: claim.Moment{At: heard, Bound: claim.Lower}})
 	}
 	says = says.Over(claim.Span{From: from, To: claim.Moment{At: own, Bound: claim.Lower}})
 	return says.With("heard", claim.If(l.Heard && heard > own, claim.Moment{At: heard, Bound: claim.Lower}))
+}
+
+// whileRunning limits the estimate of when a leader was last heard to the time before its process is known to have ended.
+// The estimate is too late if a follower's log lacks its first campaigns.
+func whileRunning(r *evidence.Record, l election.Leadership, heard corrected.Time) corrected.Time {
+	stop := r.StopBefore(l.Node, heard)
+	if stop == nil || stop.Last < l.From {
+		return heard
+	}
+	if gone, known := stop.Gone(); known {
+		return min(heard, gone)
+	}
+	return heard
 }
 
 // lostByAll reports whether a leader without a log was lost by all its followers, as their later campaigns show. Such a

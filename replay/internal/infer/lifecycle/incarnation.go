@@ -242,6 +242,9 @@ func (l *tracker) wroteBefore(start *timeline.Fact) bool {
 		}
 		return false
 	}
+	if p.Profile.PeerStreams {
+		return start.Raw-p.First > threshold.StartupTime
+	}
 	return p.OfKudu() && start.Raw-p.First > threshold.StartBanner
 }
 

@@ -136,12 +136,13 @@ func whenDue(f *timeline.Fact, due corrected.Time) window {
 //	Thread … stuck at … for <length>
 //	slow fdatasync
 //
-// A slow sync proves a pause only if peers also missed the node.
+// A slow sync proves a pause only if peers also missed the node, and its log shows that it was silent meanwhile.
 func (s *silence) heldUpCalls() sign { return s.ofDelays(s.heldUpCall, text.Stuck, text.SlowDisk) }
 
 func (s *silence) heldUpCall(d delay) sign {
 	found := sign{start: window{lo: d.began, guess: earliest}}
-	if d.Kind == text.Stuck || s.noticed() {
+	silenceIsLogged := s.gap.From >= s.Node(s.node).First
+	if d.Kind == text.Stuck || s.noticed() && silenceIsLogged {
 		found.proof = byLateness
 	}
 	if d.Statement.Reason == text.ReasonQueued { // The pause began just after the node queued the request.
