@@ -92,7 +92,7 @@ func TestLearnShowsOnePictureAndFewControls(t *testing.T) {
 	p.press("#step")
 	p.until(`tabletop.state().step === 1`)
 	p.holds(`[...document.querySelectorAll("button, a, select, input")].filter((e) => e.checkVisibility() && ` +
-		`!e.matches(".skip, [type=radio]")).length <= 8`)
+		`!e.matches(".skip, [type=radio]") && e.textContent !== "Skip").length <= 8`) // Skip is only a link in the task.
 	p.holds(`(r => r.width * r.height >= 0.65 * innerWidth * innerHeight)(document.querySelector("#stage").getBoundingClientRect())`)
 
 	learn := p.state()
