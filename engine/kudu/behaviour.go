@@ -9,6 +9,9 @@ type Behaviour struct {
 	// FollowersAccept has masters that do not lead register tablet servers, note that they live and acknowledge reports
 	// that they do not read (KUDU-1358, 0.10). Without it they answer that they do not lead, and nothing else.
 	FollowersAccept bool
+	// FollowersRead has masters that do not lead keep their map of replicas current from reports, and keep it when they are
+	// elected (KUDU-1353's third proposal; never shipped).
+	FollowersRead bool
 	// FullOnNewLeader has a tablet server send a full report once a master answers that it leads which did not before
 	// (KUDU-1374, 0.10); a thread that follows the leader, when it moves to another master.
 	FullOnNewLeader bool

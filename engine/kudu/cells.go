@@ -76,7 +76,11 @@ func (m *Master) showReported(tablet string) {
 		text = vocab.Version(v).String()
 	}
 	m.record.SetCell(m.id, m.group, trace.Memory, vocab.Reported.Key(m.names.of(tablet)), text)
-	if m.options.Behaviour.ReplicaMap {
+	m.showReplicas(tablet)
+}
+
+func (m *Master) showReplicas(tablet string) {
+	if m.options.Behaviour.ReplicaMap && !m.record.Outline() {
 		m.record.SetCell(m.id, m.group, trace.Memory, vocab.Replicas.Key(m.names.of(tablet)), placement(m.replicas[tablet]).String())
 	}
 }

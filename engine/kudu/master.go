@@ -322,7 +322,10 @@ func (m *Master) loaded() {
 	}
 	m.abort(func(*task) bool { return true })
 	before := m.image
-	m.image, m.replicas = catalog.Load(m.rows), map[string]catalog.Consensus{}
+	m.image = catalog.Load(m.rows)
+	if m.replicas == nil || !m.options.Behaviour.FollowersRead {
+		m.replicas = map[string]catalog.Consensus{}
+	}
 	m.readyTerm = term
 	m.emit(trace.Ready, "ready to serve")
 	m.reshelve(before)

@@ -41,7 +41,7 @@ func (m *Master) explainRead(request *netsim.Message) {
 		raftnode.ReadIndex:      "With read-index, a majority first confirmed that it still leads.",
 		raftnode.ReadClockLease: "With a clock lease, a majority has confirmed recently that it still leads.",
 	}[m.options.Reads]
-	if m.explainDone(request, check) {
+	if m.explainDone(request, check) || m.explainUnfinishedAlter(request) {
 		return
 	}
 	var names []string
@@ -80,6 +80,32 @@ func (m *Master) explainDone(request *netsim.Message, check string) bool {
 		rule += " " + check
 	}
 	m.explainReply(request.Sent, "%s", rule)
+	return true
+}
+
+// explainUnfinishedAlter records why the master has told a polling client that its alter is not done yet. It records
+// nothing and reports false for any other reply.
+func (m *Master) explainUnfinishedAlter(request *netsim.Message) bool {
+	poll, isPoll := request.Body.(alterDone)
+	if !isPoll {
+		return false
+	}
+	table := m.tableID(poll.table)
+	if done, status := m.image.AlterDone(table); done || status != catalog.OK {
+		return false
+	}
+	why := "It has no task that sends the alter, and starts one only when a report shows an older version."
+	for _, k := range m.tasks {
+		if k.Kind != catalog.AlterReplica || k.Table.ID != table {
+			continue
+		}
+		why = "It is still sending the alter to the tablet's leader."
+		if m.tabletLeader(k.Tablet) == "" && !m.options.Behaviour.LeaderFromRows {
+			why = "It cannot send the alter, because no report has told it who leads the tablet."
+			break
+		}
+	}
+	m.explainReply(request.Sent, "%s ends an alter only when each tablet has reported the new version. %s", m.name, why)
 	return true
 }
 

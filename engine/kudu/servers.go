@@ -94,11 +94,14 @@ func (m *Master) heartbeat(in *netsim.Message, h tsHeartbeat, at trace.EventID) 
 	case d != nil && d.instance == 0: // known from disk: whichever process says its name
 		d.instance = h.instance
 	case d == nil || d.instance != h.instance:
-		m.beat(in, heartbeatAnswer{leader: leads, reregister: true, full: leads}, at)
+		m.beat(in, heartbeatAnswer{leader: leads, reregister: true, full: leads || m.options.Behaviour.FollowersRead}, at)
 		return
 	}
 	d.heard, d.replicas = m.process.Local(), h.live
 	m.showServer(h.server, trace.Counted(h.live, "replica"))
+	if !leads && h.report != nil && m.options.Behaviour.FollowersRead {
+		m.learnAsFollower(h.report)
+	}
 	if !leads || h.report == nil {
 		m.beat(in, heartbeatAnswer{leader: leads}, at)
 		return
@@ -168,6 +171,19 @@ func (m *Master) learn(r *catalog.Report) {
 	}
 	if len(r.Tablets) > 0 {
 		m.showRebuilt()
+	}
+}
+
+// learnAsFollower notes the tablets' leaders. A follower has no loaded catalog against which to check the tablets.
+func (m *Master) learnAsFollower(r *catalog.Report) {
+	if m.replicas == nil {
+		m.replicas = map[string]catalog.Consensus{}
+	}
+	for _, t := range r.Tablets {
+		if t.Consensus.Leader != "" && t.Consensus.Term >= m.replicas[t.Tablet].Term {
+			m.replicas[t.Tablet] = t.Consensus
+			m.showReplicas(t.Tablet)
+		}
 	}
 }
 
