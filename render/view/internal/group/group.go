@@ -58,6 +58,7 @@ func (g *Picture) Paint() {
 	g.drawBackground()
 	g.drawMajorities()
 	g.drawWalls()
+	g.drawCutLinks()
 	g.traffic.DrawWays()
 	for i := range g.Frame.Nodes {
 		g.drawNode(&g.Frame.Nodes[i])
@@ -65,7 +66,7 @@ func (g *Picture) Paint() {
 	for i := range g.Frame.Clients {
 		g.drawClient(&g.Frame.Clients[i])
 	}
-	g.traffic.DrawCuts(g.drawPieceOfWall)
+	g.traffic.DrawCuts(g.traffic.DrawBreak)
 	switch {
 	case g.Plan.Brief:
 		g.writeBriefly()

@@ -27,6 +27,9 @@ func (g *Picture) drawWalls() {
 	for _, b := range borders {
 		g.pen.Wall(b.From, b.To)
 	}
+	for _, b := range borders {
+		g.openWall(b)
+	}
 	if len(borders) > 0 && g.Frame.FaultsInferred() {
 		g.labelInferred(borders[0])
 	}
@@ -42,11 +45,30 @@ func (g *Picture) drawWalls() {
 	}
 }
 
-// drawPieceOfWall draws a short wall across a single link that is completely blocked.
-func (g *Picture) drawPieceOfWall(cut route.Cut) {
-	const half = 15
-	across := draw.Point{X: cut.Toward.Y * half, Y: -cut.Toward.X * half}
-	g.pen.Wall(cut.At.Add(across.X, across.Y), cut.At.Add(-across.X, -across.Y))
+// drawCutLinks dashes each single link that lets nothing through, so that its two ends can be found among the others.
+func (g *Picture) drawCutLinks() {
+	for _, cut := range g.Routes.Cuts {
+		if cut.Blocks() && !cut.OneWay() {
+			g.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Alarm), Width: 2, Dash: paint.Dashed}, cut.Way...)
+		}
+	}
+}
+
+// openWall draws a gap in a wall wherever a client's message crosses it, since a wall separates only the members.
+func (g *Picture) openWall(wall paint.Segment) {
+	const radius, step = 16, 2
+	line := route.Way{wall.From, wall.To}
+	for _, trip := range g.Routes.Trips {
+		if !trip.OfClient || trip.Faint || g.Frame.Severed(trip.Event.Node, trip.Event.Peer) {
+			continue
+		}
+		for along := float32(0); along < line.Length(); along += step {
+			if at, _ := line.At(along); trip.Way.Distance(at) < step {
+				g.pen.List.Circle(at, radius, draw.Style{Fill: draw.Solid(draw.Background)})
+				break
+			}
+		}
+	}
 }
 
 // labelInferred labels a wall as inferred from the logs, near the wall's upper end.

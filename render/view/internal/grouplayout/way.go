@@ -64,7 +64,29 @@ func (w ways) CutAt(fault viewmodel.Fault) (part float32, marked bool) {
 	case w.Kind == Ring:
 		return 0.78, !w.WithoutCuts
 	}
-	return 0.5, true
+	return w.clearOfOtherLinks(fault), true
+}
+
+// clearOfOtherLinks returns the part of a link's way, as near its middle as possible, at which no other link passes. A
+// mark at a crossing could belong to either link.
+func (w ways) clearOfOtherLinks(fault viewmodel.Fault) (best float32) {
+	const enough = 20
+	way, most := w.Way(fault.A, fault.B, false), float32(-1)
+	for _, part := range []float32{0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2} {
+		at, _ := way.At(part * way.Length())
+		room := float32(enough)
+		for i, a := range w.Members {
+			for _, b := range w.Members[:i] {
+				if isOwn := min(a, b) == min(fault.A, fault.B) && max(a, b) == max(fault.A, fault.B); !isOwn {
+					room = min(room, route.Way{w.Spot(a).At, w.Spot(b).At}.Distance(at))
+				}
+			}
+		}
+		if room > most {
+			best, most = part, room
+		}
+	}
+	return best
 }
 
 // Way returns the path of a message between two nodes. A path to or from a client bends around a member that blocks it.

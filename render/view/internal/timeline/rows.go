@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"tabletop/engine/trace"
 	"tabletop/engine/trace/service"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
@@ -124,6 +125,10 @@ func (f *frame) drawTroubles(r row, band draw.Rect) {
 		f.pen.List.Rect(bar, 3, draw.Style{Fill: draw.Solid(fill), Stroke: draw.Solid(draw.AlarmGlyph), Width: 1.5})
 		style := f.text(ink)
 		style.Size = max(12, style.Size-1)
+		if x, isBroken := f.breakIn(trouble); isBroken {
+			f.drawBreak(bar, x, style, trouble)
+			continue
+		}
 		words := paint.Fit(style, bar.Dx()-4, troubleWords(trouble)...)
 		if paint.Measure(style, words) <= bar.Dx()-4 {
 			f.pen.Write(bar, style, words)
@@ -141,6 +146,39 @@ func (f *frame) drawTroubles(r row, band draw.Rect) {
 		}
 		f.writeIfFits(free, draw.Left, words)
 	}
+}
+
+// breakIn returns the middle of a compressed stretch of the axis that lies within a trouble, if there is one.
+func (f *frame) breakIn(trouble service.Outage) (x float32, found bool) {
+	for _, s := range f.stretches {
+		if s.displayed < s.length() && trouble.From <= s.from && s.to <= trouble.To {
+			return (f.x(s.from) + f.x(s.to)) / 2, true
+		}
+	}
+	return 0, false
+}
+
+// drawBreak cuts a trouble's bar in two, to show that it is not to scale. It writes the failures on the first piece, and
+// the duration on the second.
+func (f *frame) drawBreak(bar draw.Rect, x float32, style draw.TextStyle, trouble service.Outage) {
+	const slant, half = 3, 4
+	failed := fmt.Sprintf("%d failed", trouble.Failed)
+	if needed := bar.Min.X + paint.Measure(style, failed) + 2*(slant+half); needed < bar.Max.X-slant-half {
+		x = max(x, needed)
+	}
+	top, bottom := draw.Point{X: x + slant, Y: bar.Min.Y - 2}, draw.Point{X: x - slant, Y: bar.Max.Y + 2}
+	f.pen.List.Polygon(draw.Style{Fill: draw.Solid(draw.Background)},
+		top.Add(-half, 0), top.Add(half, 0), bottom.Add(half, 0), bottom.Add(-half, 0))
+	for _, side := range []float32{-half, half} {
+		f.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: 1.5}, top.Add(side, 0), bottom.Add(side, 0))
+	}
+	before, after := bar, bar
+	before.Max.X, after.Min.X = x-slant-half, x+slant+half
+	if trouble.Failed > 0 {
+		f.pen.Write(before, style, failed, "")
+	}
+	length := (trouble.To - trouble.From + second/2) / second * second
+	f.pen.Write(after, style, trace.Duration(length), fmt.Sprintf("%d s", length/second), "")
 }
 
 // drawWrongAnswers marks each wrong answer up to the time shown, and labels it if there is space. Of several that would

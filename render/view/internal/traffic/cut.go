@@ -42,6 +42,14 @@ func (t *Painter) DrawCuts(blocked func(route.Cut)) {
 	}
 }
 
+// DrawBreak breaks the line of a single link that lets nothing through, and puts a cross into the gap.
+func (t *Painter) DrawBreak(cut route.Cut) {
+	p := t.Board.Pen
+	p.Marks.Add(legend.FaultyLink)
+	p.List.Circle(cut.At, 9, draw.Style{Fill: draw.Solid(draw.Background)})
+	p.Cross(cut.At, 5, 2.6, draw.AlarmGlyph)
+}
+
 // drawOneWayCut draws an arrow that runs into a bar, in the direction that is cut.
 func drawOneWayCut(p *paint.Pen, cut route.Cut) {
 	along := func(distance float32) draw.Point { return cut.At.Add(distance*cut.Toward.X, distance*cut.Toward.Y) }
