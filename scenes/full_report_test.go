@@ -24,3 +24,19 @@ func TestAFullReportIsDatedByTheLatest(t *testing.T) {
 		assert.Equal(t, want, term, variant)
 	}
 }
+
+func TestOnlyFollowersThatReadReportsKnowTheTabletsLeaderWhenElected(t *testing.T) {
+	sc, err := scenes.Find("kudu-1353-stuck-alter")
+	require.NoError(t, err)
+	const elected = 6
+	for variant, knows := range map[string]bool{"followers-read": true, "heartbeat-all": false} {
+		run, err := sc.Run(scenes.Options{Variant: variant, Details: true})
+		require.NoError(t, err)
+		at := run.Trace.Cursor()
+		at.Seek(run.Stops[elected].Event)
+		m := new(query.Index).At(at).ReplicaMap(run.Trace.Lookup("M1"), run.Trace.MainGroup())
+		_, term := m.FullReports()
+		assert.EqualValues(t, 1, term, "%s: no new full report has helped", variant)
+		assert.Equal(t, knows, m.Tablets[0].MappedLeader != "", variant)
+	}
+}

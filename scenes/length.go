@@ -9,6 +9,10 @@ func (s *stop) skippedIn(variant string) bool {
 	return slices.ContainsFunc(s.skips, func(variants []string) bool { return (line{variants: variants}).in(variant) })
 }
 
+func (s *stop) previewIn(variant string) bool {
+	return slices.ContainsFunc(s.previews, func(variants []string) bool { return (line{variants: variants}).in(variant) })
+}
+
 // Path returns the numbers of the stops that are not skipped. If all stops are skipped, it returns the last one.
 func (r *Run) Path() []int {
 	path := []int{}
@@ -29,7 +33,7 @@ func (s *Scene) path() (stops []*stop) {
 		switch {
 		case l.stop != nil && !l.stop.skippedIn(s.DefaultVariant):
 			stops = append(stops, l.stop)
-		case l.named != nil:
+		case l.named != nil && !l.named.skippedIn(s.DefaultVariant):
 			stops = append(stops, l.named)
 		}
 	}
@@ -63,7 +67,8 @@ func (s *Scene) Minutes() int {
 	for _, lead := range s.LeadsTo {
 		texts = append(texts, lead.Text)
 	}
-	changes := slices.DeleteFunc(s.Changes(), func(v Variant) bool { return s.Cure() != "" && v.ID != s.Cure() })
+	onlyCure := s.Cure() != "" && !s.ComparesChanges()
+	changes := slices.DeleteFunc(s.Changes(), func(v Variant) bool { return onlyCure && v.ID != s.Cure() })
 	for _, change := range changes {
 		texts = append(texts, change.Text)
 	}

@@ -22,7 +22,7 @@ var stopName = regexp.MustCompile(`^[a-z]{2,}(-[a-z0-9]+)*$`)
 
 // belowNamedStop lists the keywords that are allowed below a named stop. The other keywords would change how a run is
 // judged.
-var belowNamedStop = []string{"caption", "note", "watch", "show", "point", "quote"}
+var belowNamedStop = []string{"caption", "note", "watch", "show", "point", "quote", "skip"}
 
 // namedStop reads "NAME CONDITION [and CONDITION]…".
 func (p *parser) namedStop(l *line, text string) (err error) {
@@ -73,7 +73,7 @@ func (r *runner) watchNamedStops() {
 
 		at := min(trace.EventID(r.cluster.Record().Len()-1), r.judge.MetBy(s.conditions))
 		met := r.describeStop(s, max(at, r.lastStopEvent()))
-		met.Name, met.Occurred = s.name, true
+		met.Name, met.Occurred, met.Skipped = s.name, true, s.skippedIn(r.variant.ID)
 		r.added = append(r.added, addedStop{Stop: met, after: len(r.stops), points: s.resolvePoints(r.variant.ID, r.resolve)})
 	}
 }
@@ -139,7 +139,7 @@ func (r *Run) WithNamedStops() *Run {
 	for i, s := range r.added {
 		position := s.after + i
 		whole.Stops = slices.Insert(whole.Stops, position, s.Stop)
-		if s.Turn != nil { // The named stop takes over the task from the numbered stop before it.
+		if s.Turn != nil && !s.Skipped { // The named stop takes over the task from the numbered stop before it.
 			whole.Stops[whole.StopPosition(s.after)-1].Turn = nil
 		}
 	}

@@ -125,6 +125,7 @@ func (r *reel) stop(s *stop) error {
 	}
 	r.reached = r.cursor.Event()
 	stop := Stop{Event: r.cursor.Event(), Caption: s.caption, Note: told(s.note, r.variant), Watch: told(s.watch, r.variant), Occurred: ok}
+	stop.Preview = ok && s.previewIn(r.variant)
 	stop.Skipped = ok && s.skippedIn(r.variant)
 	stop.setFocus(r.scene.focus(s, r.variant, r.Resolve))
 	r.quiz.close(r.judge, stop.Event, false)

@@ -93,6 +93,7 @@ type Stop struct {
 	Turn     *Turn        // nil: the learner only steps on
 	Decision *Decision    // nil: the lesson goes on in one way only
 	Skipped  bool         // a learner's Step passes over it
+	Preview  bool         // its picture stands beside the lesson's story
 	shown    shown
 	quotes   *[]trace.LogLine // a pointer, since programs compare stops
 }
@@ -438,6 +439,7 @@ func (r *runner) stop(s *stop) error {
 		stop.Question = r.quiz.ask(s, r.variant.ID, at, r.cluster.Now())
 		stop.Decision = r.scene.decisionAt(s, r.variant.ID)
 		stop.Skipped = s.skippedIn(r.variant.ID) // one that was missed has to be told
+		stop.Preview = s.previewIn(r.variant.ID)
 	}
 	r.points = append(r.points, r.explain(s, &stop))
 	r.stops = append(r.stops, stop)

@@ -82,6 +82,7 @@ type stop struct {
 	shows      []show
 	points     []stopsubject.Point
 	dims       [][]string // the variants of each line "dim"
+	previews   [][]string // the variants of each line "preview"
 	skips      [][]string // the variants of each line "skip"
 	reasons    []reason
 	quotes     []trace.LogLine
@@ -99,7 +100,7 @@ type prose struct {
 // The keywords of a script. They are not commands and no error message lists them, so the proofreader gets them from
 // here.
 const (
-	belowStop   = "caption note watch show point dim ask option because reason instead skip decide way solved failed quote"
+	belowStop   = "caption note watch show point dim ask option because reason instead skip decide way solved failed quote preview"
 	scriptWords = belowStop + " wait until mark let stop named-stop expect count bad end your-turn may-time-out " +
 		"knob with real cost race racer lease-ends danger outcome good never for repeat " +
 		"and not within since after to from by or of leader otherwise only lanes inbox " + otherFollower
@@ -163,7 +164,7 @@ func (p *parser) addLine(l line, key, rest string) error {
 // isOlderVerb reports whether a custom system has a verb that is spelled like one of the script's newer keywords. The
 // verb takes precedence, so that scenes written before the keyword existed keep their meaning.
 func (p *parser) isOlderVerb(word string) bool {
-	const newerWords = "skip decide way race outcome repeat danger seed drag named-stop solved failed quote"
+	const newerWords = "skip decide way race outcome repeat danger seed drag named-stop solved failed quote preview"
 	isNewer := slices.Contains(strings.Fields(newerWords), word)
 	return isNewer && p.scene.custom != nil && p.cluster.HasVerb(word)
 }
@@ -221,6 +222,10 @@ func (p *parser) prose(l line, key, text string) error {
 		return p.errorf(l.at, "skip: want nothing after it: Step passes over the stop above")
 	case key == "skip":
 		p.last.skips = append(p.last.skips, l.variants)
+	case key == "preview" && text != "":
+		return p.errorf(l.at, "preview: want nothing after it: the stop above is drawn beside the story")
+	case key == "preview":
+		p.last.previews = append(p.last.previews, l.variants)
 	case key == "watch" && text == "":
 		return p.errorf(l.at, "watch: want TEXT")
 	case key == "watch":

@@ -27,6 +27,7 @@ type shown struct {
 	nodes   [mostShown]trace.NodeID
 	count   int
 	lanes   bool
+	closeUp bool
 
 	subjects     [mostSubjects]query.Subject
 	subjectCount int
@@ -41,7 +42,7 @@ type shown struct {
 // Focus returns what the stop's picture shows and emphasizes. The first of its nodes is Stop.Node.
 func (s Stop) Focus() query.Focus {
 	return query.Focus{
-		Diagram: s.shown.diagram, Tablet: s.shown.tablet, ValuesStyle: s.shown.style, View: s.shown.view,
+		Diagram: s.shown.diagram, Tablet: s.shown.tablet, ValuesStyle: s.shown.style, View: s.shown.view, CloseUp: s.shown.closeUp,
 		Nodes: s.shown.nodes[:s.shown.count], Subjects: s.shown.subjects[:s.shown.subjectCount],
 		Dim: s.shown.dim, Inbox: s.shown.inbox, Omit: s.shown.omit, Names: s.shown.names, Moved: s.shown.moved,
 	}
@@ -60,7 +61,7 @@ func (r *Run) noteMoves() {
 
 func (s *Stop) setFocus(f query.Focus, lanes bool) {
 	s.shown = shown{
-		diagram: f.Diagram, tablet: f.Tablet, style: f.ValuesStyle, view: f.View,
+		diagram: f.Diagram, tablet: f.Tablet, style: f.ValuesStyle, view: f.View, closeUp: f.CloseUp,
 		drawn: s.Event, lanes: lanes, dim: f.Dim, inbox: f.Inbox, omit: f.Omit, names: f.Names,
 	}
 	s.shown.count = copy(s.shown.nodes[:], f.Nodes)

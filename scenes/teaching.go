@@ -71,6 +71,10 @@ func (s *Scene) Cure() string {
 	return s.cure
 }
 
+// ComparesChanges reports whether Step shows all the changes together before it goes on to the Cure. Two are not worth
+// a screen, and a scene that is only kept for old links keeps its ending.
+func (s *Scene) ComparesChanges() bool { return !s.Unlisted && len(s.Changes()) > 2 }
+
 // KnobIsOnPath reports whether a learner who keeps pressing Step reaches the scene's knob. Step skips the knob if the
 // lesson ends with one fixed variant (see Cure) and the knob's runs already use one of the lesson's fixes.
 func (s *Scene) KnobIsOnPath() bool {

@@ -23,7 +23,6 @@ var stepsOfTickets = map[string][]ticketStep{
 		{"a table is created on B and C", "6", "B creates table-1"},
 		{"A is resumed", "7", "A wakes"},
 		{"B is paused meanwhile", "7", "B is paused"},
-		{"C asks for A's vote, and A does not give it", "refused-vote", "did not step down"},
 		{"A answers that the table does not exist", "8", "no table-1"},
 		{"A steps down", "9", "steps down"},
 		{"B resumes and leads", "10", "B is back"},
@@ -108,4 +107,10 @@ func TestALessonThatWasDoneCountsForItsSuccessor(t *testing.T) {
 	assert.True(t, find(t, "kudu-1353").Unlisted)
 	assert.Equal(t, []string{"kudu-1353", "kudu-1353-stuck-alter"}, WithSuccessors([]string{"kudu-1353"}))
 	assert.Equal(t, []string{"soft-state"}, WithSuccessors([]string{"soft-state"}))
+}
+
+func TestTheRefusedVoteIsToldBehindTheEnding(t *testing.T) {
+	leads := find(t, "kudu-3266").LeadsTo
+	require.Len(t, leads, 1)
+	assert.Regexp(t, `reads a request for its vote.*\n.*\n.*refusal\. It is inferred`, find(t, leads[0].Scene).Text)
 }

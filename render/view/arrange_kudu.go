@@ -70,6 +70,7 @@ func (m *Model) layOutKudu(l *Layout, footnote bool) {
 	masters := m.nodesOf(l.cluster, trace.Master)
 	r := kudulayout.Request{Area: withinMargin(l.Size), Masters: masters, Footnote: footnote, Rank: m.rank}
 	r.View = m.tabletsView()
+	r.CloseUp, r.DisksOnly = m.closeUp(), m.Opened == 0 && m.Focus.Diagram != query.MapDiagram
 	r.Servers, r.Tablets = m.serversAndTablets(l.cluster)
 	r.Clients, r.Crowd = m.clientsOnStage(l.choices, kudulayout.MostClients)
 	writer := m.request().History.WritingClient()
@@ -94,6 +95,19 @@ func (m *Model) layOutKudu(l *Layout, footnote bool) {
 		}
 	}
 	l.listKudu()
+}
+
+// closeUp returns the masters to draw large: the one that the viewer has opened, or else those that the stop names.
+func (m *Model) closeUp() []trace.NodeID {
+	switch {
+	case m.lens() || m.showsFinding():
+		return nil
+	case m.Opened != 0:
+		return []trace.NodeID{m.Opened}
+	case m.Focus.CloseUp:
+		return m.Focus.Nodes
+	}
+	return nil
 }
 
 // showsTablets reports whether a layout has the matrix of tablet servers by tablets.
@@ -126,4 +140,9 @@ func (m *Model) matrixOf(l Layout) *matrix.Matrix {
 	kept := m.memory()
 	kept.matrix = matrix.Arrange(m.matrixInstant(l), l.kudu.Matrix, kept.matrix)
 	return kept.matrix
+}
+
+// resizesFrom reports whether other masters are in close-up than in an earlier layout.
+func (l Layout) resizesFrom(from Layout) bool {
+	return l.kudu != nil && from.kudu != nil && !slices.Equal(l.kudu.CloseUps(), from.kudu.CloseUps())
 }

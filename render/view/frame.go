@@ -57,7 +57,8 @@ func (m *Model) read(layout Layout) {
 	k.frame.Read(request, k.stage, layout.group != nil && layout.group.Gliding)
 	switch {
 	case layout.kudu != nil:
-		k.world.Read(&k.frame, content.Options{Opened: m.Opened, WithServers: !layout.kudu.Matrix.Empty()})
+		options := content.Options{Opened: m.Opened, WithServers: !layout.kudu.Matrix.Empty(), CloseUp: layout.kudu.CloseUps()}
+		k.world.Read(&k.frame, options)
 	case layout.brief:
 		k.frame.ThinOut(layout.group.Kind == grouplayout.Ring)
 	}

@@ -46,6 +46,7 @@ func NewStep(from, to Model, size draw.Point, sentence string) *Step {
 		To:            s.to,
 		OnStage:       layout.nodes(),
 		ShowsTime:     to.showsTime(layout),
+		Resizes:       layout.resizesFrom(s.fromLayout),
 		ReadingMicros: wordMicros * int64(len(strings.Fields(sentence))),
 		Draw: func(at stepplan.Position) *transition.Picture {
 			m := s.modelAt(at, &viewmodel.Playback{Bare: true})
@@ -140,6 +141,10 @@ func (s *Step) Draw(l *draw.List, micros int64) {
 	}
 	m := s.modelIn(phase, part)
 	layout, scale := m.Fit(s.size)
+	if phase.Kind == stepplan.Open && layout.resizesFrom(s.fromLayout) && scale == s.from.Picture.Scale {
+		s.drawResizing(l, m, part)
+		return
+	}
 	if phase.Kind == stepplan.Open {
 		layout = layout.Glide(s.fromLayout, part)
 		nodesMove := layout.group != nil && layout.group.Gliding && scale == s.from.Picture.Scale
@@ -151,6 +156,23 @@ func (s *Step) Draw(l *draw.List, micros int64) {
 	first := len(l.Ops)
 	m.Stage(l, layout)
 	l.Scale(first, scale)
+}
+
+// drawResizing draws a change of the close-up. The masters' contents fade out, their boxes grow or shrink, and the
+// contents fade in again.
+func (s *Step) drawResizing(l *draw.List, m Model, part float32) {
+	const fade = 0.25
+	layout, scale := m.Fit(s.size)
+	layout.kudu = layout.kudu.Glide(s.fromLayout.kudu, transition.Eased(max(0, min((part-fade)/(1-2*fade), 1))))
+	boxes := &transition.Picture{Scale: scale}
+	m.Stage(&boxes.List, layout)
+	boxes.List.Scale(0, scale)
+	if part < 1-fade {
+		transition.New(s.from.Picture, boxes, transition.Motion{}).Draw(l, min(1, part/fade))
+		return
+	}
+	after, _ := m.picture(s.size)
+	transition.New(boxes, after, transition.Motion{}).Draw(l, 1-(1-part)/fade)
 }
 
 func (s *Step) transitionOf(phase *stepplan.Phase) *transition.Transition {

@@ -82,6 +82,7 @@ func claims() map[string][]effect {
 		"kudu-1353-stuck-alter heartbeat-all":    {same, higher},
 		"kudu-1353-stuck-alter persist-tservers": {same},
 		"kudu-1353-stuck-alter shipped":          {lower, lower, higher},
+		"kudu-1353-stuck-alter followers-read":   {lower, higher},
 		"kudu-1374 after":                        {lower, lower},
 		"first-start one-down":                   {same, higher},
 		"failover serial":                        {same, higher},
@@ -100,6 +101,7 @@ func claims() map[string][]effect {
 		"cassandra-two-rings checked":            {lower, higher},
 		"cassandra-echo-race wait":               {lower},
 		"cassandra-echo-race retry":              {lower},
+		"cassandra-echo-race longer-timeouts":    {same},
 		"cassandra-range-movement t3":            {lower, higher},
 	}
 }

@@ -100,6 +100,11 @@ func TestNothingOverlapsAndTheRacersAreNamedAtEveryPosition(t *testing.T) {
 				run, err := race.Run(variant, at)
 				require.NoError(t, err)
 				d, where := race.Diagram(run), fmt.Sprint(variant, " at ", at)
+				if variant != sc.Knob.Variant {
+					original, err := race.Run(sc.Knob.Variant, at)
+					require.NoError(t, err)
+					d.Without = new(original.Sequence())
+				}
 				checkPicture(t, d, where)
 				d.Plots = plots
 				checkPicture(t, d, where+" with plots")

@@ -59,6 +59,9 @@ type Focus struct {
 	Tablet string
 	ValuesStyle
 	View TabletsView // View applies only to a TabletsDiagram.
+	// CloseUp draws the Kudu masters among Nodes large, and folds the others to a line each. Only a MapDiagram then
+	// shows their memories.
+	CloseUp bool
 	// The remaining fields cannot be written in the text form of a focus (see Show).
 	Subjects []Subject
 	// Dim is true if a scene asks to dim everything but the Subjects. The picture does not dim anything; it outlines
@@ -82,7 +85,7 @@ type ValuesStyle struct {
 // Opening returns the focus to show before a lesson's first stop, given that stop's focus. It has the same layout, but
 // highlights nothing yet.
 func (f Focus) Opening() Focus {
-	isArrangedByNames := f.Diagram == MapDiagram || f.Diagram.GivesRoles()
+	isArrangedByNames := f.Diagram == MapDiagram || f.Diagram.GivesRoles() || f.CloseUp
 	if !f.Only && !isArrangedByNames {
 		f.Nodes = nil
 	}
@@ -91,13 +94,14 @@ func (f Focus) Opening() Focus {
 }
 
 // Show is a Focus as scenes and links write it: "map M1 M2", "log A", "members of orders #1", "nodes A B",
-// "values only A", "values B with leader".
+// "values only A", "values B with leader", "map close-up M1".
 type Show struct {
 	Diagram Diagram
 	Nodes   []string
 	Tablet  string
 	ValuesStyle
-	View TabletsView
+	View    TabletsView
+	CloseUp bool
 }
 
 // ParseShow reads a Show.
@@ -117,6 +121,13 @@ func ParseShow(text string) (Show, error) {
 	}
 	if s.Diagram == TabletsDiagram {
 		s.View, names = cutView(names)
+	}
+	hasMasters := s.Diagram == MapDiagram || s.Diagram == MembersDiagram || s.Diagram == NoDiagram
+	if hasMasters && len(names) > 0 && names[0] == "close-up" {
+		s.CloseUp, names = true, names[1:]
+		if len(names) == 0 || slices.Contains(names, "of") {
+			return s, fmt.Errorf("%q: want masters after close-up, as in: map close-up M1", text)
+		}
 	}
 	if s.Diagram == ValuesDiagram {
 		s.WithLeader = slices.Equal(names[max(0, len(names)-2):], []string{"with", "leader"})
@@ -155,6 +166,9 @@ func (s Show) String() string {
 	if s.View != "" {
 		words = slices.Insert(words, 1, string(s.View))
 	}
+	if s.CloseUp {
+		words = slices.Insert(words, 1, "close-up")
+	}
 	if s.Only {
 		words = slices.Insert(words, 1, "only")
 	}
@@ -170,7 +184,7 @@ func (s Show) String() string {
 // Resolve converts the Show to a Focus by looking up its nodes. It leaves out names that the lookup does not find, such
 // as a role that no node has.
 func (s Show) Resolve(lookup func(string) trace.NodeID) Focus {
-	f := Focus{Diagram: s.Diagram, Tablet: s.Tablet, ValuesStyle: s.ValuesStyle, View: s.View}
+	f := Focus{Diagram: s.Diagram, Tablet: s.Tablet, ValuesStyle: s.ValuesStyle, View: s.View, CloseUp: s.CloseUp}
 	for _, name := range s.Nodes {
 		if id := lookup(name); id != 0 && !slices.Contains(f.Nodes, id) {
 			f.Nodes = append(f.Nodes, id)

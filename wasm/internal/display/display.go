@@ -57,6 +57,8 @@ type Pane struct {
 	model   view.Model // the model exactly at the player's position
 	picture picture
 	lanes   *view.Lanes
+	// plansStep is true for a pane that is never shown, and only gives one end of a step.
+	plansStep bool
 }
 
 // Run returns the run that the pane shows.

@@ -120,8 +120,12 @@ func lessonFocus(run *runs.Content, p *player.Player) (f query.Focus, since *tra
 						f.Diagram = query.RingDiagram
 					}
 				}
-				return query.Focus{Diagram: f.Diagram, Tablet: f.Tablet, ValuesStyle: query.ValuesStyle{WithLeader: f.WithLeader},
-					Omit: f.Omit &^ (query.OmitTimeouts | query.OmitVotes)}, nil
+				kept := query.Focus{Diagram: f.Diagram, Tablet: f.Tablet, ValuesStyle: query.ValuesStyle{WithLeader: f.WithLeader},
+					Omit: f.Omit &^ (query.OmitTimeouts | query.OmitVotes)}
+				if f.CloseUp { // The masters must not move under the learner's pointer.
+					kept.CloseUp, kept.Nodes = true, f.Nodes
+				}
+				return kept, nil
 			}
 		}
 		return f, nil
@@ -160,13 +164,13 @@ func (d *Display) setFocus(p *Pane) {
 	if d.chosen != nil {
 		chosen := d.chosen.Resolve(func(name string) trace.NodeID { return nodeNamed(run.Trace, name) })
 		f.Diagram, f.Tablet, f.ValuesStyle, pinned = chosen.Diagram, chosen.Tablet, chosen.ValuesStyle, chosen.Nodes
-		f.View = chosen.View
+		f.View, f.CloseUp = chosen.View, chosen.CloseUp
 		f.Omit &^= query.OmitState
 	}
 	switch selected := d.selection(); {
 	case pinned != nil:
 		f.Nodes = pinned
-	case selected == 0 || f.Only || int(selected) > len(run.Trace.Nodes()):
+	case selected == 0 || f.Only || f.CloseUp || int(selected) > len(run.Trace.Nodes()):
 	// This diagram draws the nodes in focus in roles such as coordinator, so a click must not change the focus.
 	case f.Diagram.GivesRoles():
 	case f.Diagram == query.MapDiagram && run.Trace.Node(selected).Kind != trace.Master:

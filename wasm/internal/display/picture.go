@@ -11,6 +11,7 @@ import (
 	"tabletop/render/player"
 	"tabletop/render/raster"
 	"tabletop/render/view"
+	"tabletop/scenes"
 	"tabletop/wasm/internal/runs"
 )
 
@@ -100,6 +101,9 @@ func (d *Display) pictureModel(p *Pane) *view.Model {
 	}
 	if stop := p.picture.recalled; stop > 0 && stop <= len(p.run.Stops) {
 		moveToStop(m, p.run, stop)
+	} else if stop := p.previewedStop(); stop > 0 && d.Learning() && !d.inTrial {
+		moveToStop(m, p.run, stop)
+		m.Name = "Preview. Step starts at the beginning."
 	} else if stop := p.stopOfStory(); stop > 0 && d.Learning() && !d.inTrial {
 		moveToStop(m, p.run, stop)
 		m.Focus.Subjects, m.Since = nil, m.About
@@ -129,6 +133,15 @@ func (d *Display) focusKudu(p *Pane, m *view.Model) {
 	if p.run.Scene.Sandbox && m.Focus.Diagram == query.NoDiagram && m.HasTabletServers() {
 		m.Focus.Diagram = query.MapDiagram
 	}
+}
+
+// previewedStop returns the later stop that the scene wants drawn beside its introduction. It is 0 if there is none, and
+// once the player has left the introduction.
+func (p *Pane) previewedStop() int {
+	if p.player.StopInSight() > 0 || p.run.Growing() || p.plansStep {
+		return 0
+	}
+	return 1 + slices.IndexFunc(p.run.Stops, func(s scenes.Stop) bool { return s.Preview })
 }
 
 // stopOfStory returns the stop to draw beside a lesson's introduction. A lesson may skip its first stops and tell of

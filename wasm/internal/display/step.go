@@ -56,7 +56,7 @@ func (d *Display) stepTo(stop int) *view.Step {
 // modelAt returns the model of the Learn picture when the player rests at a stop.
 func (d *Display) modelAt(stop int) view.Model {
 	branch, _ := d.player.Branch()
-	pane := Pane{run: d.run, player: player.New(branch), model: d.model}
+	pane := Pane{run: d.run, player: player.New(branch), model: d.model, plansStep: true}
 	pane.player.SeekStop(stop)
 	pane.model.Cursor, pane.model.At, pane.model.Flights = pane.player.Cursor(), pane.player.At(), nil
 	d.setFocus(&pane)

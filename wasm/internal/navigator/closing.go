@@ -24,7 +24,7 @@ func (n *Navigator) describeClosing() *protocol.Closing {
 		out.WhatIf = changes[0]
 	}
 	sc := n.scene()
-	out.Changes = sc.Cure() != "" && len(sc.Changes()) > 1
+	out.Changes = sc.Cure() != "" && len(sc.Changes()) > 1 && !sc.ComparesChanges()
 	out.Knob = sc.Knob != nil && !sc.KnobIsOnPath()
 	return out
 }

@@ -130,9 +130,13 @@ func TestACureHasFewLabelsThatARoomCanRead(t *testing.T) {
 				}
 			}
 			for _, side := range labels {
+				side = slices.DeleteFunc(side, headingOfCloseUp.MatchString)
 				require.NotEmpty(t, side)
 				assert.LessOrEqual(t, len(side), most, "lines, names included, in %s %s: %q", sc.ID, change.ID, side)
 			}
 		}
 	}
 }
+
+// headingOfCloseUp matches the headings inside a master's disk and memory, which are the same in both runs.
+var headingOfCloseUp = regexp.MustCompile(`^(tables|tablets|to do|last full reports|who leads the tablet)$`)

@@ -56,7 +56,7 @@ func (n *Navigator) ending(status session.Status) (e screen.Ending) {
 	}
 	cure := sc.Cure()
 	triesOthers := n.shown.Kind == screen.Changes || n.answers.Chosen != "" && n.answers.Chosen != cure
-	if cure != "" && !triesOthers {
+	if cure != "" && !triesOthers && !sc.ComparesChanges() {
 		e.Changes, e.Cures = []string{cure}, []string{cure}
 		return e
 	}
@@ -265,6 +265,7 @@ func (n *Navigator) showRunAlone() {
 		n.choice.Part = 0
 	}
 	n.session.EndTrial()
+	n.session.ForgetTrials()
 	n.trial = nil
 	n.aside = nil
 	n.shown = screen.Screen{Kind: n.session.Status().Kind, Incident: n.shown.Incident}

@@ -9,11 +9,19 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// kudu-3266 has a named stop after its stop 6, and another after its stop 8.
+// kudu-3266 has a named stop after its stop 6, and another after its stop 8. Step skips both.
 
 func TestStepReachesANamedStopAndItsLinkReopensIt(t *testing.T) {
-	n := learning(t, "kudu-3266&at=6")
+	n := learning(t, "soft-state&at=1")
 	do(t, n, protocol.Intent{Type: "next"})
+	assert.Contains(t, n.Address().String(), "at=why-soft")
+
+	n = learning(t, "kudu-3266&at=6")
+	assert.NotNil(t, n.Place().Turn, "a stop that is skipped takes no task away")
+	do(t, n, protocol.Intent{Type: "next"})
+	assert.Contains(t, n.Address().String(), "at=7")
+
+	n = learning(t, "kudu-3266&at=inbox")
 	assert.Contains(t, n.State().Caption, "inbox")
 	assert.Equal(t, []int{6, 10}, []int{n.State().Step, n.State().Steps}, "scripts count only numbered stops")
 	require.Contains(t, n.Address().String(), "at=inbox")

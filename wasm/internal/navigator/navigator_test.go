@@ -62,15 +62,15 @@ func TestStepAndBackOfScriptsStayInTheRun(t *testing.T) {
 
 func TestStepDuringMotionFinishesItAndStays(t *testing.T) {
 	for _, d := range []device{desktop, phone, present, deck} {
-		n, press := visit(t, d, "#scene=kudu-3266&at=6"), protocol.Intent{Type: "next", Animate: true}
+		n, press := visit(t, d, "#scene=kudu-3266&at=1"), protocol.Intent{Type: "next", Animate: true}
 		do(t, n, press)
 		require.True(t, n.Place().Moving)
 		do(t, n, press)
 		assert.False(t, n.Place().Moving)
-		assert.Equal(t, 7, n.Place().Step)
+		assert.Equal(t, 2, n.Place().Step)
 
 		do(t, n, press, next)
-		assert.Equal(t, 9, n.Place().Step, "a script's step always goes on")
+		assert.Equal(t, 4, n.Place().Step, "a script's step always goes on")
 	}
 }
 

@@ -1,6 +1,7 @@
 package navigator
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -59,6 +60,29 @@ func (n *Navigator) drag(value string) error {
 	}
 	to.Often = n.shown.Often
 	return n.show(to, false)
+}
+
+// PrepareDrag simulates one more position of the slider, the nearest first. It reports false when there is nothing left
+// to do.
+func (n *Navigator) PrepareDrag() bool {
+	if n.diagram == nil || n.diagram.Handle == nil {
+		return false
+	}
+	handle, variants := n.diagram.Handle, []string{n.scene().Knob.Variant}
+	if n.shown.Kind == screen.Cure {
+		variants = append(variants, n.shown.Variant)
+	}
+	distance := func(at trace.Time) trace.Time { return max(at-handle.Value, handle.Value-at) }
+	byDistance := func(a, b trace.Time) int { return cmp.Compare(distance(a), distance(b)) }
+	for _, at := range slices.SortedFunc(slices.Values(handle.Positions), byDistance) {
+		for _, variant := range variants {
+			ran := n.session.PrepareTrial(n.race.Options(variant, at))
+			if ran {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // showOften shows or hides the diagram's plot of how often runs go wrong.
@@ -149,6 +173,9 @@ func (n *Navigator) diagramOfCure() *view.RaceDiagram {
 	d := view.RaceDiagram{Race: run.Sequence(), Length: view.RaceLength(0, run.Sequence(), other.Sequence())}
 	if race, err := n.dragged(); err == nil && drag.Cures(n.scene(), change) {
 		d = race.Diagram(run)
+	}
+	if !n.shown.Original {
+		d.Without = new(other.Sequence())
 	}
 	if n.shown.Often && d.Handle != nil {
 		d.Plots = drag.PlotsOfChange(n.scene(), n.curveOf(n.scene().DefaultVariant), n.curveOf(change))

@@ -184,3 +184,37 @@ func TestARoomChoosesAnOrderThatIsHiddenAndThenSeesTheHarmfulOne(t *testing.T) {
 		assert.Equal(t, []string{"knob 10ms", "knob 60ms", "cure read-index"}, pressAll(t, n, "next"))
 	}
 }
+
+func TestAPositionThatWasRunAheadShowsTheSameRace(t *testing.T) {
+	const link = "kudu-3266&screen=race&cure=clock-lease"
+	prepared, plain := learning(t, link), learning(t, link)
+	runs := 0
+	for prepared.PrepareDrag() {
+		runs++
+	}
+	values := prepared.View().Race.Handle.Values
+	assert.Equal(t, 2*(len(values)-1), runs, "each other position is run once, without and with the cure")
+
+	for _, value := range []string{values[0], values[len(values)-1], values[0]} {
+		do(t, prepared, protocol.Intent{Type: "drag", Value: value})
+		do(t, plain, protocol.Intent{Type: "drag", Value: value})
+		assert.Equal(t, plain.View().Race, prepared.View().Race)
+		assert.Equal(t, plain.State().TraceHash, prepared.State().TraceHash)
+	}
+	assert.False(t, learning(t, "kudu-3266&at=3").PrepareDrag())
+}
+
+func TestACureShowsHowItWorks(t *testing.T) {
+	for _, c := range []struct{ scene, cure, says string }{
+		{"kudu-3266", "clock-lease", `Lease .*: ran out [\d.]+ s ago`},
+		{"kudu-3266", "read-index", `\(no answer\)” to B.*“Do I still lead\?” to C`},
+		{"kudu-3266", "read-index", `Without the change: Wrong answer`},
+		{"kudu-3266", "retry", `Client sends “second try” to C`},
+		{"cassandra-echo-race", "retry", `“second try” to node1.*“prepare” to node4`},
+		{"cassandra-echo-race", "longer-timeouts", `At 5 s, the outcome: .*bob times out`},
+	} {
+		told := func(link string) string { return strings.Join(learning(t, link).View().Race.Sentences, " ") }
+		assert.Regexp(t, c.says, told(c.scene+"&screen=race&cure="+c.cure))
+		assert.NotRegexp(t, c.says, told(c.scene+"&screen=race"))
+	}
+}

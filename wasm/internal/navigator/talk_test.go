@@ -125,7 +125,7 @@ func TestARoomIsAskedOnlyWhereATalkSaysSo(t *testing.T) {
 func TestATalkFollowsTheStoryOnEitherWay(t *testing.T) {
 	const talk = "lesson soft-state stops=3-4,6-7\n ask 3\n" +
 		" caption 4 : Refused.\n caption 7 : Created.\n note 7 : Done.\ncard End\n"
-	harmful := []string{"Refused.", "The servers report one by one, and M1's memory is rebuilt.", "Created."}
+	harmful := []string{"Refused.", "The servers have reported, and M1's soft state is rebuilt.", "Created."}
 	for way, want := range map[string][]string{"default": harmful, "ask-later": slices.Concat(harmful[1:], harmful)} {
 		n := withCourse(t, talk, "present", "#part=1")
 		do(t, n, protocol.Intent{Type: "decide", Variant: way, On: true})

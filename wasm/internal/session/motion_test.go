@@ -118,7 +118,7 @@ func TestAValueTravelsToWhereItIsKept(t *testing.T) {
 		toward             draw.Point
 	}{
 		{"from disk to memory", "soft-state", "orders", 4, draw.Point{X: 1}},
-		{"from a report to its slot", "soft-state", "ts-3", 7, draw.Point{X: -1}},
+		{"from a report to its slot", "soft-state", "ts-3 is alive", 7, draw.Point{X: -1}},
 		{"from the leader's log to a follower's", "raft-replication", "create invoices", 12, draw.Point{Y: 1}},
 	} {
 		s := learning(t, c.scene)

@@ -17,11 +17,14 @@ export const courseLink = ({ id, opens }) => sceneLink(id) + (opens ? `&variant=
  * @param {Lesson} lesson
  */
 export function leads(catalogue, lesson) {
+  // With more problems than this, the card has room only for the links.
+  const mostDescribed = 5, many = lesson.leads_to.length > mostDescribed;
   const item = (/** @type {Lesson["leads_to"][number]} */ { scene, text }) => {
     const entry = catalogue.find(({ id }) => id === scene);
-    return el("li", {}, text, " ", entry && el("a", { href: courseLink(entry) }, entry.title));
+    const link = entry && el("a", { href: courseLink(entry), title: text }, entry.title);
+    return many && link ? el("li", {}, link) : el("li", {}, text, " ", link);
   };
-  return lesson.leads_to.length > 0 && el("ul", { class: "leads" }, ...lesson.leads_to.map(item));
+  return lesson.leads_to.length > 0 && el("ul", { class: many ? "leads many" : "leads" }, ...lesson.leads_to.map(item));
 }
 
 /** @param {Lesson} lesson */
@@ -57,8 +60,9 @@ export function source(text) {
  * @param {Lesson} lesson
  */
 export function logsOfSource(catalogue, state, lesson) {
+  const known = [state.scene, ...lesson.leads_to.map(({ scene }) => scene)];
   const logs = catalogue.filter((entry) =>
-    entry.kind === "recorded" && entry.source === lesson.source && entry.id !== state.scene);
+    entry.kind === "recorded" && entry.source === lesson.source && !known.includes(entry.id));
   return logs.length > 0 && el("p", {}, "In real logs: ",
     ...logs.flatMap((entry, i) => [i ? " · " : "", el("a", { href: sceneLink(entry.id) }, entry.title)]));
 }

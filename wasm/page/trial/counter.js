@@ -97,9 +97,16 @@ export class Counter {
     this.goOn();
   }
 
+  /** Runs the positions of a race's handle ahead, and then the seeds that nobody is waiting for. */
   countIdly() {
     const { simulator } = this;
-    if (simulator.stopped || !this.nextJob([])?.idle) return;
+    if (simulator.stopped) return;
+    const prepared = !document.hidden && simulator.query("prepareDrag");
+    if (prepared) {
+      this.idleSlice = setTimeout(() => this.countIdly(), restMs);
+      return;
+    }
+    if (!this.nextJob([])?.idle) return;
     if (document.hidden || this.busy()) {
       this.idleSlice = setTimeout(() => this.countIdly(), untouchedMs);
     } else if (simulator.query("count")) {

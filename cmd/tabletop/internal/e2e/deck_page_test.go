@@ -89,8 +89,6 @@ func TestAnEmbeddedLessonHandsTheClickerBackToItsDeck(t *testing.T) {
 	}
 	reaches("8")
 	press(`Reveal.getIndices().h === 1`)
-	reaches("refused-vote")
-	press(`Reveal.getIndices().h === 1`)
 	reaches("9")
 	press(`Reveal.getIndices().h === 1`)
 	reaches("10")

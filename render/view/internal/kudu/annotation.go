@@ -1,6 +1,9 @@
 package kudu
 
 import (
+	"slices"
+
+	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/layout"
@@ -27,15 +30,39 @@ func (k *Picture) writeAnnotation(box draw.Rect, style draw.TextStyle, words str
 func (k *Picture) annotateShelves(place *layout.Master) {
 	for _, s := range k.Frame.Subjects() {
 		shelf, onShelf := content.ShelfOf(s)
-		if !onShelf || s.Node != place.Node || s.Words == "" {
+		if !onShelf || s.Node != place.Node || s.Words == "" || slices.Contains(k.annotated, s) {
 			continue
 		}
 		shape, _ := k.Board.Where(s)
 		line := k.Layout.WayOut(place, shelf, shape.Box)
 		k.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeChip}, line...)
 		k.pen.List.Circle(line[0], 3, draw.Style{Fill: draw.Solid(draw.Text)})
-		subject.CalloutAt(k.pen, line[len(line)-1], k.Layout.Space, s.Words)
+		space := k.Layout.Space
+		if k.Layout.Upright && place.Size == layout.CloseUp { // At the left it would seem to be about the first disk.
+			space.Max.X = k.pen.Area.Max.X
+		}
+		subject.CalloutAt(k.pen, line[len(line)-1], space, s.Words)
 		k.annotated = append(k.annotated, s)
+	}
+}
+
+// annotateInDisk writes the lesson's annotation about a disk below the disk's contents, if there is room. In the free
+// space it would stand beside the memory.
+func (k *Picture) annotateInDisk(master trace.NodeID, room draw.Rect) {
+	for _, s := range k.Frame.Subjects() {
+		shelf, onShelf := content.ShelfOf(s)
+		isOfDisk := onShelf && shelf == trace.Disk && s.Node == master
+		if !isOfDisk || s.Words == "" || room.Empty() {
+			continue
+		}
+		lines := paint.Wrap(paint.Strong(0), s.Words, room.Dx()-4)
+		box := draw.Box(room.Min.X, room.Min.Y+2, room.Dx(), float32(len(lines))*headingLine+4)
+		if box.Max.Y <= room.Max.Y {
+			k.pen.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Text)})
+			k.writeCentred(paint.Inset(box, 2), s.Words, draw.Background)
+			k.annotated = append(k.annotated, s)
+		}
+		return
 	}
 }
 

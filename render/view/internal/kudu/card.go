@@ -14,6 +14,7 @@ import (
 type card struct {
 	lines   []widget.Item
 	caption string // caption is written below the card. A card with a caption is shaped like a server's row.
+	informs bool   // informs is true for a report from which a master learns something.
 }
 
 const (
@@ -47,6 +48,9 @@ func (c card) draw(b *canvas.Board, box draw.Rect, line draw.Token) canvas.Shape
 		p.Write(below, text, c.caption)
 	}
 	p.List.Rect(box, radius, style)
+	if c.informs {
+		widget.Reported(p, box, radius)
+	}
 	for i, item := range c.lines {
 		item.Draw(p, draw.Box(box.Min.X+7, box.Min.Y+2.5+float32(i)*cardLine, box.Dx()-14, cardLine))
 	}

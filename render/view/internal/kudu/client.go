@@ -30,6 +30,9 @@ func (k *Picture) drawClient(c content.Client) {
 	if k.Layout.Writing {
 		radius = place.Box.Dy() / 2
 	}
+	if !k.Layout.Writing && k.remembersNothing(c) {
+		place = new(place.WithoutMemory())
+	}
 	k.pen.List.Rect(place.Box, radius, style)
 	k.pen.Take(place.Box)
 	k.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: c.ID}, k.Board.Outlined(place.Box, radius, style))
@@ -42,16 +45,30 @@ func (k *Picture) drawClient(c content.Client) {
 		return
 	}
 
-	chip := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Muted), Width: 1.25}
-	widget.Memory(k.pen, place.Memory, chip, process == trace.Crashed)
-	memory := &shelf{Picture: k, node: c.ID, kind: trace.Memory}
-	memory.fill(paint.Inset(place.Memory, 4), func() { memory.addClient(c) })
-	k.Board.DrewShape(memory.subject(), k.Board.Rounded(place.Memory, widget.MemoryRadius))
+	remembered := k.Board.Rounded(place.Box, radius)
+	if !place.Memory.Empty() {
+		chip := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Muted), Width: 1.25}
+		widget.Memory(k.pen, place.Memory, chip, process == trace.Crashed)
+		memory := &shelf{Picture: k, node: c.ID, kind: trace.Memory}
+		memory.fill(paint.Inset(place.Memory, 4), func() { memory.addClient(c) })
+		remembered = k.Board.Rounded(place.Memory, widget.MemoryRadius)
+		k.Board.DrewShape(memory.subject(), remembered)
+	}
 	if o, found := k.outcomeOf(c, place.Outcome); found {
 		k.drawOutcome(c, o, k.placeOutcome(c, place, o.pill))
 	} else if !c.HasOutcome {
-		k.Board.DrewShape(c.Answer(), k.Board.Rounded(place.Memory, widget.MemoryRadius))
+		k.Board.DrewShape(c.Answer(), remembered)
 	}
+}
+
+// remembersNothing reports whether a client's memory would be an empty box, at which the stop does not point.
+func (k *Picture) remembersNothing(c content.Client) bool {
+	memory := &shelf{Picture: k, node: c.ID, kind: trace.Memory, width: k.Layout.Client(c.ID).Memory.Dx()}
+	memory.addClient(c)
+	isOfMemory := func(s query.Subject) bool {
+		return s.Node == c.ID && (s.Kind == query.ShelfSubject || s.Kind == query.CellSubject)
+	}
+	return len(memory.top) == 0 && memory.placeholder == "" && !slices.ContainsFunc(k.Frame.Focus.Subjects, isOfMemory)
 }
 
 func (k *Picture) writeClientName(c content.Client, area draw.Rect, ink draw.Token) {
@@ -107,6 +124,9 @@ func (s *shelf) addTold(c content.Client) {
 		heading = toldBy(confirmed)
 	}
 	says := paint.Quoted(eventtext.Says(confirmed))
+	if c.Guesses() {
+		heading, says = "only guesses:", paint.Quoted("It is mine.")
+	}
 	lines := paint.Wrap(paint.Strong(0), says, s.width)
 	if len(lines) == 1 {
 		s.add(widget.Item{Words: heading, Ink: draw.Muted, NewLine: true, Stretch: true})
@@ -129,7 +149,7 @@ func (s *shelf) addLocations(all []content.Locations) {
 				item.Words, item.NewLine = "?", s.detail == inFull
 			} else if s.detail == inFull {
 				item.Words, item.NewLine = "ask "+t.Leader, true
-			} else if s.detail == closeUp {
+			} else if s.detail == sharedLines {
 				item.Words = "→ " + t.Leader
 			}
 			s.add(item, cell)

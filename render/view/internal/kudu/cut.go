@@ -8,7 +8,6 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/kudu/layout"
-	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/subject"
@@ -141,13 +140,6 @@ func clearanceAt(at draw.Point, writers []writerArrow, others []route.Cut) float
 		room = min(room, paint.Distance(other.At, at)/2)
 	}
 	return room
-}
-
-// drawCross marks a single link that lets nothing through.
-func (k *Picture) drawCross(cut route.Cut) {
-	k.pen.Marks.Add(legend.FaultyLink)
-	k.pen.List.Circle(cut.At, 7, draw.Style{Fill: draw.Solid(draw.Background)})
-	k.pen.Cross(cut.At, 5, 2.6, draw.AlarmGlyph)
 }
 
 func (k *Picture) drawLineToCut() {

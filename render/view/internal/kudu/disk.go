@@ -134,7 +134,7 @@ func (s *shelf) addChanges(changes []query.Entry) {
 		item, subjects := s.tableItem(shortName(e)), []query.Subject{s.entry(e)}
 		if creates {
 			subjects = append(subjects, s.cell(vocab.Table.Key(name)))
-		} else if item.Width() > s.width || s.detail > closeUp {
+		} else if item.Width() > s.width || s.detail > sharedLines {
 			item.Words = string(e.Operation().Verb)
 		}
 		if !e.Committed {
@@ -192,7 +192,7 @@ func (s *shelf) addEntries(log query.Log) {
 		s.addNote("entries not logged")
 		return
 	}
-	last := [...]uint64{inFull: 3, closeUp: 2, marksOnly: 2, packed: 1, namesOnly: 1, countsOnly: 1}[s.detail]
+	last := [...]uint64{inFull: 3, sharedLines: 2, marksOnly: 2, packed: 1, namesOnly: 1, countsOnly: 1}[s.detail]
 	// A tablet server's row shows only the log, so more entries fit.
 	if s.Layout.Master(s.node) == nil && s.detail < marksOnly {
 		last *= 3

@@ -16,12 +16,12 @@ import (
 type detail uint8
 
 const (
-	inFull     detail = iota
-	closeUp           // Several items share a line.
-	marksOnly         // A tablet shows only its colour and number.
-	packed            // Even tables that list their tablets share a line with other items.
-	namesOnly         // Tablets are omitted.
-	countsOnly        // Items are only counted, unless the stop points at them.
+	inFull      detail = iota
+	sharedLines        // Several items share a line.
+	marksOnly          // A tablet shows only its colour and number.
+	packed             // Even tables that list their tablets share a line with other items.
+	namesOnly          // Tablets are omitted.
+	countsOnly         // Items are only counted, unless the stop points at them.
 )
 
 // shelf collects and draws the contents of one disk or memory. Tables go at the top and servers at the bottom, so that
@@ -33,6 +33,9 @@ type shelf struct {
 	closed bool // closed is true if the shelf shows only a summary, centred vertically.
 	detail detail
 	width  float32
+
+	arrangement arrangement // Only a close-up has an arrangement and sections.
+	sections    []section
 
 	top, bottom []entry
 	// placeholder is the text that is drawn if top is empty, such as "no tables".

@@ -44,9 +44,10 @@ type Picture struct {
 	// CutOff lists the nodes that an exercise asks the learner to cut off. A dotted line shows where to cut.
 	CutOff []trace.NodeID
 
-	pen       *paint.Pen
-	traffic   *traffic.Painter
-	annotated []query.Subject // the subjects whose annotations have already been drawn
+	pen        *paint.Pen
+	traffic    *traffic.Painter
+	annotated  []query.Subject // the subjects whose annotations have already been drawn
+	tasksDrawn []trace.NodeID  // the masters whose memories show a stuck task
 }
 
 // Paint draws the whole picture, except for the highlights of the stop's subjects, which package highlight adds
@@ -83,7 +84,7 @@ func (k *Picture) Paint() {
 	}
 	k.drawCountdowns()
 	k.drawLineToCut()
-	k.traffic.DrawCuts(k.drawCross)
+	k.traffic.DrawCuts(k.traffic.DrawBreak)
 	k.drawElection()
 	for _, m := range k.World.Masters {
 		k.drawBesideMaster(m)

@@ -120,9 +120,12 @@ func (k *Picture) writeHeadings() {
 		}
 		switch {
 		case m.Memory.Empty():
-			if m.Disk.Empty() && !k.Layout.Upright && i == 0 {
+			if k.Layout.View != "" && m.Disk.Empty() && !k.Layout.Upright && i == 0 {
 				above(m.Box, m.Box.Min.Y-2, layout.HeadingHeight-2, k.mastersHeading())
 			}
+		case m.Size == layout.CloseUp && m.Memory.Min.Y == m.Disk.Min.Y:
+			above(m.Disk, m.Disk.Min.Y-1, layout.ShelfHeading, "disk: hard state", "disk")
+			above(m.Memory, m.Memory.Min.Y-1, layout.ShelfHeading, "memory: soft state", "memory")
 		case k.Layout.Upright && m.Memory.Min.Y-m.Disk.Max.Y >= layout.ShelfHeading-1 && !k.Frame.Node(m.Node).Stranger():
 			style = paint.Centred(paint.Small(draw.Muted))
 			above(m.Disk, m.Disk.Min.Y, layout.ShelfHeading, "disk")
@@ -258,7 +261,7 @@ func (k *Picture) drawBesideMaster(m content.Master) {
 	if !k.placesMessagesFirst() {
 		k.annotateShelves(place)
 	}
-	if m.Stuck != nil && k.Layout.View == "" {
+	if m.Stuck != nil && k.Layout.View == "" && !slices.Contains(k.tasksDrawn, m.ID) {
 		k.drawStuckTask(m, place)
 	}
 	for _, wordings := range [][]string{machinetext.Of(m.Node).ClockWordings(), machinetext.Of(m.Node).DiskWordings()} {
@@ -273,14 +276,21 @@ func (k *Picture) drawBesideMaster(m content.Master) {
 	}
 }
 
+func obstacleOf(stuck *content.Task) string {
+	if stuck.Obstacle == vocab.NoSpareServer {
+		return "no spare server"
+	}
+	return "nowhere to send"
+}
+
 // drawStuckTask draws the message that a master cannot send.
 func (k *Picture) drawStuckTask(m content.Master, place *layout.Master) {
 	const line, padding = 17, 4
 	verb := string(m.Stuck.Verb())
 	item := widget.Item{About: k.mark(k.Board.TabletName(m.Stuck.Tablet())), Words: verb + " is stuck", Ink: draw.AlarmGlyph}
-	why := "nowhere to send"
+	why := obstacleOf(m.Stuck)
 	if m.Stuck.Obstacle == vocab.NoSpareServer {
-		item.Words, why = "needs a copy", "no spare server"
+		item.Words = "needs a copy"
 	}
 	size := draw.Point{X: max(item.Width(), paint.Measure(paint.Strong(0), why)) + 2*padding + 1, Y: 2 * (line + padding)}
 	box := draw.Box(place.Box.Max.X+4, place.Box.Max.Y-size.Y, size.X, size.Y)

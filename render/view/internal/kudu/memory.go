@@ -78,7 +78,7 @@ func (s *shelf) sumUpMemory(m content.Master) {
 	}
 	for i := range s.bottom {
 		s.placeholder, s.bottom[i].Ink = "", draw.Muted
-		if s.bottom[i].Frame == widget.SolidFrame {
+		if s.bottom[i].Frame == widget.ReportedFrame {
 			s.bottom[i].Frame = widget.NoFrame
 		}
 	}
@@ -115,7 +115,7 @@ func (s *shelf) addLeaders(tablets []content.Tablet, unknown draw.Token) {
 		return
 	}
 	for i, t := range tablets {
-		item := widget.Item{About: s.tabletMark(t), Crown: s.detail <= closeUp || len(tablets) == 1, Words: t.Leader}
+		item := widget.Item{About: s.tabletMark(t), Crown: s.detail <= sharedLines || len(tablets) == 1, Words: t.Leader}
 		item.NewLine = i == 0 && s.detail == inFull
 		if t.Leader == "" {
 			item.Words, item.Ink = "?", unknown
@@ -142,7 +142,7 @@ func (s *shelf) addReported(tablets []content.Tablet, unknown draw.Token) {
 		s.addNote("reported", rebuilt)
 	}
 	for i, t := range tablets {
-		item := widget.Item{About: s.tabletMark(t), NewLine: i == 0 && s.detail <= closeUp && s.World.Versions}
+		item := widget.Item{About: s.tabletMark(t), NewLine: i == 0 && s.detail <= sharedLines && s.World.Versions}
 		switch {
 		case !s.World.Versions:
 			item.About.Unreported = t.Version == query.NoVersion
@@ -164,7 +164,7 @@ func (s *shelf) addFullReports(r content.FullReports) {
 	} else if r.OneTerm {
 		wordings = slices.Insert(wordings, 0, fmt.Sprintf("full reports in term %d", r.Term))
 	}
-	item := widget.Item{Frame: widget.SolidFrame, Stretch: true, NewLine: true}
+	item := widget.Item{Frame: widget.ReportedFrame, Stretch: true, NewLine: true}
 	for _, words := range wordings {
 		item.Words = words
 		if item.Width() <= s.width {
@@ -199,6 +199,9 @@ func (s *shelf) addServers(servers []content.Server) {
 	for _, server := range servers {
 		item := widget.Item{Words: server.Name, Frame: widget.SolidFrame, Stretch: true, Tight: true}
 		item.Struck = server.PresumedDown
+		if s.kind == trace.Memory {
+			item.Frame = widget.ReportedFrame
+		}
 		if server.HasReported && !s.closed {
 			item.Words += " ✓"
 		} else if server.OwesReport {

@@ -26,11 +26,13 @@ func (k *Picture) payload(m *viewmodel.Message) payload.Payload {
 		room := min(k.Layout.Space.Dx()-24, k.pen.Area.Dx()*0.45) // On a phone, two labels must fit side by side.
 		return payload.Content{Words: words}.Payload(max(120, room))
 	}
-	if words, quoted := eventtext.StopsWords(k.Frame, m.Send); quoted {
+	words, quoted := eventtext.StopsWords(k.Frame, m.Send)
+	if quoted {
 		c = card{lines: []widget.Item{{Words: words}}}
 	} else if words != "" {
 		c.lines = append(c.lines, widget.Item{Words: words})
 	}
+	c.informs = m.Form == viewmodel.Report && (quoted || vocab.KindOf(k.Frame.Trace(), m.Event) != vocab.EmptyReport)
 	carried := c.payload()
 	if m.Form == viewmodel.Report {
 		carried.Slot = canvas.Slot{Node: m.Event.Peer, Kind: canvas.ServerSlot, Server: k.Frame.Trace().Node(m.Event.Node).Name}
@@ -66,7 +68,7 @@ func (k *Picture) wordsOf(m *viewmodel.Message) string {
 // cardOf returns the card for a message that carries a report, rows, locations, a master's task or a request id. It
 // reports false for any other message.
 func (k *Picture) cardOf(m *viewmodel.Message) (card, bool) {
-	if k.Matrix == nil {
+	if k.Matrix == nil && !m.OfClient {
 		return card{}, false
 	}
 	t := k.Frame.Trace()
@@ -79,7 +81,7 @@ func (k *Picture) cardOf(m *viewmodel.Message) (card, bool) {
 	if said.Request != "" {
 		return card{lines: []widget.Item{{Words: k.wordsOf(m)}, requestItem(said.Request)}}, true
 	}
-	if len(tablets) == 0 {
+	if len(tablets) == 0 || k.Matrix == nil {
 		return card{}, false
 	}
 	item := widget.Item{About: k.markOf(tablets[0]), Words: trace.Counted(said.Rows, "row")}

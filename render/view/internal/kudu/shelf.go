@@ -15,7 +15,8 @@ import (
 
 // drawShelves draws a master's disk and its memory.
 func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
-	if place.Disk.Empty() {
+	isOnlyNamed := place.Size != layout.Usual && !m.Started && !k.Frame.Logged
+	if place.Disk.Empty() || isOnlyNamed {
 		return
 	}
 	style := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Muted), Width: 1.25}
@@ -36,7 +37,14 @@ func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
 		k.drawCatalog(m, paint.Inset(inside, 2))
 		return
 	}
-	disk.fill(inside, func() { disk.addDisk(m) })
+	rest, hasSections := disk.fillCloseUp(inside, func() { disk.addDiskSections(m) })
+	if !hasSections {
+		disk.fill(inside, func() { disk.addDisk(m) })
+	}
+	k.annotateInDisk(m.ID, rest)
+	if place.Memory.Empty() {
+		return
+	}
 
 	lost := m.Process == trace.Crashed && !k.Frame.Finding() || !m.Started && !k.Frame.Logged
 	widget.Memory(k.pen, place.Memory, style, lost)
@@ -44,8 +52,26 @@ func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
 		style.Dash = paint.Dashed
 	}
 	memory := &shelf{Picture: k, node: m.ID, kind: trace.Memory, closed: m.Closed}
-	memory.fill(insideMemory(place.Memory), func() { memory.addMemory(m) })
+	_, hasSections = memory.fillCloseUp(insideMemory(place.Memory), func() { memory.addMemorySections(m) })
+	if hasSections {
+		k.tasksDrawn = append(k.tasksDrawn, m.ID)
+	} else {
+		memory.fill(insideMemory(place.Memory), func() { memory.addMemory(m) })
+	}
 	k.Board.DrewShape(memory.subject(), k.Board.Outlined(place.Memory, widget.MemoryRadius, style))
+}
+
+// fillCloseUp is like fillSections, but reports false for a master that is not in close-up. It also does for logs, since
+// an empty slot would claim that the master lacks something.
+func (s *shelf) fillCloseUp(area draw.Rect, collect func()) (rest draw.Rect, filled bool) {
+	const roomy, margin = 150, 3
+	if s.Layout.Master(s.node).Size != layout.CloseUp || s.Frame.Logged {
+		return draw.Rect{}, false
+	}
+	if area.Dx() >= roomy {
+		area.Min.X, area.Max.X = area.Min.X+margin, area.Max.X-margin
+	}
+	return s.fillSections(area, collect)
 }
 
 // insideMemory returns the area for a memory's contents. A narrow memory gets thinner margins, so that three servers

@@ -124,7 +124,7 @@ func TestARoomCanReadEverySlide(t *testing.T) {
 				return slices.ContainsFunc(l.Story.Trace.Nodes(), func(n trace.Node) bool { return n.Name == op.String })
 			}
 			// These labels belong to views that draw no nodes.
-			isFigure := func(op draw.Op) bool { return op.String == "order 0" || op.String == "this run" }
+			isFigure := func(op draw.Op) bool { return slices.Contains([]string{"order 0", "this run", "writes"}, op.String) }
 			shows := slices.ContainsFunc(frame.Ops, isNodeName) || slices.ContainsFunc(frame.Ops, isFigure)
 			assert.True(t, shows, "%s, stop %d shows no node", l.name(), i+1)
 			l.assertNone(t, i+1, size, tooSmall(frame, leastShare*size.Y), drawtest.Unreadable(frame, size), faintLines(frame))

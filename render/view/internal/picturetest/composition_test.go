@@ -13,6 +13,7 @@ import (
 
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/draw/drawtest"
 	"tabletop/render/slide"
@@ -123,12 +124,15 @@ type composition struct {
 	stops  float32
 }
 
-func (c *composition) add(p *picture, t *trace.Trace) (faults []string) {
+func (c *composition) add(p *picture, t *trace.Trace, focus query.Focus) (faults []string) {
+	if focus.Diagram == query.TimelineDiagram {
+		return p.inTheMargin()
+	}
 	var nodes []string
 	for _, place := range p.Places {
 		nodes = append(nodes, t.Node(place.Node).ID)
 	}
-	key := fmt.Sprint(nodes)
+	key := fmt.Sprint(nodes, closeUpOf(focus))
 	if c.places == nil {
 		c.places, c.scale = map[string][]view.Place{}, p.scale
 	}
@@ -159,7 +163,7 @@ func assertComposed(t *testing.T, runs ...*lesson) {
 		var c composition
 		for _, l := range runs {
 			for stop := 1; stop <= len(l.Story.Stops); stop++ {
-				l.assertNone(t, stop, stage, c.add(l.frame(stop, stage), l.Story.Trace))
+				l.assertNone(t, stop, stage, c.add(l.frame(stop, stage), l.Story.Trace, l.Story.Shown[stop-1]))
 			}
 		}
 		runs[0].assertNone(t, 0, stage, c.offCentre())
@@ -218,7 +222,7 @@ func TestTheChecksOfCompositionCatchABadStage(t *testing.T) {
 	l := lessonNamed(t, "kudu-3266")
 	m := l.toStop(l.model(), 8)
 	var c composition
-	require.Empty(t, c.add(pictureOf(m, desktop), l.Story.Trace))
+	require.Empty(t, c.add(pictureOf(m, desktop), l.Story.Trace, m.Focus))
 
 	p := pictureOf(m, desktop)
 	words := p.texts()[0].At
@@ -229,7 +233,7 @@ func TestTheChecksOfCompositionCatchABadStage(t *testing.T) {
 
 	p = pictureOf(m, desktop)
 	p.Places[0].At.X++
-	assert.Equal(t, []string{"a node has moved or changed its size"}, c.add(p, l.Story.Trace))
+	assert.Equal(t, []string{"a node has moved or changed its size"}, c.add(p, l.Story.Trace, m.Focus))
 	c.offset.Y += 0.2
 	assert.NotEmpty(t, c.offCentre())
 }

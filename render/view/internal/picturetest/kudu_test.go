@@ -90,6 +90,9 @@ func TestNothingLeavesAMemoryButInTheEngine(t *testing.T) {
 			l.toStop(m, stop)
 			for _, master := range m.State().NodesOf(trace.Master) {
 				m.Selected = master // Only a selected master lists its whole memory.
+				if m.Focus.CloseUp {
+					m.Opened = master
+				}
 				p := pictureOf(m, desktop)
 				want := m.State().Tables(master, trace.Memory)
 				for cell := range query.Cells(tr, m.Cursor.Node(master), trace.Memory, vocab.Server) {

@@ -50,16 +50,15 @@ func TestTwoMastersShowWhoKnewTheLeader(t *testing.T) {
 	}
 }
 
-func TestAClickOpensAMastersLogAndMovesNoNode(t *testing.T) {
+func TestAClickOpensAMastersCloseUpWithItsLog(t *testing.T) {
 	l := lessonNamed(t, "kudu-server-dies")
 	m := l.toStop(l.model(), 1)
 	m.Focus.View = "" // The grid has no shelves to click.
 	before := pictureOf(m, desktop)
 	m.Opened = l.Story.Trace.Lookup("M2")
 	after := pictureOf(m, desktop)
-	assert.Equal(t, before.Places, after.Places)
-	assert.NotContains(t, before.words(), "log")
-	assert.Contains(t, after.words(), "log")
+	assert.NotContains(t, before.words(), "log entries")
+	assert.Subset(t, after.words(), []string{"log entries", "memory: soft state", "same as M2"})
 }
 
 func TestAReportTravelsFromItsServerIntoTheMemory(t *testing.T) {
@@ -105,7 +104,11 @@ func TestAStopWithTabletServersHasFewLabelsAndNoErrorCode(t *testing.T) {
 			labels := l.frame(i+1, desktop).wordsWhere(func(op draw.Op) bool { return len(op.String) > 1 })
 			slices.Sort(labels)
 			labels = slices.Compact(labels) // All masters show the same labels, so count each label once.
-			assert.LessOrEqual(t, len(labels), 29, "%s, stop %d", l.name(), i+1)
+			most := 29
+			if l.Story.Shown[i].CloseUp {
+				most += 2 // A close-up has headings.
+			}
+			assert.LessOrEqual(t, len(labels), most, "%s, stop %d", l.name(), i+1)
 			assert.NotRegexp(t, `[A-Z]_[A-Z]|[a-z][A-Z]`, strings.Join(labels, " "), "%s, stop %d", l.name(), i+1)
 		}
 	}

@@ -22,7 +22,9 @@ func TestEveryListedLessonHasAQuestionOneArrangementAndSomethingToDo(t *testing.
 		var diagrams []query.Diagram
 		hasTask := false
 		for _, stop := range l.Run.Stops {
-			diagrams = append(diagrams, stop.Focus().Diagram)
+			if stop.Focus().Diagram != query.TimelineDiagram { // The timeline has no nodes that could move.
+				diagrams = append(diagrams, stop.Focus().Diagram)
+			}
 			hasTask = hasTask || stop.Turn != nil || stop.Question != nil
 			if sc.Kind != scenes.Recorded && l.Run.Variant.ID == sc.DefaultVariant {
 				words := stop.Caption + " " + stop.Note

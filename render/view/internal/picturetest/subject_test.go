@@ -55,6 +55,9 @@ func unmarked(m *view.Model, stage draw.Point) []string { return pictureOf(m, st
 func (p *picture) unmarked(m *view.Model) (all []string) {
 	t := m.Cursor.Trace()
 	marks := m.Marked(p.Layout)
+	if m.Focus.Diagram == query.TimelineDiagram { // The timeline as a whole is the subject.
+		return nil
+	}
 	for _, s := range m.Focus.Subjects {
 		i := slices.IndexFunc(marks, func(mark view.Mark) bool { return mark.Subject == s })
 		if i < 0 || marks[i].Told {
@@ -156,7 +159,7 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"kudu-3266 4":               {`stale`, `B is elected`},
 		"kudu-3266 7":               {`no table-1`, `Is there a.table-1`, `not read yet:.the term is 2`, `Wrong answer`},
 		"soft-state 3":              {`0 of 3`},
-		"kudu-1353-stuck-alter 8":   {`no news`, `\?`},
+		"kudu-1353-stuck-alter 8":   {`no news`, `unknown`, `nowhere to send`},
 		"create-through-failover 5": {`exists`},
 		"paxos-promises 11":         {`ballot 3`, `refuse to accept`},
 		"paxos-promises 15":         {`ballot 4: propose\|alice`},

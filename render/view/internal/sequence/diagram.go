@@ -22,6 +22,8 @@ type Diagram struct {
 	// Alike lists other runs of the same race. The diagram includes their lanes too, so that no lane moves while the
 	// viewer drags the slider.
 	Alike []query.Race
+	// Without is the same race without a cure, or nil. Its outcome is shown beside that of Race.
+	Without *query.Race
 	// Length is the duration of the time axis. If it is 0, the axis is fitted to the race.
 	Length trace.Time
 	Handle *Handle // nil if nothing can be dragged

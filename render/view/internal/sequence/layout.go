@@ -17,17 +17,19 @@ type layout struct {
 
 	// start, zero and end are coordinates along the axis. The lanes run from start to end, and the race begins at zero.
 	// Earlier events are drawn between start and zero, not to scale.
-	start, zero, end float32
-	axisLength       trace.Time
-	across           []float32 // the "across" coordinate of each lane
-	plots            []band
-	ticks            float32   // the "across" coordinate of the axis's time labels
-	heads            float32   // the "along" coordinate of the centres of the lanes' names
-	outcomeArea      draw.Rect // above the lanes, or below them where time runs down
-	legendArea       draw.Rect // the area of the plots' titles, used only if time runs down
-	labelArea        draw.Rect
-	grip             draw.Point // grip is the size of the slider's knob, or zero if the diagram has no slider.
-	hidesTimes       bool       // The time labels are omitted, because the lanes need their space.
+	// The axis is to scale up to last. A second try is drawn between last and end.
+	start, zero, last, end float32
+	retry                  retry
+	axisLength             trace.Time
+	across                 []float32 // the "across" coordinate of each lane
+	plots                  []band
+	ticks                  float32   // the "across" coordinate of the axis's time labels
+	heads                  float32   // the "along" coordinate of the centres of the lanes' names
+	outcomeArea            draw.Rect // above the lanes, or below them where time runs down
+	legendArea             draw.Rect // the area of the plots' titles, used only if time runs down
+	labelArea              draw.Rect
+	grip                   draw.Point // grip is the size of the slider's knob, or zero if the diagram has no slider.
+	hidesTimes             bool       // The time labels are omitted, because the lanes need their space.
 }
 
 // band is the extent of a plot across the lanes. The plot's height 0 is drawn at low, and its height 1 at high.
@@ -67,9 +69,13 @@ func newLayout(d *Diagram, c content, area draw.Rect, leastText float32) layout 
 		}
 		l.arrangeRight(d, c)
 	}
-	l.zero = l.start
-	if slices.ContainsFunc(c.arrows, func(a arrow) bool { return a.sent < 0 }) {
+	l.zero, l.last, l.retry = l.start, l.end, c.retry
+	endsEarlier := func(b bar) bool { return b.to == shortlyBefore }
+	if slices.ContainsFunc(c.arrows, func(a arrow) bool { return a.sent < 0 }) || slices.ContainsFunc(c.bars, endsEarlier) {
 		l.zero += (l.end - l.start) / 4
+	}
+	if c.retry.isShown() {
+		l.last -= (l.end - l.start) / 4
 	}
 	return l
 }
@@ -183,6 +189,9 @@ func (l *layout) extentOfGrip() (length, thickness float32) {
 
 func (d *Diagram) mostOutcomes() int {
 	most := len(d.Race.Outcomes)
+	if d.Without != nil {
+		most = mostOutcomesShown
+	}
 	for _, race := range d.Alike {
 		most = max(most, len(race.Outcomes))
 	}
@@ -234,10 +243,16 @@ func (l *layout) thicknessOf(lane lane, d *Diagram) float32 {
 
 // along returns the coordinate of a time along the axis.
 func (l *layout) along(at trace.Time) float32 {
-	if at < 0 {
+	switch {
+	case at == shortlyBefore:
+		return l.start + 0.3*(l.zero-l.start)
+	case at < 0:
 		return l.start
+	case l.retry.isShown() && at >= l.retry.from:
+		part := min(1, float32(at-l.retry.from)/float32(l.retry.to-l.retry.from))
+		return l.last + (l.end-l.last)*(0.35+0.55*part)
 	}
-	return l.zero + (l.end-l.zero)*min(1, float32(at)/float32(l.axisLength))
+	return l.zero + (l.last-l.zero)*min(1, float32(at)/float32(l.axisLength))
 }
 
 func (l *layout) point(along, across float32) draw.Point {

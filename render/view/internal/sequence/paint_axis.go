@@ -9,8 +9,8 @@ import (
 // header returns the lines of text above the diagram. If time runs down they also name the event at time 0, because
 // that text does not fit on the axis.
 func header(d *Diagram, c content, down bool) (lines []string) {
-	if c.context() != "" {
-		lines = append(lines, c.context())
+	if c.earlier != "" {
+		lines = append(lines, c.earlier)
 	}
 	if down && d.Race.Origin != "" {
 		lines = append(lines, "Time runs down, from this moment: "+d.Race.Origin)
@@ -36,7 +36,7 @@ func (p *painter) paintAxis() {
 	if p.hidesTimes {
 		return
 	}
-	step := tickStep(p.axisLength, (p.end-p.zero)/(5.5*p.size))
+	step := tickStep(p.axisLength, (p.last-p.zero)/(5.5*p.size))
 	for at := trace.Time(0); at <= p.axisLength; at += step {
 		text := trace.Duration(at)
 		switch {
@@ -46,6 +46,21 @@ func (p *painter) paintAxis() {
 			return
 		}
 		p.paintTick(at, text)
+	}
+}
+
+// paintGap marks where the axis skips to a second try, and says when that begins.
+func (p *painter) paintGap() {
+	if !p.content.retry.isShown() {
+		return
+	}
+	for _, across := range p.across {
+		for _, along := range []float32{p.last + 0.5*p.size, p.last + 0.9*p.size} {
+			p.line(p.stroke(draw.Hair, 0.1), p.point(along+p.size/6, across-p.size/2), p.point(along-p.size/6, across+p.size/2))
+		}
+	}
+	if !p.hidesTimes {
+		p.paintTick(p.content.retry.from, trace.Duration(p.content.retry.from))
 	}
 }
 

@@ -16,7 +16,7 @@ func (p *painter) boxOf(b bar) draw.Rect {
 // events are visibly inside it.
 func (p *painter) endOf(b bar) float32 {
 	if b.open {
-		return min(p.end, p.along(b.to)+2.5*p.size)
+		return min(p.last, p.along(b.to)+2.5*p.size)
 	}
 	return p.along(b.to)
 }

@@ -79,6 +79,10 @@ func (p *painter) paintOutcome(o outcome, text block, box draw.Rect) {
 	if o.toClient && !p.down && isAboveItsTime {
 		p.line(p.stroke(color, 0.1), p.point(along, box.Max.Y), p.point(along, p.acrossOf(o.lane)))
 	}
-	p.list.Rect(box, p.size, draw.Style{Fill: draw.Fade(color, 0.14), Stroke: draw.Solid(color), Width: max(2, p.size/9)})
+	style := draw.Style{Fill: draw.Fade(color, 0.14), Stroke: draw.Solid(color), Width: max(2, p.size/9)}
+	if o.ofOtherRun {
+		style.Fill, style.Dash = draw.Color{}, paint.Dashed
+	}
+	p.list.Rect(box, p.size, style)
 	p.write(text, box, paint.Centred(p.style(draw.SansBold, ink)))
 }

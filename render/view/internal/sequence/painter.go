@@ -28,6 +28,7 @@ var good = draw.Term(2)
 
 func (p *painter) paint() {
 	p.paintHeader()
+	p.paintGap()
 	p.paintAxis()
 	p.paintLanes()
 	for _, b := range p.content.bars {

@@ -18,7 +18,7 @@ type content struct {
 	outcomes   []outcome
 	length     trace.Time
 	earlier    string // a sentence about the client's earlier answer, or "" if that does not matter
-	expired    string // a sentence about a lease that expired before the race, or "" if none did
+	retry      retry
 	// grip is the lane on which the slider is drawn. gripOffset is the time on the axis that corresponds to the
 	// slider's value 0.
 	grip       lane
@@ -43,9 +43,10 @@ const noRacer = -1
 
 type outcome struct {
 	query.RaceOutcome
-	lane     lane
-	at       trace.Time
-	toClient bool // The outcome is the result of a client's request.
+	lane       lane
+	at         trace.Time
+	toClient   bool // The outcome is the result of a client's request.
+	ofOtherRun bool // The outcome is that of the run without the cure.
 }
 
 // reader extracts a diagram's content from one run.
@@ -69,6 +70,8 @@ func read(d *Diagram) content {
 	own.readHandle(d.Handle)
 	own.readRun()
 	own.readExpiredLease()
+	own.readSecondTry()
+	own.readOutcomeWithout(d.Without)
 	var others []content
 	for _, race := range d.Alike {
 		other := newReader(d, race)

@@ -57,6 +57,7 @@ func (r *reader) readMessages() {
 		r.addAnswer(o.Event, o.Bad)
 	}
 	for _, request := range slices.Clone(r.arrows) {
+		r.addOtherChecks(request)
 		r.addReply(request)
 	}
 	slices.SortStableFunc(r.arrows, func(a, b arrow) int { return int(a.role) - int(b.role) })

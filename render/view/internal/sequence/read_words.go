@@ -86,25 +86,3 @@ func acknowledged(o label.Operation) string {
 	}
 	return ""
 }
-
-// readExpiredLease notes for the header that a resumed leader's lease has expired. That explains why the leader asks
-// its followers before it answers.
-func (r *reader) readExpiredLease() {
-	node := r.racerLanes[1].node
-	hasWoken := slices.ContainsFunc(r.bars, func(b bar) bool { return b.lane.node == node && b.from < 0 })
-	if !hasWoken || r.Racers[1].IsLease {
-		return
-	}
-	lease, held := r.stateAt(r.Trace.At(r.Began)).Lease(node, r.Trace.MainGroup(), r.Began)
-	if held && lease.Left < 0 {
-		r.expired = r.Trace.Node(node).Name + "'s lease ran out " + trace.Duration(-lease.Left) + " ago"
-	}
-}
-
-// context returns the header's text about what happened before the race. It may be empty.
-func (c *content) context() string {
-	if c.earlier != "" && c.expired != "" {
-		return c.earlier + ". " + c.expired
-	}
-	return c.earlier + c.expired
-}

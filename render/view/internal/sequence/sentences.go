@@ -52,8 +52,8 @@ func (d *Diagram) happenings() (sentences []string) {
 		}
 		return name
 	}
-	if c.context() != "" {
-		sentences = append(sentences, sentence(c.context()))
+	if c.earlier != "" {
+		sentences = append(sentences, sentence(c.earlier))
 	}
 	var all []happening
 	if d.Race.Origin != "" {
@@ -88,6 +88,10 @@ func (d *Diagram) happenings() (sentences []string) {
 
 func (b bar) interval() string {
 	switch {
+	case b.to < 0:
+		return "Earlier"
+	case b.from == shortlyBefore:
+		return when(0)
 	case b.from < 0:
 		return "Until " + trace.Duration(b.to)
 	case b.open:

@@ -49,6 +49,8 @@ type Step struct {
 	Draw func(Position) *transition.Picture
 	// ShowsTime says that the picture changes as time passes, as a timeout's bar does.
 	ShowsTime bool
+	// Resizes says that nodes grow or shrink as the step begins, which the viewer needs time to follow.
+	Resizes bool
 	// ReadingMicros is the time that the viewer needs for a sentence which goes away when the step ends.
 	ReadingMicros int64
 }

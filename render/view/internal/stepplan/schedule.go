@@ -147,7 +147,11 @@ func (s *scheduler) open() (hold int) {
 	for _, motion := range placements {
 		withheld = append(withheld, motion.Values()...)
 	}
-	s.add(Phase{Kind: Open, Micros: fadeMicros, To: s.now, Withheld: withheld})
+	opening := Phase{Kind: Open, Micros: fadeMicros, To: s.now, Withheld: withheld}
+	if s.Resizes {
+		opening.Micros = travelMicros
+	}
+	s.add(opening)
 	hold = len(s.plan)
 	// The viewer begins to read before anything moves. After a longer pause they would press Step again.
 	reading := max(holdMicros, min(s.ReadingMicros/2-fadeMicros, 2*holdMicros))

@@ -14,7 +14,8 @@ type Frame uint8
 const (
 	NoFrame Frame = iota
 	SolidFrame
-	DashedFrame // DashedFrame marks an item that is missing or not yet in effect.
+	DashedFrame   // DashedFrame marks an item that is missing or not yet in effect.
+	ReportedFrame // ReportedFrame marks what a master has learnt from a report.
 )
 
 // Item is one element on a master's disk, in its memory or in a message. Its parts are drawn from left to right, in the
@@ -79,7 +80,14 @@ func (it Item) Draw(p *paint.Pen, box draw.Rect) {
 		if it.Frame == DashedFrame && it.Ink == draw.AlarmGlyph {
 			style.Stroke, style.Width = draw.Solid(draw.Alarm), paint.StrokeChip
 		}
-		p.List.Rect(box, 4, style)
+		if it.Frame == SolidFrame && it.Ink == draw.AlarmGlyph {
+			style = draw.Style{Fill: draw.Fade(it.Ink, 0.13), Stroke: draw.Solid(it.Ink), Width: 1}
+		}
+		if it.Frame == ReportedFrame {
+			Reported(p, box, 4)
+		} else {
+			p.List.Rect(box, 4, style)
+		}
 		at.X += it.padding()
 	}
 	if it.Stretch {
@@ -103,4 +111,14 @@ func (it Item) Draw(p *paint.Pen, box draw.Rect) {
 		tablet.Draw(p, at.Add(TabletSize/2, 0), TabletSize)
 		at.X += TabletSize + itemGap
 	}
+}
+
+// Reported draws the violet frame of what a master learns from a report, in the message and in its memory.
+//
+// Each hue of the palette stands for a tablet, and released programs rely on the palette's length. So the violet is mixed
+// from its blue and its pink.
+func Reported(p *paint.Pen, box draw.Rect, radius float32) {
+	blue, pink := draw.Term(5), draw.Term(3)
+	p.List.Rect(box, radius, draw.Style{Fill: draw.Fade(blue, 0.24), Stroke: draw.Solid(blue), Width: paint.StrokeChip})
+	p.List.Rect(box, radius, draw.Style{Fill: draw.Fade(pink, 0.36), Stroke: draw.Fade(pink, 0.62), Width: paint.StrokeChip})
 }

@@ -194,6 +194,15 @@ func (w *World) isContradicted(c Client) bool {
 // ShowsTold reports whether the client's memory shows the confirmed change in Told, instead of the tablets' locations.
 func (c Client) ShowsTold() bool { return c.Told != nil && (c.Locations == nil || c.Wrong()) }
 
+// Guesses reports whether the client counts a create as its own success, although a master has answered that the table
+// exists already.
+func (c Client) Guesses() bool {
+	t := c.Frame.Trace()
+	return slices.ContainsFunc(t.Events[c.Told.Invoke:c.Told.Return], func(e trace.Event) bool {
+		return e.Kind == trace.Refusal && e.Peer == c.ID && t.Text(e.Text) == vocab.ResultAlreadyPresent
+	})
+}
+
 // lastConfirmed returns the client as it was when a master last confirmed a table change, or nil. It prefers a change
 // to the table of the client's current request, because the answer to that request may contradict the change.
 func (c Client) lastConfirmed() (latest *viewmodel.Client) {

@@ -27,6 +27,7 @@ type Disk struct {
 	Log         query.Log
 	LogEntries  bool // Draw the log's last entries.
 	LogExtent   bool // Draw the range of entries that the log still holds.
+	ShowsVote   bool // Draw for whom the master has voted.
 }
 
 // Voter is a member of a master's raft configuration, or a node that the master wants to add to it.
@@ -41,6 +42,10 @@ func (r masterReader) readDisk() Disk {
 	d := Disk{Wiped: Wiped(r.Node), Tables: r.tables(trace.Disk), Log: f.State.Log(r.ID, f.Group)}
 	for i, table := range d.Tables {
 		d.Tables[i].Request = f.State.CreatedBy(r.ID, table.Name)
+		if r.isCloseUp() {
+			row, _ := query.Find(f.Trace(), r.State, trace.Disk, vocab.Table.Key(table.Name))
+			d.Tables[i].Columns = vocab.ParseTableRow(row.Text).Schema
+		}
 	}
 	for _, t := range r.tablets() {
 		i := slices.IndexFunc(d.Tables, func(table Table) bool { return table.Name == t.StoredTable })
@@ -58,7 +63,9 @@ func (r masterReader) readDisk() Disk {
 	}
 	d.LogEntries = r.ID == r.Opened || f.Focus.Diagram == query.LogDiagram && f.Focus.Tablet == "" ||
 		about(f, r.ID, query.EntrySubject, query.DroppedSubject)
-	d.LogExtent = aboutCell(f, r.ID, vocab.KeyLastEntry)
+	isWholeDisk := func(s query.Subject) bool { return s.Kind == query.ShelfSubject && s.Shelf == trace.Disk }
+	d.ShowsVote = r.isCloseUp() && f.Focus.Diagram == query.MembersDiagram && slices.ContainsFunc(f.Focus.Subjects, isWholeDisk)
+	d.LogExtent = d.ShowsVote || aboutCell(f, r.ID, vocab.KeyLastEntry)
 	if !d.LogEntries {
 		d.Changes = r.unappliedChanges(d)
 	}

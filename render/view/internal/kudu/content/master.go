@@ -37,6 +37,7 @@ type Table struct {
 	Name    string
 	Version vocab.Version // Version is the table's schema version, or NoVersion if none is to be drawn.
 	Tablets []Tablet      // Tablets is filled only for a table on disk.
+	Columns string        // Columns is filled only for a table on disk.
 	Request string        // Request is the id of the request that created the table, if the disk stores it.
 }
 
@@ -69,10 +70,12 @@ func (r masterReader) read() Master {
 	if tasks := ReadTasks(r.Node); tasks.Stuck > 0 && r.Leads() {
 		m.Stuck = &tasks.Latest
 	} else {
-		m.Tasks, m.ListsTasks = tasksInFocus(r.Node)
+		m.Tasks, m.ListsTasks = tasksInFocus(r.Node, r.isCloseUp() && r.Frame.History.Altered)
 	}
 	return m
 }
+
+func (r masterReader) isCloseUp() bool { return slices.Contains(r.CloseUp, r.ID) }
 
 // tablets returns the tablets in the master's catalog, without those that are gone.
 func (r masterReader) tablets() []query.Tablet {

@@ -13,7 +13,8 @@ type Memory struct {
 	Tables []Table // Tables is the copy of the catalog that a leader has loaded.
 	Lacks  []string
 	// Leaders is Kudu 0.7's map from tablets to their leaders, which only the servers' reports fill.
-	Leaders []Tablet
+	Leaders     []Tablet
+	MapsLeaders bool // MapsLeaders is true if the master has such a map, even an empty one.
 	// Reported has each tablet with the schema version that tablet servers have reported for it, or with NoVersion if
 	// none has reported it.
 	Reported []Tablet
@@ -56,7 +57,8 @@ func (r masterReader) readMemory() Memory {
 	}
 	noted, _ := r.known.FullReports()
 	remembersReports := r.known.NotesFullReports && noted > 0
-	hasLed := r.Leads() || len(m.Tables) > 0 || remembersReports
+	hasLed := r.Leads() || len(m.Tables) > 0 || remembersReports || r.isCloseUp()
+	m.MapsLeaders = r.known.MapsLeaders
 	tablets := r.tablets()
 	mapped := slices.ContainsFunc(tablets, func(t query.Tablet) bool { return t.MappedLeader != "" })
 	reported := slices.ContainsFunc(tablets, func(t query.Tablet) bool { return t.Reported != query.NoVersion })
@@ -78,7 +80,8 @@ func (r masterReader) readMemory() Memory {
 	for _, s := range r.known.Servers {
 		m.Servers = append(m.Servers, r.server(s))
 	}
-	if remembersReports || about(f, r.ID, query.FullReportsSubject) {
+	hasRoomForRecord := r.known.NotesFullReports && r.isCloseUp() && f.History.Altered
+	if remembersReports || hasRoomForRecord || about(f, r.ID, query.FullReportsSubject) {
 		m.FullReports = r.fullReports()
 	}
 	return m

@@ -51,6 +51,13 @@ func aboutCell(f *viewmodel.Frame, n trace.NodeID, prefix string) bool {
 	})
 }
 
+// PointsAt reports whether the current or next stop points at one of the master's cells with a prefix.
+func (m *Master) PointsAt(shelf trace.Shelf, prefix vocab.Family) bool {
+	return slices.ContainsFunc(m.Frame.Focus.Subjects, func(s query.Subject) bool {
+		return s.Node == m.ID && s.Shelf == shelf && strings.HasPrefix(s.Name, string(prefix))
+	})
+}
+
 // closeIdleMasters reduces each master to a summary, unless the picture is about it or the viewer has clicked it.
 func (w *World) closeIdleMasters(o Options) {
 	var withoutTablets []*Master
@@ -73,6 +80,38 @@ func (w *World) closeIdleMasters(o Options) {
 		for j := range m.Disk.Tables {
 			m.Disk.Tables[j].Tablets = nil
 		}
+	}
+}
+
+// closeAllBut reduces each master to a summary, except the given ones.
+func (w *World) closeAllBut(open []trace.NodeID) {
+	for i := range w.Masters {
+		w.Masters[i].Closed = !slices.Contains(open, w.Masters[i].ID)
+	}
+	for i := range w.Masters {
+		if m := &w.Masters[i]; m.Closed {
+			w.foldDisk(m)
+		}
+	}
+}
+
+// foldDisk reduces a master's disk to what fits on one line. Two disks with the same log count as the same, even if
+// one master has applied less of it.
+func (w *World) foldDisk(m *Master) {
+	w.compareDisk(m)
+	for i := range m.Disk.Tables {
+		m.Disk.Tables[i].Tablets = nil
+	}
+	for _, other := range w.Masters {
+		last, others := m.Disk.Log.Entries(m.Disk.Log.Last), other.Disk.Log.Entries(other.Disk.Log.Last)
+		hasSameLog := len(last) > 0 && len(others) > 0 && last[0].EntryID == others[0].EntryID
+		if !other.Closed && hasSameLog && m.SameDiskAs == nil {
+			m.SameDiskAs = other.Node
+		}
+	}
+	m.Disk.Voters = nil
+	if len(m.Disk.Tables) > 0 {
+		m.Disk.Changes = nil
 	}
 }
 

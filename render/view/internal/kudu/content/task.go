@@ -73,10 +73,11 @@ func ReadTasks(n *viewmodel.Node) (tasks Tasks) {
 	return tasks
 }
 
-// tasksInFocus returns the tasks in a master's memory if the stop is about them. Otherwise it reports false.
-func tasksInFocus(n *viewmodel.Node) (all []Task, inFocus bool) {
+// tasksInFocus returns the tasks in a master's memory if the stop is about them, or if always is set. Otherwise it
+// reports false.
+func tasksInFocus(n *viewmodel.Node, always bool) (all []Task, inFocus bool) {
 	f := n.Frame
-	if !aboutCell(f, n.ID, string(vocab.Tasks)) {
+	if !always && !aboutCell(f, n.ID, string(vocab.Tasks)) {
 		return nil, false
 	}
 	for c := range query.Cells(f.Trace(), n.State, trace.Memory, vocab.Tasks) {

@@ -34,6 +34,8 @@ type Options struct {
 	Opened trace.NodeID
 	// WithServers says that the tablet servers are in the picture.
 	WithServers bool
+	// CloseUp lists the masters that are drawn large. If there are any, the others are only summed up.
+	CloseUp []trace.NodeID
 }
 
 // Read fills a world for a frame. It also adds to the frame the messages that explain what it shows.
@@ -64,6 +66,10 @@ func (w *World) Read(f *viewmodel.Frame, o Options) {
 	w.Election = readElection(f, slices.ContainsFunc(w.Clients, Client.showsRequest) || len(w.recentReports()) > 0)
 	if o.WithServers {
 		w.Copies = readCopies(f)
+	}
+	if len(o.CloseUp) > 0 {
+		w.closeAllBut(o.CloseUp)
+	} else if o.WithServers {
 		w.closeIdleMasters(o)
 	}
 	w.explain(f)

@@ -2,8 +2,8 @@
 // memory. An empty area for the messages, called the free space, separates the masters from the clients and the tablet
 // servers.
 //
-// Positions depend only on the size of the stage, the numbers of nodes and tablets, and the view of the tablets that a
-// stop asks for. So nothing moves during a lesson that uses a single view.
+// Positions depend only on the size of the stage, the numbers of nodes and tablets, and the view of the tablets or the
+// close-up that a stop asks for. So nothing moves during a lesson that uses a single view.
 package layout
 
 import (
@@ -31,6 +31,10 @@ type Request struct {
 	// space for the arrows of their writes.
 	Writing bool
 	View    query.TabletsView
+	// CloseUp lists the masters to draw large. If there are any, the others are folded.
+	CloseUp []trace.NodeID
+	// DisksOnly gives the room of a close-up's memory to its disk.
+	DisksOnly bool
 	// Rank decides which masters are drawn if not all of them fit. Lower ranks are kept first.
 	Rank func(trace.NodeID) int
 }
@@ -60,6 +64,7 @@ type Layout struct {
 // Master holds the positions of a master's parts.
 type Master struct {
 	Node              trace.NodeID
+	Size              Size
 	Box, Disk, Memory draw.Rect  // Disk and Memory are empty in views that omit them.
 	At                draw.Point // the centre of the symbol that shows the master's name and role
 	Radius            float32
@@ -79,6 +84,17 @@ type Client struct {
 	Outcome draw.Rect
 	// Status is the area for the progress of the client's workload. It is set only if Layout.Writing is true.
 	Status draw.Rect
+}
+
+// WithoutMemory returns the parts of a client that shows only its name. The edges at which paths end stay in place.
+func (c *Client) WithoutMemory() Client {
+	const aroundName = 44
+	bare := Client{Node: c.Node, Box: c.Box, Outcome: c.Outcome}
+	if nameIsBeside := c.Name.Max.X < c.Memory.Min.X; nameIsBeside {
+		bare.Box.Max.X = c.Name.Max.X + aroundName
+	}
+	bare.Name = paint.Inset(bare.Box, padding)
+	return bare
 }
 
 // Server is the row of a tablet server.
@@ -201,14 +217,18 @@ func (l *Layout) Between(i int) paint.Segment {
 	}
 }
 
-// Band returns the line that joins the disks of masters i-1 and i. If disks are not drawn, it joins their boxes.
+// Band returns the line that joins the disks of masters i-1 and i. If disks are not drawn, or a close-up's heading is
+// in the way, it joins their boxes.
 func (l *Layout) Band(i int) []draw.Point {
 	before, own := l.Masters[i-1], l.Masters[i]
-	if !own.Disk.Empty() {
+	if !own.Disk.Empty() && own.Size == Usual {
 		return []draw.Point{paint.Centre(before.Disk), paint.Centre(own.Disk)}
 	}
 	gap := l.gap(i)
 	middle := paint.Centre(gap)
+	if !l.Upright && !own.Disk.Empty() {
+		middle.X = paint.Centre(own.Disk).X
+	}
 	if l.Upright {
 		return []draw.Point{{X: gap.Min.X, Y: middle.Y}, {X: gap.Max.X, Y: middle.Y}}
 	}

@@ -60,6 +60,12 @@ func widths(r Request) (masters, space, right float32) {
 	if len(r.Masters) == 0 {
 		return 0, leastSpace, whole - leastSpace
 	}
+	if len(r.CloseUp) > 0 && r.Servers > 0 && !r.DisksOnly {
+		masters, space = 490, min(space, 195)
+		if r.Tablets <= fewTablets {
+			right = min(right, 204)
+		}
+	}
 	masters = min(masters, whole-space-right)
 	return masters, min(widestSpace, whole-masters-right), right
 }
@@ -69,9 +75,13 @@ func (l *Layout) masterRows(r Request, area draw.Rect) {
 	count := float32(len(r.Masters))
 	pitch := float32(int(min(highest, (area.Dy()-HeadingHeight+gap)/max(1, count))))
 	top := paint.Centre(area).Y - (pitch*count-gap-HeadingHeight)/2
+	closeUp := closeUpRows(r, area)
 	for i, n := range r.Masters {
 		y := top + float32(i)*pitch
 		m := masterRow(between(area.Min.X, y, area.Max.X, y+pitch-gap))
+		if closeUp != nil {
+			m = closeUp[i]
+		}
 		m.Node = n
 		m.Ballot = draw.Point{X: m.Box.Max.X + 24, Y: paint.Centre(m.Box).Y}
 		m.BallotLabel = between(m.Ballot.X+17, m.Ballot.Y-StatusLine, l.Space.Max.X-padding, m.Ballot.Y+StatusLine)

@@ -89,9 +89,13 @@ func (l *Layout) masterColumns(r Request, area draw.Rect) {
 	if r.Servers > 0 { // Align the masters left, above the free space that their messages pass through.
 		left = area.Min.X
 	}
+	closeUp := closeUpColumns(r, area)
 	for i, n := range r.Masters {
 		x := left + float32(i)*pitch
 		m := masterColumn(between(x, area.Min.Y, x+pitch-gap, area.Max.Y))
+		if closeUp != nil {
+			m = closeUp[i]
+		}
 		m.Node = n
 		m.Ballot = draw.Point{X: m.Box.Min.X + 14, Y: m.Box.Max.Y + ballotStrip/2 + 1}
 		m.BallotLabel = between(m.Ballot.X+15, m.Ballot.Y-StatusLine, min(m.Box.Max.X+gap, area.Max.X), m.Ballot.Y+StatusLine)

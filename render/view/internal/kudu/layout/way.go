@@ -228,10 +228,19 @@ func (l *Layout) WayOut(m *Master, shelf trace.Shelf, item draw.Rect) route.Way 
 		return route.Way{{X: x, Y: m.Box.Max.Y - padding}, {X: x, Y: bottom}}
 	case m.Memory.Empty():
 		y := m.Box.Max.Y - m.Box.Dy()/6
+		if m.Size == CloseUp && !item.Empty() {
+			y = paint.Centre(item).Y
+		}
 		return route.Way{{X: m.Box.Max.X - padding, Y: y}, {X: right + out, Y: y}}
+	case l.Upright && shelf == trace.Disk && m.Disk.Max.X < m.Memory.Min.X:
+		x := paint.Centre(m.Disk).X
+		return route.Way{{X: x, Y: m.Disk.Max.Y}, {X: x, Y: bottom}}
 	case l.Upright && shelf == trace.Disk:
 		y := paint.Centre(m.Disk).Y
 		return route.Way{{X: m.Disk.Max.X, Y: y}, {X: m.Box.Max.X, Y: y}, {X: m.Box.Max.X, Y: bottom + out}}
+	case l.Upright && m.Size == CloseUp && !item.Empty():
+		y := paint.Centre(item).Y
+		return route.Way{{X: item.Max.X, Y: y}, {X: m.Box.Max.X, Y: y}, {X: m.Box.Max.X, Y: bottom + out}}
 	case l.Upright:
 		x := paint.Centre(m.Memory).X
 		return route.Way{{X: x, Y: m.Memory.Max.Y}, {X: x, Y: bottom}}

@@ -1,0 +1,289 @@
+package kudu
+
+import (
+	"fmt"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu/content"
+	"tabletop/render/view/internal/widget"
+)
+
+// This file words the disk and the memory of a master in close-up. What the master does not have yet keeps an empty
+// slot, so that the viewer sees the gap, and so that nothing else moves when it is filled.
+
+func stored(words string) widget.Item { return widget.Item{Words: words, Frame: widget.SolidFrame} }
+
+func reported(words string) widget.Item {
+	return widget.Item{Words: words, Frame: widget.ReportedFrame}
+}
+
+func emptySlot(words string) widget.Item {
+	return widget.Item{Words: words, Frame: widget.DashedFrame, Ink: draw.Muted}
+}
+
+// unknownTo returns the slot for something that no report has told a master. That is a problem only for a leader.
+func unknownTo(m content.Master) widget.Item {
+	item := emptySlot("unknown")
+	if m.Leads() {
+		item.Ink = draw.AlarmGlyph
+	}
+	return item
+}
+
+func (s *shelf) addDiskSections(m content.Master) {
+	d := m.Disk
+	if d.Wiped {
+		s.addLostSections(d)
+		return
+	}
+	s.addStoredTables(d)
+	comparesVoters := s.Frame.Focus.Diagram == query.MembersDiagram
+	if !comparesVoters {
+		s.addStoredTablets(d.Tables)
+		s.addDetailsOfTables(d.Tables)
+	}
+	for _, server := range d.Servers {
+		s.add(stored(server.Name), s.cell(vocab.Server.Key(server.Name)))
+	}
+	s.addSection("servers")
+	s.addVoterSection(d.Voters)
+	if d.ShowsVote {
+		s.addVote(m)
+	}
+	if d.LogEntries && d.Log.Known {
+		s.addEntries(d.Log)
+		s.bottom = s.bottom[1:] // The first item is the word "log".
+	} else if d.LogExtent {
+		s.add(stored(widget.ShortLogExtent(d.Log).Text), s.cell(vocab.KeyLastEntry))
+	}
+	s.addSection("log entries", "log")
+}
+
+// addLostSections lists what a wiped disk has lost, if the other disks list that in full.
+func (s *shelf) addLostSections(d content.Disk) {
+	if !d.ShowsVote {
+		return
+	}
+	for _, headings := range [][]string{{"tables"}, {"voters"}, {"voted for", "vote"}, {"log entries", "log"}} {
+		s.add(widget.Item{Words: "lost", Frame: widget.DashedFrame, Ink: draw.AlarmGlyph})
+		s.addSection(headings...)
+	}
+}
+
+func (s *shelf) addVote(m content.Master) {
+	item := emptySlot("nobody")
+	if m.Raft != nil && m.Raft.Vote.V != 0 {
+		name := s.Frame.Trace().Node(trace.NodeID(m.Raft.Vote.V)).Name
+		item = s.shortened(stored(fmt.Sprintf("%s, in term %d", name, m.Term)), name)
+	}
+	s.add(item, s.cell(vocab.KeyVote))
+	s.addSection("voted for", "vote")
+}
+
+// addDetailsOfTables adds the requests that created the tables. In a picture that is about a single table and leaves out
+// its tablets, it also adds the columns, and says so if the request is not stored.
+func (s *shelf) addDetailsOfTables(tables []content.Table) {
+	isAboutTable := s.Matrix == nil && s.Frame.Focus.CloseUp && len(tables) == 1
+	if isAboutTable {
+		s.add(stored(tables[0].Columns), s.cell(vocab.Table.Key(tables[0].Name)))
+		s.addSection("columns")
+	}
+	for _, table := range tables {
+		if table.Request != "" {
+			s.add(requestItem(table.Request), s.cell(vocab.Table.Key(table.Name)))
+		} else if isAboutTable {
+			s.add(emptySlot("not stored"), s.cell(vocab.Table.Key(table.Name)))
+		}
+	}
+	s.addSection("made by request", "request")
+}
+
+func (s *shelf) addStoredTables(d content.Disk) {
+	for _, table := range d.Tables {
+		item := stored(table.Name)
+		if table.Version != query.NoVersion {
+			item.Words += " " + table.Version.String()
+		}
+		s.add(item, s.cell(vocab.Table.Key(table.Name)))
+	}
+	s.addChanges(d.Changes)
+	s.addLacks(d.Lacks, draw.AlarmGlyph)
+	if len(s.top) == 0 {
+		s.add(emptySlot("none"))
+	}
+	s.addSection("tables")
+}
+
+func (s *shelf) addStoredTablets(tables []content.Table) {
+	for _, table := range tables {
+		for _, t := range table.Tablets {
+			item := stored(t.Leader)
+			switch {
+			case t.Leader == "":
+				item = emptySlot("new")
+			case s.arrangement == listed:
+				item.Words = "led by " + t.Leader
+			default:
+				item.Crown = len(tables) == 1 && len(table.Tablets) == 1
+			}
+			item.About = s.tabletMark(t)
+			s.add(item, s.cell(vocab.Tablet.Key(t.Tablet)))
+		}
+	}
+	s.addSection("tablets")
+}
+
+func (s *shelf) addVoterSection(members []content.Voter) {
+	s.addVoters(members)
+	s.bottom = slices.DeleteFunc(s.bottom, func(e entry) bool { return e.Frame == widget.NoFrame })
+	voters := 0
+	for _, v := range members {
+		if v.Standing == query.Voter || v.Promoted {
+			voters++
+		}
+	}
+	needed := fmt.Sprintf("%d of %d needed", voters/2+1, voters)
+	if voters == 0 || !s.Board.About(s.cell(vocab.KeyConfig)) {
+		s.addSection("voters")
+		return
+	}
+	s.addSection("voters: "+needed, needed, "voters")
+}
+
+func (s *shelf) addMemorySections(m content.Master) {
+	if !m.Started || m.Process == trace.Crashed {
+		return
+	}
+	// A lesson about an alter needs the room for the steps by which a master gets the change to a tablet.
+	followsAlter := s.Frame.Focus.CloseUp && s.Frame.History.Altered
+	isSubject := func(prefix vocab.Family) bool { return m.PointsAt(trace.Memory, prefix) }
+	if !followsAlter || isSubject(vocab.Table) {
+		s.addLoadedTables(m)
+	}
+	if !followsAlter || isSubject(vocab.Server) {
+		s.addLiveServers(m.Memory.Servers)
+	}
+	if m.Memory.FullReports != nil {
+		s.addReportRecord(m)
+	}
+	s.addKnownLeaders(m)
+	s.addKnownVersions(m)
+	if m.ListsTasks || m.Stuck != nil {
+		s.addTaskSection(m)
+	}
+	if m.Memory.Lease != nil {
+		s.addLease(*m.Memory.Lease)
+		s.addSection("reads")
+	}
+}
+
+func (s *shelf) addLoadedTables(m content.Master) {
+	for _, table := range m.Memory.Tables {
+		s.add(stored(table.Name), s.cell(vocab.Table.Key(table.Name)))
+	}
+	s.addLacks(m.Memory.Lacks, unknownTo(m).Ink)
+	if len(s.top) == 0 {
+		s.add(emptySlot(""))
+	}
+	if len(m.Memory.Tables) > 0 && !m.Leads() {
+		s.addSection("tables, left from when it led", "old tables")
+		return
+	}
+	s.addSection("tables, loaded from disk", "tables")
+}
+
+func (s *shelf) addLiveServers(servers []content.Server) {
+	alive := 0
+	for _, server := range servers {
+		item := reported(server.Name)
+		switch {
+		case !server.Known:
+			item = emptySlot("")
+		case server.PresumedDown:
+			item.Struck = true
+		case s.arrangement == listed:
+			item.Words += " is alive"
+		}
+		if server.Known && !server.PresumedDown {
+			alive++
+		}
+		item.MinWidth = widget.Item{Words: server.Name, Frame: widget.SolidFrame, Tight: true}.Width()
+		s.add(item, s.cell(vocab.Server.Key(server.Name)))
+	}
+	s.addSection(fmt.Sprintf("live servers: %d known", alive), "live servers", "servers")
+}
+
+func (s *shelf) addReportRecord(m content.Master) {
+	record := m.Memory.FullReports
+	item := reported(fmt.Sprintf("in term %d", record.Term))
+	switch {
+	case record.Count == 0:
+		item = emptySlot("none")
+	case m.Leads() && uint64(m.Term) > record.Term && s.arrangement != tabled:
+		item = s.shortened(reported(fmt.Sprintf("%s (now %d)", item.Words, m.Term)), item.Words)
+	}
+	s.add(item, query.Subject{Kind: query.FullReportsSubject, Node: s.node})
+	s.addSection("last full reports", "full reports", "reports")
+}
+
+// addAbout adds an item with the mark of its tablet. If there is only one tablet, a narrow memory can do without the mark.
+func (s *shelf) addAbout(t content.Tablet, item widget.Item, subjects ...query.Subject) {
+	const narrow = 150
+	if s.arrangement != tabled || s.width >= narrow || len(s.Frame.State.AllTablets().All) > 1 {
+		item.About = s.tabletMark(t)
+	}
+	s.add(item, subjects...)
+}
+
+func (s *shelf) addKnownLeaders(m content.Master) {
+	for _, t := range m.Memory.Leaders {
+		item := reported(t.Leader)
+		if t.Leader == "" {
+			item = unknownTo(m)
+		} else if !m.Memory.MapsLeaders {
+			item = stored(t.Leader)
+		}
+		item.Crown = s.arrangement == tabled
+		s.addAbout(t, item, s.cell(vocab.Replicas.Key(t.Tablet)))
+	}
+	if len(s.top) == 0 && m.Memory.MapsLeaders {
+		s.add(emptySlot(""))
+	}
+	s.addSection("who leads the tablet", "tablet leader", "tablet")
+}
+
+func (s *shelf) addKnownVersions(m content.Master) {
+	for _, t := range m.Memory.Reported {
+		item := reported(t.Version.String())
+		if t.Version == query.NoVersion {
+			item = unknownTo(m)
+		}
+		s.addAbout(t, item, s.cell(vocab.Reported.Key(t.Tablet)), s.cell(vocab.KeyRebuilt))
+	}
+	s.addSection("version on the replicas", "replicas have", "version")
+}
+
+func (s *shelf) addTaskSection(m content.Master) {
+	if m.Stuck != nil {
+		item := widget.Item{Words: obstacleOf(m.Stuck), Frame: widget.SolidFrame, Ink: draw.AlarmGlyph}
+		s.add(item, s.cell(vocab.Tasks.Key(m.Stuck.What)))
+		s.addSection("to do: "+string(m.Stuck.Verb()), "to do")
+		return
+	}
+	item, subjects := emptySlot("nothing"), []query.Subject{s.cell(vocab.Tasks.Key("*"))}
+	if len(m.Tasks) > 0 {
+		item, subjects = stored(trace.Counted(len(m.Tasks), "task")), nil
+	}
+	if len(m.Tasks) == 1 {
+		item.Words = "send " + string(m.Tasks[0].Verb())
+	}
+	for _, task := range m.Tasks {
+		subjects = append(subjects, s.cell(vocab.Tasks.Key(task.What)))
+	}
+	s.add(item, subjects...)
+	s.addSection("to do")
+}

@@ -1,0 +1,163 @@
+package layout
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+// Size says how large a master is drawn. The masters keep their order in all sizes, so the paths of messages and the
+// lines of partitions need not know about it.
+type Size uint8
+
+// The sizes of a master.
+const (
+	Usual   Size = iota
+	CloseUp      // The disk and the memory have room for headings and whole words.
+	Folded       // Only the master's name, its status and, if there is room, a summary of its disk are drawn.
+)
+
+// CloseUps returns the masters that are drawn in close-up.
+func (l *Layout) CloseUps() (all []trace.NodeID) {
+	for _, m := range l.Masters {
+		if m.Size == CloseUp {
+			all = append(all, m.Node)
+		}
+	}
+	return all
+}
+
+// Glide returns a layout whose masters have grown or shrunk by a part of the way from another layout. Their disks and
+// memories are left out meanwhile, since the contents would be rearranged in every frame.
+func (l *Layout) Glide(from *Layout, part float32) *Layout {
+	moved := *l
+	moved.Masters = slices.Clone(l.Masters)
+	for i := range moved.Masters {
+		m, was := &moved.Masters[i], from.Master(l.Masters[i].Node)
+		if was == nil || was.Box == m.Box {
+			continue
+		}
+		m.Box = draw.Rect{Min: paint.Between(was.Box.Min, m.Box.Min, part), Max: paint.Between(was.Box.Max, m.Box.Max, part)}
+		m.At, m.Radius = paint.Between(was.At, m.At, part), was.Radius+part*(m.Radius-was.Radius)
+		m.Disk, m.Memory, m.Status = draw.Rect{}, draw.Rect{}, draw.Rect{}
+	}
+	return &moved
+}
+
+// share divides a length among the masters. Each folded one gets a fixed part, and those in close-up share the rest. It
+// returns nil if there is no close-up, or if one would get less than the least length.
+func share(r Request, length, folded, least float32) []float32 {
+	var large float32
+	length += gap
+	for _, n := range r.Masters {
+		length -= gap
+		if slices.Contains(r.CloseUp, n) {
+			large++
+		} else {
+			length -= folded
+		}
+	}
+	if large == 0 || length/large < least {
+		return nil
+	}
+	lengths := make([]float32, len(r.Masters))
+	for i, n := range r.Masters {
+		lengths[i] = folded
+		if slices.Contains(r.CloseUp, n) {
+			lengths[i] = float32(int(length / large))
+		}
+	}
+	return lengths
+}
+
+// closeUpRows lays out the masters from top to bottom, or returns nil if the area has no close-up.
+func closeUpRows(r Request, area draw.Rect) (all []Master) {
+	const folded, least, highest = 36, 72, 420
+	area = paint.Around(paint.Centre(area), area.Dx(), min(area.Dy(), highest))
+	top, heading := area.Min.Y, float32(HeadingHeight)
+	if r.DisksOnly {
+		heading = 0
+	}
+	for i, height := range share(r, area.Dy(), folded, least) {
+		box := between(area.Min.X, top, area.Max.X, top+height)
+		if slices.Contains(r.CloseUp, r.Masters[i]) {
+			all = append(all, largeRow(box, heading, r.DisksOnly))
+		} else {
+			all = append(all, foldedRow(box))
+		}
+		top += height + gap
+	}
+	return all
+}
+
+func largeRow(box draw.Rect, heading float32, disksOnly bool) Master {
+	const narrow, high = 340, 150
+	m := Master{Box: box, Size: CloseUp}
+	shelves := paint.Inset(box, padding)
+	if box.Dx() < narrow && box.Dy() >= high {
+		shelves.Min.Y = m.figureAbove()
+	} else {
+		shelves.Min.X = m.figureAtLeft()
+	}
+	shelves.Min.Y += heading
+	m.divide(shelves, disksOnly)
+	return m
+}
+
+// divide puts the disk and the memory side by side. The memory is wider, because it has more to say.
+func (m *Master) divide(shelves draw.Rect, disksOnly bool) {
+	if disksOnly {
+		m.Disk = shelves
+		return
+	}
+	diskEnd := shelves.Min.X + 0.44*(shelves.Dx()-gap-2*pins)
+	m.Disk = between(shelves.Min.X, shelves.Min.Y, diskEnd, shelves.Max.Y)
+	m.Memory = between(diskEnd+gap+pins, shelves.Min.Y, shelves.Max.X-pins, shelves.Max.Y)
+}
+
+// foldedRow puts a master's symbol and disk in the columns that they have in a close-up, and its status in place of the
+// memory.
+func foldedRow(box draw.Rect) Master {
+	const anyHeight = 100
+	columns := largeRow(draw.Box(box.Min.X, box.Min.Y, box.Dx(), anyHeight), 0, false)
+	return Master{
+		Size:   Folded,
+		Box:    box,
+		At:     draw.Point{X: columns.At.X, Y: paint.Centre(box).Y},
+		Radius: box.Dy()/2 - 2,
+		Disk:   between(columns.Disk.Min.X, box.Min.Y+2, columns.Disk.Max.X, box.Max.Y-2),
+		Status: between(columns.Memory.Min.X, box.Min.Y+padding, box.Max.X-padding, box.Max.Y-padding),
+		Align:  draw.Left,
+	}
+}
+
+// closeUpColumns lays out the masters from left to right, or returns nil if the area has no close-up.
+func closeUpColumns(r Request, area draw.Rect) (all []Master) {
+	const folded, least, wide, high = 46, 100, 230, 210
+	left := area.Min.X
+	for i, width := range share(r, area.Dx(), folded, least) {
+		box := between(left, area.Min.Y, left+width, area.Max.Y)
+		m := masterColumn(box)
+		m.Size = CloseUp
+		switch {
+		case !slices.Contains(r.CloseUp, r.Masters[i]):
+			m.Size, m.Disk, m.Memory = Folded, draw.Rect{}, draw.Rect{}
+		case width >= wide || r.DisksOnly:
+			shelves := paint.Inset(box, padding)
+			shelves.Min.Y, m.Memory = m.figureAbove(), draw.Rect{}
+			if !r.DisksOnly {
+				shelves.Min.Y += ShelfHeading
+			}
+			m.divide(shelves, r.DisksOnly)
+		case box.Dy() < high: // The memory's sections need the room of the two headings.
+			m.Disk.Min.Y = m.figureAbove()
+			m.Disk.Max.Y = paint.Round(m.Disk.Min.Y + 0.42*(m.Memory.Max.Y-m.Disk.Min.Y))
+			m.Memory.Min.Y = m.Disk.Max.Y + padding
+		}
+		all = append(all, m)
+		left += width + gap
+	}
+	return all
+}

@@ -1,0 +1,120 @@
+package kudu
+
+import (
+	"slices"
+
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu/layout"
+	"tabletop/render/view/internal/paint"
+)
+
+// section is a group of items on the disk or in the memory of a close-up.
+type section struct {
+	headings []string // The wordings go from the longest to the shortest.
+	entries  []entry
+}
+
+// arrangement is a way to fit sections into a disk or a memory. The first one that fits is used.
+type arrangement uint8
+
+const (
+	listed  arrangement = iota // Each item has its own line, below the heading.
+	flowed                     // The items below a heading share lines.
+	tabled                     // Each heading stands at the left of its items.
+	crowded                    // This is like flowed, without any space between the lines.
+)
+
+const (
+	headingLine = 18
+	wideShelf   = 250
+)
+
+// addSection makes a section of the items that have been added since the previous one.
+func (s *shelf) addSection(headings ...string) {
+	entries := slices.Concat(s.top, s.bottom)
+	for i := range entries {
+		entries[i].NewLine, entries[i].Stretch = s.arrangement == listed, true
+		entries[i].Tight = s.arrangement != listed
+	}
+	if len(entries) > 0 {
+		s.sections = append(s.sections, section{headings: headings, entries: entries})
+	}
+	s.top, s.bottom = nil, nil
+}
+
+// fillSections draws the sections that collect adds, and returns the area that is left below them. It reports false, and
+// draws nothing, if there are no sections or if they fit in no arrangement.
+func (s *shelf) fillSections(area draw.Rect, collect func()) (rest draw.Rect, fits bool) {
+	const roomyPitch, widestPitch = 21, 34
+	first := listed
+	if area.Dx() >= wideShelf && area.Dx() > 2*area.Dy() {
+		first = tabled
+	}
+	for s.arrangement = first; s.arrangement <= crowded; s.arrangement++ {
+		s.sections, s.width = nil, area.Dx()
+		collect()
+		height := area.Dy() - s.headingHeight()*float32(len(s.sections))
+		if s.arrangement == tabled {
+			s.width = area.Dx() - s.headingColumn(area.Dx())
+		}
+		lines, fitsWidth := s.countLines()
+		pitch := float32(int(height) / max(1, lines))
+		fitsHeight := pitch >= roomyPitch || pitch >= placeholderLine && s.arrangement >= tabled
+		if lines > 0 && fitsWidth && fitsHeight {
+			pitch = min(pitch, widestPitch)
+			return s.drawSections(area, pitch, height-pitch*float32(lines)), true
+		}
+	}
+	return draw.Rect{}, false
+}
+
+func (s *shelf) headingHeight() float32 {
+	return [...]float32{listed: headingLine, flowed: headingLine, tabled: 0, crowded: layout.StatusLine}[s.arrangement]
+}
+
+// headingColumn returns the width of the headings that stand at the left of their items.
+func (s *shelf) headingColumn(whole float32) (width float32) {
+	style := paint.Small(draw.Muted)
+	if whole >= wideShelf { // The columns of several masters then line up.
+		return paint.Round(0.43 * whole)
+	}
+	for _, sec := range s.sections {
+		short := paint.Measure(style, sec.headings[len(sec.headings)-1])
+		width = max(width, short, paint.Measure(style, paint.Fit(style, 0.45*whole, sec.headings...)))
+	}
+	return paint.Ceil(width) + 2*entryGap
+}
+
+func (s *shelf) countLines() (lines int, fitWidth bool) {
+	for _, sec := range s.sections {
+		if slices.ContainsFunc(sec.entries, func(e entry) bool { return e.Width() > s.width }) {
+			return 0, false
+		}
+		lines += len(breakLines(sec.entries, s.width))
+	}
+	return lines, true
+}
+
+func (s *shelf) drawSections(area draw.Rect, pitch, spare float32) (rest draw.Rect) {
+	const widestGap = 10
+	gap := min(widestGap, float32(int(spare)/len(s.sections)))
+	height := pitch - entryGap
+	if pitch < mostPitch {
+		height = max(leastPitch-1, pitch-2)
+	}
+	for _, sec := range s.sections {
+		area.Min.Y += gap / 2
+		heading := draw.Box(area.Min.X, area.Min.Y, area.Dx()-s.width, height)
+		if s.arrangement != tabled {
+			heading = draw.Box(area.Min.X, area.Min.Y, area.Dx(), layout.StatusLine)
+			area.Min.Y += s.headingHeight()
+		}
+		s.pen.Write(heading, paint.Small(draw.Muted), sec.headings...)
+		for _, line := range breakLines(sec.entries, s.width) {
+			s.drawLine(line, draw.Box(area.Max.X-s.width, area.Min.Y, s.width, height))
+			area.Min.Y += pitch
+		}
+		area.Min.Y += gap / 2
+	}
+	return area
+}

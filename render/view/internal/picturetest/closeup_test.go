@@ -1,0 +1,52 @@
+package picturetest
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"tabletop/engine/trace/query"
+	"tabletop/scenes"
+)
+
+func closeUpOf(f query.Focus) string {
+	if !f.CloseUp {
+		return ""
+	}
+	return fmt.Sprint(slices.Sorted(slices.Values(f.Nodes)))
+}
+
+func TestALessonChangesItsCloseUpAtMostTwice(t *testing.T) {
+	for _, l := range listedLessons(t) {
+		var closeUps []string
+		for _, focus := range l.Story.Shown {
+			closeUps = append(closeUps, closeUpOf(focus))
+		}
+		assert.LessOrEqual(t, len(slices.Compact(closeUps)), 3, l.name())
+	}
+}
+
+func TestACloseUpDrawsWhatTheCaptionDependsOn(t *testing.T) {
+	for _, c := range []struct {
+		scene, variant string
+		stop           int
+		has, lacks     string
+	}{
+		{"soft-state", "default", 3, "live servers: 0 known", "ts-1 is alive"},
+		{"soft-state", "default", 6, "ts-3 is alive", "lost"},
+		{"kudu-1353-stuck-alter", "default", 10, "in term 1 (now 3)", "send alter"},
+		{"kudu-1353-stuck-alter", "followers-read", 8, "send alter", "unknown"},
+		{"kudu-1374", "before", 6, "unknown", "send alter"},
+		{"kudu-422-masters", "default", 5, "voters", "voters: 2 of 2 needed"},
+		{"kudu-422-masters", "default", 6, "voters: 2 of 2 needed", "memory"},
+		{"create-through-failover", "default", 7, "only guesses:", "was told by M2:"},
+		{"create-through-failover", "result-cache", 6, "was told by M2:", "not stored"},
+	} {
+		l := playOnce(t, sceneNamed(t, c.scene), scenes.Options{Variant: c.variant})
+		words := l.frame(c.stop, desktop).words()
+		assert.Contains(t, words, c.has, c)
+		assert.NotContains(t, words, c.lacks, c)
+	}
+}
