@@ -158,8 +158,8 @@ func (s *Step) Draw(l *draw.List, micros int64) {
 	l.Scale(first, scale)
 }
 
-// drawResizing draws a change of the close-up. The masters' contents fade out, their boxes grow or shrink, and the
-// contents fade in again.
+// drawResizing draws a change of the close-up. The masters' boxes grow or shrink, and whatever else differs fades before
+// and after that.
 func (s *Step) drawResizing(l *draw.List, m Model, part float32) {
 	const fade = 0.25
 	layout, scale := m.Fit(s.size)

@@ -17,8 +17,8 @@ import (
 // viewerChoice is what the viewer has chosen to look at. It overrides the focus of the lesson's stops.
 type viewerChoice struct {
 	chosen *query.Show // the chosen diagram; nil to follow the lesson
-	// opened says that the viewer selected a Kudu master by clicking its disk or memory, which also shows its log.
-	opened     bool
+	// opened is the Kudu master whose close-up the viewer has opened by clicking its disk or memory, or 0.
+	opened     trace.NodeID
 	selectedAt int // the stop at which the node was selected; at other stops the selection is not in focus
 }
 
@@ -41,10 +41,10 @@ func (d *Display) ChooseDiagram(text string) error {
 	return nil
 }
 
-// SelectNode selects a node, or none if id is empty. With open, a master also shows its log.
+// SelectNode selects a node, or none if id is empty. With open, it also opens a master's close-up, or closes it again.
 func (d *Display) SelectNode(id string, open bool) error {
 	if id == "" {
-		d.model.Selected, d.model.Mode = 0, view.Omniscient
+		d.model.Selected, d.model.Mode, d.opened = 0, view.Omniscient, 0
 		return nil
 	}
 	t := d.run.Trace
@@ -56,8 +56,24 @@ func (d *Display) SelectNode(id string, open bool) error {
 		}
 		return fmt.Errorf("unknown node %q; valid: %s", id, strings.Join(ids, ", "))
 	}
-	d.model.Selected, d.selectedAt, d.opened = n, d.player.StopInSight(), open
+	d.opened = d.openedMaster()
+	switch {
+	case open && d.opened == n:
+		d.opened = 0
+	case open:
+		d.opened = n
+	}
+	d.model.Selected, d.selectedAt = n, d.player.StopInSight()
 	return nil
+}
+
+// openedMaster returns the master whose close-up the viewer has opened, or 0. In a live run it stays open while the
+// viewer acts on other nodes, so that they can watch it react.
+func (d *Display) openedMaster() trace.NodeID {
+	if d.run.Growing() || d.selection() == d.opened {
+		return d.opened
+	}
+	return 0
 }
 
 // Selected returns the selected node, 0 for none.

@@ -116,14 +116,12 @@ func (d *Display) pictureModel(p *Pane) *view.Model {
 }
 
 // focusKudu sets what a Kudu picture shows. Selecting a node does not change which nodes the lesson's stop has in
-// focus. A click on a master's disk or memory shows that master's log until the next stop.
+// focus.
 func (d *Display) focusKudu(p *Pane, m *view.Model) {
 	if m.Mode != view.Belief && d.selection() == 0 {
 		m.Selected = 0
 	}
-	if d.opened {
-		m.Opened = d.selection()
-	}
+	m.Opened = d.openedMaster()
 	if d.chosen != nil {
 		return
 	}

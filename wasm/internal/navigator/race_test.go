@@ -210,7 +210,7 @@ func TestACureShowsHowItWorks(t *testing.T) {
 		{"kudu-3266", "read-index", `\(no answer\)” to B.*“Do I still lead\?” to C`},
 		{"kudu-3266", "read-index", `Without the change: Wrong answer`},
 		{"kudu-3266", "retry", `Client sends “second try” to C`},
-		{"cassandra-echo-race", "retry", `“second try” to node1.*“prepare” to node4`},
+		{"cassandra-echo-race", "retry", `“second try” to node1.*“asks node4 too” to node4`},
 		{"cassandra-echo-race", "longer-timeouts", `At 5 s, the outcome: .*bob times out`},
 	} {
 		told := func(link string) string { return strings.Join(learning(t, link).View().Race.Sentences, " ") }

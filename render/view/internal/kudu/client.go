@@ -128,6 +128,9 @@ func (s *shelf) addTold(c content.Client) {
 		heading, says = "only guesses:", paint.Quoted("It is mine.")
 	}
 	lines := paint.Wrap(paint.Strong(0), says, s.width)
+	if len(lines) > 2 {
+		lines = []string{paint.Quoted("OK")}
+	}
 	if len(lines) == 1 {
 		s.add(widget.Item{Words: heading, Ink: draw.Muted, NewLine: true, Stretch: true})
 	}

@@ -96,10 +96,10 @@ func (s *shelf) addDetailsOfTables(tables []content.Table) {
 		if table.Request != "" {
 			s.add(requestItem(table.Request), s.cell(vocab.Table.Key(table.Name)))
 		} else if isAboutTable {
-			s.add(emptySlot("not stored"), s.cell(vocab.Table.Key(table.Name)))
+			s.add(emptySlot("unknown"), s.cell(vocab.Table.Key(table.Name)))
 		}
 	}
-	s.addSection("made by request", "request")
+	s.addSection("created by", "creator")
 }
 
 func (s *shelf) addStoredTables(d content.Disk) {
@@ -111,6 +111,11 @@ func (s *shelf) addStoredTables(d content.Disk) {
 		s.add(item, s.cell(vocab.Table.Key(table.Name)))
 	}
 	s.addChanges(d.Changes)
+	for i, change := range d.Changes {
+		if _, creates := change.Operation().CreatedTable(); !creates { // Its own name would look like another table.
+			s.top[len(d.Tables)+i].Words = "+ " + string(change.Operation().Verb)
+		}
+	}
 	s.addLacks(d.Lacks, draw.AlarmGlyph)
 	if len(s.top) == 0 {
 		s.add(emptySlot("none"))
@@ -146,12 +151,11 @@ func (s *shelf) addVoterSection(members []content.Voter) {
 			voters++
 		}
 	}
-	needed := fmt.Sprintf("%d of %d needed", voters/2+1, voters)
 	if voters == 0 || !s.Board.About(s.cell(vocab.KeyConfig)) {
 		s.addSection("voters")
 		return
 	}
-	s.addSection("voters: "+needed, needed, "voters")
+	s.addSection(fmt.Sprintf("voters (%d needed)", voters/2+1), fmt.Sprintf("voters: need %d", voters/2+1), "voters")
 }
 
 func (s *shelf) addMemorySections(m content.Master) {

@@ -174,7 +174,7 @@ func (s *shelf) addVoters(voters []content.Voter) {
 			item.Frame = widget.DashedFrame
 		}
 		if v.Promoted {
-			item.Words = name
+			item.Words, item.Frame = name, widget.SolidFrame
 		}
 		s.addBelow(item, config, s.cell(vocab.UUID.Key(v.Member.Node)))
 	}

@@ -60,7 +60,7 @@ func (k *Picture) wordsOf(m *viewmodel.Message) string {
 	to := k.Frame.Node(m.Event.Peer)
 	isUnread := to != nil && slices.Contains(to.Unread, m.Send)
 	if isUnread && slices.ContainsFunc(k.Frame.Subjects(), isInbox) {
-		return "not read yet: " + words
+		return to.Name + " has not read yet: " + words
 	}
 	return words
 }
@@ -90,7 +90,7 @@ func (k *Picture) cardOf(m *viewmodel.Message) (card, bool) {
 		return k.locations(tablets), true
 	case sender == trace.Master:
 		task := m.Task(tablets[0].Tablet)
-		item = widget.Item{Words: strings.TrimSpace(string(task.Verb) + " " + task.Part), Tablets: []widget.Tablet{*item.About}}
+		item = widget.Item{Words: strings.TrimSpace(string(task.Verb) + " " + task.Part), About: item.About}
 	case sender == trace.Client && len(said.Keys) == 1 && k.Layout.View.ListsRows():
 		item.Words = content.ReadListing(k.Frame.State, k.Frame.Group).Key + " " + strconv.FormatInt(said.Keys[0], 10)
 	case sender == trace.Client && said.Rows == 0:

@@ -45,7 +45,7 @@ func (s *shelf) addSection(headings ...string) {
 // fillSections draws the sections that collect adds, and returns the area that is left below them. It reports false, and
 // draws nothing, if there are no sections or if they fit in no arrangement.
 func (s *shelf) fillSections(area draw.Rect, collect func()) (rest draw.Rect, fits bool) {
-	const roomyPitch, widestPitch = 21, 34
+	const roomyPitch, widestPitch = 21, 31
 	first := listed
 	if area.Dx() >= wideShelf && area.Dx() > 2*area.Dy() {
 		first = tabled
@@ -104,7 +104,7 @@ func (s *shelf) drawSections(area draw.Rect, pitch, spare float32) (rest draw.Re
 	}
 	for _, sec := range s.sections {
 		area.Min.Y += gap / 2
-		heading := draw.Box(area.Min.X, area.Min.Y, area.Dx()-s.width, height)
+		heading := draw.Box(area.Min.X, area.Min.Y, area.Dx()-s.width-entryGap, height)
 		if s.arrangement != tabled {
 			heading = draw.Box(area.Min.X, area.Min.Y, area.Dx(), layout.StatusLine)
 			area.Min.Y += s.headingHeight()

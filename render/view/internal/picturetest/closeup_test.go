@@ -39,10 +39,10 @@ func TestACloseUpDrawsWhatTheCaptionDependsOn(t *testing.T) {
 		{"kudu-1353-stuck-alter", "default", 10, "in term 1 (now 3)", "send alter"},
 		{"kudu-1353-stuck-alter", "followers-read", 8, "send alter", "unknown"},
 		{"kudu-1374", "before", 6, "unknown", "send alter"},
-		{"kudu-422-masters", "default", 5, "voters", "voters: 2 of 2 needed"},
-		{"kudu-422-masters", "default", 6, "voters: 2 of 2 needed", "memory"},
+		{"kudu-422-masters", "default", 5, "tablets", "voters (2 needed)"},
+		{"kudu-422-masters", "default", 6, "voters (2 needed)", "memory"},
 		{"create-through-failover", "default", 7, "only guesses:", "was told by M2:"},
-		{"create-through-failover", "result-cache", 6, "was told by M2:", "not stored"},
+		{"create-through-failover", "result-cache", 6, "was told by M2:", "unknown"},
 	} {
 		l := playOnce(t, sceneNamed(t, c.scene), scenes.Options{Variant: c.variant})
 		words := l.frame(c.stop, desktop).words()

@@ -157,7 +157,7 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"kudu-422-masters 2":        {`1 row.written`, `crashed`},
 		"kudu-422-masters 5":        {`1 vote, 2 needed`},
 		"kudu-3266 4":               {`stale`, `B is elected`},
-		"kudu-3266 7":               {`no table-1`, `Is there a.table-1`, `not read yet:.the term is 2`, `Wrong answer`},
+		"kudu-3266 7":               {`no table-1`, `Is there a.table-1`, `A.has.not.read.yet:.the.term.is.2`, `Wrong answer`},
 		"soft-state 3":              {`0 of 3`},
 		"kudu-1353-stuck-alter 8":   {`no news`, `unknown`, `nowhere to send`},
 		"create-through-failover 5": {`exists`},

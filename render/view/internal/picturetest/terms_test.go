@@ -99,7 +99,7 @@ var explainedAt = map[string][2]string{
 	"tablet server":            {"kudu-tablets 3", "are called tablet servers"},
 	"catalog":                  {"kudu-tablets 6", "the list of tables"},
 	"raft group":               {"kudu-tablets 4", "keep one log together"},
-	"voter":                    {"kudu-422-masters 5", "count towards a majority"},
+	"voter":                    {"kudu-422-masters 6", "count towards a majority"},
 	"registration":             {"soft-state 5", "to register again"},
 	"replica":                  {"kudu-tablets 3", "one copy of a tablet"},
 	"full report":              {"soft-state 5", "a list of all its replicas"},

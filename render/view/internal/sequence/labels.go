@@ -23,6 +23,8 @@ type note struct {
 	// close is true if the label would mislead unless it is right beside its point. It is dropped if it does not fit
 	// there.
 	close bool
+	// tied is true if the label always gets a line to its point. It would otherwise seem to be about the time beside it.
+	tied bool
 }
 
 // obstacles records what has been drawn, so that labels can avoid it.
@@ -203,7 +205,10 @@ func (p *painter) writeNote(n note, b block, box draw.Rect) {
 	}
 	nearest := draw.Point{X: max(box.Min.X, min(box.Max.X, n.near.X)), Y: max(box.Min.Y, min(box.Max.Y, n.near.Y))}
 	distance := paint.Distance(nearest, n.near)
-	if distance > 2.2*p.size { // Connect a distant label to its point with a thin line.
+	if n.tied {
+		p.list.Polyline(p.stroke(n.color, 0.09), nearest, n.near)
+		p.list.Circle(n.near, p.size/6, draw.Style{Fill: draw.Solid(n.color)})
+	} else if distance > 2.2*p.size { // Connect a distant label to its point with a thin line.
 		end := paint.Between(n.near, nearest, 0.7*p.size/distance)
 		p.list.Polyline(draw.Style{Stroke: draw.Fade(n.color, 0.5), Width: 1}, nearest, end)
 	}

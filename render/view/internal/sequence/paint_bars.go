@@ -73,6 +73,7 @@ func (p *painter) labelBar(b bar) {
 		n.text = name + ": " + n.text
 	}
 	if !fits {
+		n.tied, n.toward = b.kind == dangerBar, p.point(-1, 0)
 		p.notes = append(p.notes, n)
 		return
 	}

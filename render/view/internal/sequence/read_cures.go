@@ -59,7 +59,7 @@ func (r *reader) addOtherChecks(check arrow) {
 }
 
 // readSecondTry adds the last request and the answer of a client's second try, if they lie beyond the axis. If the risky
-// event is the sending of requests, it also adds those that are sent for the second try.
+// event is the sending of requests, it also adds those that only the second try sends.
 func (r *reader) readSecondTry() {
 	if len(r.outcomes) < 2 || !r.outcomes[0].toClient || !r.outcomes[1].toClient {
 		return
@@ -78,12 +78,17 @@ func (r *reader) readSecondTry() {
 		return
 	}
 	risky, asked := &t.Events[r.Racers[0].Event], []trace.NodeID{server}
+	for _, a := range r.arrows {
+		if a.role == ofRacer && a.racer == 0 {
+			asked = append(asked, a.to.node)
+		}
+	}
 	for id := request; id < answer && risky.Kind == trace.Request; id++ {
 		e := &t.Events[id]
 		isAlike := e.Kind == trace.Request && e.Node == risky.Node && r.labelOf(id) == r.labelOf(r.Racers[0].Event)
 		if isAlike && !slices.Contains(asked, e.Peer) {
 			asked = append(asked, e.Peer)
-			r.addLate(id, effect, r.labelOf(id))
+			r.addLate(id, effect, "asks "+t.Node(e.Peer).Name+" too")
 		}
 	}
 }

@@ -314,7 +314,9 @@ func (c *cluster) backdate(n *Incident) {
 	}
 	f := n.Faults[0]
 	// The fault's own start time is supported by log lines. Leave it unchanged, and move only the incident's start.
-	wroteSince := func(node roster.NodeIndex) bool { return c.Evidence.Wrote(node, corrected.Span{From: first, To: f.From()}) }
+	wroteSince := func(node roster.NodeIndex) bool {
+		return c.Evidence.Wrote(node, corrected.Span{From: first, To: f.From()})
+	}
 	meansDown := slices.Equal(f.Candidates, claim.Causes{report.CauseCrash, report.CauseShutdown})
 	stillRan := meansDown && slices.ContainsFunc(f.Nodes, wroteSince)
 	if f.Cause != report.CauseUnknown || f.Kind == claim.Silent || stillRan {

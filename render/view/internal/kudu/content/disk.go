@@ -79,6 +79,10 @@ func (r masterReader) readDisk() Disk {
 		}
 	}
 	aboutVoters := aboutCell(f, r.ID, vocab.KeyConfig) || aboutCell(f, r.ID, string(vocab.UUID))
+	isConfig := func(s query.Subject) bool { return s.Kind == query.CellSubject && s.Name == vocab.KeyConfig }
+	if r.isCloseUp() && slices.ContainsFunc(f.Focus.Subjects, isConfig) { // This master would seem to lack the list.
+		aboutVoters = true
+	}
 	if aboutVoters || f.Focus.Diagram == query.MembersDiagram && f.Focus.Tablet == "" {
 		d.Voters = r.voters()
 	}

@@ -29,9 +29,15 @@ func (l *Layout) CloseUps() (all []trace.NodeID) {
 	return all
 }
 
-// Glide returns a layout whose masters have grown or shrunk by a part of the way from another layout. Their disks and
-// memories are left out meanwhile, since the contents would be rearranged in every frame.
+// Glide returns a layout whose masters have grown or shrunk by a part of the way from another layout. One that stays in
+// close-up keeps its disk and memory meanwhile, or it would seem to lose them.
 func (l *Layout) Glide(from *Layout, part float32) *Layout {
+	glide := func(a, b draw.Rect) draw.Rect {
+		if a.Empty() || b.Empty() {
+			return draw.Rect{}
+		}
+		return draw.Rect{Min: paint.Between(a.Min, b.Min, part), Max: paint.Between(a.Max, b.Max, part)}
+	}
 	moved := *l
 	moved.Masters = slices.Clone(l.Masters)
 	for i := range moved.Masters {
@@ -39,9 +45,12 @@ func (l *Layout) Glide(from *Layout, part float32) *Layout {
 		if was == nil || was.Box == m.Box {
 			continue
 		}
-		m.Box = draw.Rect{Min: paint.Between(was.Box.Min, m.Box.Min, part), Max: paint.Between(was.Box.Max, m.Box.Max, part)}
+		m.Box, m.Status = glide(was.Box, m.Box), draw.Rect{}
 		m.At, m.Radius = paint.Between(was.At, m.At, part), was.Radius+part*(m.Radius-was.Radius)
-		m.Disk, m.Memory, m.Status = draw.Rect{}, draw.Rect{}, draw.Rect{}
+		m.Disk, m.Memory = glide(was.Disk, m.Disk), glide(was.Memory, m.Memory)
+		if m.Size != was.Size {
+			m.Disk, m.Memory = draw.Rect{}, draw.Rect{}
+		}
 	}
 	return &moved
 }

@@ -170,6 +170,9 @@ func (l *Layout) toServer(m *Master, server int, back float32) route.Way {
 	end := l.Servers[server].port(0.6 - 0.2*back)
 	if l.Upright {
 		start := l.port(m, 0.75-0.5*spread)
+		if m.Memory.Min.X > m.Disk.Max.X { // A report goes to the memory, so its arrow must not point at the disk.
+			start.X = m.Memory.Min.X + (0.8-0.6*spread)*m.Memory.Dx()
+		}
 		y, x := start.Y+ballotStrip-8-12*spread, l.Space.Min.X+14-12*spread
 		if l.Writing {
 			x = l.Clients[0].Status.Max.X + 20 - 20*spread

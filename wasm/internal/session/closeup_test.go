@@ -1,0 +1,31 @@
+package session
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"tabletop/wasm/internal/protocol"
+)
+
+func drawnWords(s *Session) (words []string) {
+	for _, op := range frameOf(s).Ops {
+		words = append(words, op.String)
+	}
+	return words
+}
+
+func TestASandboxKeepsACloseUpOpenUntilItIsClickedAgain(t *testing.T) {
+	s, click := learning(t, "sandbox-kudu"), protocol.Intent{Type: "select", Node: "M2", On: true}
+	do(t, s, click, protocol.Intent{Type: "select", Node: "ts-1"}, protocol.Intent{Type: "command", Text: "crash ts-1"})
+	assert.Contains(t, drawnWords(s), "memory: soft state")
+	do(t, s, click)
+	assert.NotContains(t, drawnWords(s), "memory: soft state")
+}
+
+func TestAPreviewIsLabelledAndGoneWithTheFirstStep(t *testing.T) {
+	s := learning(t, "soft-state")
+	assert.Subset(t, drawnWords(s), []string{"lost", "Preview. Step starts at the beginning."})
+	do(t, s, protocol.Intent{Type: "step", Unit: "stop", Animate: true, ByPosition: true})
+	assert.NotContains(t, drawnWords(s), "lost")
+}
