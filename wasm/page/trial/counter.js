@@ -26,6 +26,7 @@ export class Counter {
   failed = false;
   slice = 0;
   idleSlice = 0;
+  dragSlice = 0;
 
   /**
    * @param {object} needs
@@ -48,7 +49,14 @@ export class Counter {
     clearTimeout(this.idleSlice);
     if (state.playing) return;
     this.idleSlice = setTimeout(() => this.countIdly(), untouchedMs);
+    this.dragSlice ||= setTimeout(() => this.prepareDrag(), untouchedMs);
     this.goOn();
+  }
+
+  /** Runs the positions of a race's handle ahead, one in each slice. */
+  prepareDrag() {
+    const ran = !this.simulator.stopped && !document.hidden && this.simulator.query("prepareDrag");
+    this.dragSlice = ran ? setTimeout(() => this.prepareDrag(), idleRestMs) : 0;
   }
 
   /** @param {Job[]} running */
@@ -97,16 +105,9 @@ export class Counter {
     this.goOn();
   }
 
-  /** Runs the positions of a race's handle ahead, and then the seeds that nobody is waiting for. */
   countIdly() {
     const { simulator } = this;
-    if (simulator.stopped) return;
-    const prepared = !document.hidden && simulator.query("prepareDrag");
-    if (prepared) {
-      this.idleSlice = setTimeout(() => this.countIdly(), restMs);
-      return;
-    }
-    if (!this.nextJob([])?.idle) return;
+    if (simulator.stopped || !this.nextJob([])?.idle) return;
     if (document.hidden || this.busy()) {
       this.idleSlice = setTimeout(() => this.countIdly(), untouchedMs);
     } else if (simulator.query("count")) {

@@ -87,6 +87,13 @@ func raceCure(pair compare.Pair, isChosen bool, price string) (*slide.Sequence, 
 			return nil, err
 		}
 		diagram = race.Diagram(run)
+		if !isChosen {
+			without, err := race.Run(sc.DefaultVariant, race.Start)
+			if err != nil {
+				return nil, err
+			}
+			diagram.Without = new(without.Sequence())
+		}
 		pair = compare.NewPair(pair.Original.Run, run)
 	}
 	words := slide.Words{Sentence: pair.Sentence(), Note: strings.TrimSpace(price), Source: source}

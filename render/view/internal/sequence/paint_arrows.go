@@ -27,7 +27,9 @@ func (p *painter) paintArrows() {
 		}
 		isNear := func(other placedArrow) bool { return paint.Abs(other.tail-c.tail) < gap }
 		repeats := func(other placedArrow) bool { return other.from == a.from && other.to == a.to && isNear(other) }
-		if slices.ContainsFunc(p.drawn, repeats) {
+		// On a phone such an arrow gets no label, and would seem to have that of its neighbour.
+		leadsNowhere := p.down && a.role == effect && a.unread
+		if leadsNowhere || slices.ContainsFunc(p.drawn, repeats) {
 			continue
 		}
 		for _, other := range p.drawn {

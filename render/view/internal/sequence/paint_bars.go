@@ -56,6 +56,7 @@ func (p *painter) labelBar(b bar) {
 	if b.kind == dangerBar {
 		n.font, n.color, n.required = draw.SansSemi, draw.AlarmGlyph, true
 	}
+	n.required = n.required || b.from == shortlyBefore // Without its label, the lease would seem to hold.
 	text := p.wrapped(b.text, n.font, p.area.Dx())
 	inset := 0.7 * p.size
 	first, last := box.Min.X+inset, box.Max.X-inset-text.size.X
@@ -71,6 +72,9 @@ func (p *painter) labelBar(b bar) {
 	if !fits && p.down && b.lane.part == wholeNode && b.kind != dangerBar {
 		name, _ := p.content.namesOf(b.lane, p.Race)
 		n.text = name + ": " + n.text
+	}
+	if !fits && b.to == shortlyBefore {
+		return
 	}
 	if !fits {
 		n.tied, n.toward = b.kind == dangerBar, p.point(-1, 0)
