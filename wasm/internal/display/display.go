@@ -82,10 +82,14 @@ func (p *Pane) draw(l *draw.List, lanes draw.Rect, zoom view.Zoom) {
 	}
 }
 
-// textDescription describes the nodes and all messages at the player's position for screen readers, including what the
+// textDescription describes the nodes and all messages at the picture's instant for screen readers, including what the
 // picture leaves out.
 func (p *Pane) textDescription() string {
 	m := p.model
+	// A closing card, a preview and a stop that shares its event all show another instant than the player's.
+	if shown := &p.picture.model; p.picture.step == nil && shown.About != nil {
+		m.Cursor, m.At, m.Flights = shown.Cursor, shown.At, shown.Flights
+	}
 	m.Focus, m.AllMessages = query.Focus{}, true
 	return strings.Join(m.Sentences(m.LearnLayout(p.picture.layout.Size)), " ")
 }

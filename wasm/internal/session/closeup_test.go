@@ -29,3 +29,12 @@ func TestAPreviewIsLabelledAndGoneWithTheFirstStep(t *testing.T) {
 	do(t, s, protocol.Intent{Type: "step", Unit: "stop", Animate: true, ByPosition: true})
 	assert.NotContains(t, drawnWords(s), "lost")
 }
+
+func TestAScreenReaderIsToldOfTheInstantThatIsDrawn(t *testing.T) {
+	s := learning(t, "recover-dead-master")
+	const beforeCrash = 3
+	do(t, s, protocol.Intent{Type: "seek", Step: new(beforeCrash), ByPosition: true})
+	assert.NotContains(t, s.State().Twin, "crashed")
+	do(t, s, protocol.Intent{Type: "seek", Step: new(beforeCrash + 1), ByPosition: true})
+	assert.Contains(t, s.State().Twin, "crashed")
+}

@@ -36,7 +36,7 @@ func unknownTo(m content.Master) widget.Item {
 
 func (s *shelf) addDiskSections(m content.Master) {
 	d := m.Disk
-	if d.Wiped {
+	if d.Wiped && !m.Runs() {
 		s.addLostSections(d)
 		return
 	}
@@ -50,6 +50,10 @@ func (s *shelf) addDiskSections(m content.Master) {
 		s.add(stored(server.Name), s.cell(vocab.Server.Key(server.Name)))
 	}
 	s.addSection("servers")
+	if d.Wiped && len(d.Voters) > 0 { // The list that a new master starts with is not from its log.
+		s.add(emptySlot("none"))
+		d.Voters = nil
+	}
 	s.addVoterSection(d.Voters)
 	if d.ShowsVote {
 		s.addVote(m)

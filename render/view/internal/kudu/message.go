@@ -44,6 +44,8 @@ func (k *Picture) wordsOf(m *viewmodel.Message) string {
 	t, said := k.Frame.Trace(), payload.Of(k.Board, m.Send, false)
 	words := said.Words
 	switch asked, refusal := m.Operation(), m.Refusal(); {
+	case said.Entry != nil && k.Frame.Focus.CloseUp && entriesStored(t, m.Send) >= leastOfCatchUp:
+		words = strconv.Itoa(entriesStored(t, m.Send)) + " log entries"
 	case said.Entry != nil && said.Entry.Name == vocab.NoOp && k.Board.Diagram != query.LogDiagram:
 		// A no-op entry only announces the new leader.
 		words = "I lead " + paint.TermWords(said.Entry.Term)
@@ -63,6 +65,21 @@ func (k *Picture) wordsOf(m *viewmodel.Message) string {
 		return to.Name + " has not read yet: " + words
 	}
 	return words
+}
+
+// leastOfCatchUp is the number of entries from which an append is no longer named after its last one.
+const leastOfCatchUp = 3
+
+// entriesStored counts the entries that the receiver of an append stores soon after it has arrived.
+func entriesStored(t *trace.Trace, send trace.EventID) (count int) {
+	const lookAhead = 200
+	arrival := max(send, t.Arrival(send))
+	for id := arrival; id < min(arrival+lookAhead, trace.EventID(len(t.Events))); id++ {
+		if t.Events[id].Kind == trace.Append && query.MessageOf(t, id) == send {
+			count++
+		}
+	}
+	return count
 }
 
 // cardOf returns the card for a message that carries a report, rows, locations, a master's task or a request id. It

@@ -65,7 +65,7 @@ func (r masterReader) readDisk() Disk {
 		about(f, r.ID, query.EntrySubject, query.DroppedSubject)
 	isWholeDisk := func(s query.Subject) bool { return s.Kind == query.ShelfSubject && s.Shelf == trace.Disk }
 	d.ShowsVote = r.isCloseUp() && f.Focus.Diagram == query.MembersDiagram && slices.ContainsFunc(f.Focus.Subjects, isWholeDisk)
-	d.LogExtent = d.ShowsVote || aboutCell(f, r.ID, vocab.KeyLastEntry)
+	d.LogExtent = d.ShowsVote || r.showsCell(vocab.KeyLastEntry)
 	if !d.LogEntries {
 		d.Changes = r.unappliedChanges(d)
 	}
@@ -78,15 +78,18 @@ func (r masterReader) readDisk() Disk {
 			d.Servers = append(d.Servers, Server{Name: f.Trace().Node(s.Node).Name, Known: true})
 		}
 	}
-	aboutVoters := aboutCell(f, r.ID, vocab.KeyConfig) || aboutCell(f, r.ID, string(vocab.UUID))
-	isConfig := func(s query.Subject) bool { return s.Kind == query.CellSubject && s.Name == vocab.KeyConfig }
-	if r.isCloseUp() && slices.ContainsFunc(f.Focus.Subjects, isConfig) { // This master would seem to lack the list.
-		aboutVoters = true
-	}
+	aboutVoters := r.showsCell(vocab.KeyConfig) || aboutCell(f, r.ID, string(vocab.UUID))
 	if aboutVoters || f.Focus.Diagram == query.MembersDiagram && f.Focus.Tablet == "" {
 		d.Voters = r.voters()
 	}
 	return d
+}
+
+// showsCell reports whether the stop points at one of this master's cells. A close-up also shows a cell at which the stop
+// points in another master, because it would seem to lack it otherwise.
+func (r masterReader) showsCell(key string) bool {
+	hasKey := func(s query.Subject) bool { return s.Kind == query.CellSubject && s.Name == key }
+	return aboutCell(r.Frame, r.ID, key) || r.isCloseUp() && slices.ContainsFunc(r.Frame.Focus.Subjects, hasKey)
 }
 
 func (r masterReader) isStoredServer(s query.Subject) bool {
