@@ -40,3 +40,20 @@ func TestOnlyFollowersThatReadReportsKnowTheTabletsLeaderWhenElected(t *testing.
 		assert.Equal(t, knows, m.Tablets[0].MappedLeader != "", variant)
 	}
 }
+
+func TestWhyAnAlterIsNotDoneNamesTheLessonsCause(t *testing.T) {
+	for id, cause := range map[string]string{
+		"kudu-1353-stuck-alter": "no report has told it who leads the tablet",
+		"kudu-1374":             "It has no task that sends the alter",
+	} {
+		sc, err := scenes.Find(id)
+		require.NoError(t, err)
+		run, err := sc.Run(scenes.Options{Details: true})
+		require.NoError(t, err)
+		reply := run.Stops[run.DecisiveStop()-1].Event
+		for e := run.Trace.Events; !e[reply].Kind.IsSend() || run.Trace.Text(e[reply].Text) != "not yet"; {
+			reply--
+		}
+		assert.Contains(t, query.DecidingRule(run.Trace, reply), cause, id)
+	}
+}

@@ -13,6 +13,7 @@ func TestParseShow(t *testing.T) {
 		"values only A with leader": {Diagram: ValuesDiagram, Nodes: []string{"A"},
 			ValuesStyle: ValuesStyle{Only: true, WithLeader: true}},
 		" map  M1 M2":           {Diagram: MapDiagram, Nodes: []string{"M1", "M2"}},
+		"map close-up M1":       {Diagram: MapDiagram, Nodes: []string{"M1"}, CloseUp: true},
 		"log ts-1 of orders #1": {Diagram: LogDiagram, Nodes: []string{"ts-1"}, Tablet: "orders #1"},
 	} {
 		got, err := ParseShow(text)
@@ -20,12 +21,13 @@ func TestParseShow(t *testing.T) {
 		assert.Equal(t, want, got, text)
 	}
 	for text, want := range map[string]string{
-		"":            "want map, log",
-		"tree A":      `unknown diagram "tree"`,
-		"values only": "want a node after only",
-		"log of":      "want a tablet",
-		"beliefs A B": "one node",
-		"map of t #1": "after log or members",
+		"":             "want map, log",
+		"tree A":       `unknown diagram "tree"`,
+		"values only":  "want a node after only",
+		"map close-up": "want masters after close-up",
+		"log of":       "want a tablet",
+		"beliefs A B":  "one node",
+		"map of t #1":  "after log or members",
 	} {
 		_, err := ParseShow(text)
 		assert.ErrorContains(t, err, want, text)
@@ -34,6 +36,7 @@ func TestParseShow(t *testing.T) {
 
 func FuzzParseShow(f *testing.F) {
 	f.Add("members A B of orders #1")
+	f.Add("nodes close-up M1 M2")
 	f.Add("values only A with leader")
 	f.Fuzz(func(t *testing.T, text string) {
 		if s, err := ParseShow(text); err == nil {

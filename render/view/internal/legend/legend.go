@@ -31,6 +31,7 @@ const (
 	Writes
 	StuckWrites
 	Unread
+	Reported
 	FaultyLink
 	OneWayCut
 	Wall
@@ -94,6 +95,7 @@ func (m Mark) Entry() Entry {
 		StuckWrites: {"Dashed arrow",
 			"the writes are stuck: at a bar the server does not read them, at “?” no leader is found"},
 		Unread:     {"Stack", "messages that have arrived and are not read yet"},
+		Reported:   {"Violet frame", "a tablet server's report, or what a master has learnt from one"},
 		FaultyLink: {"Cross on a link", "the link is cut, slow or loses messages"},
 		OneWayCut:  {"Arrow against a bar", "the link is cut in this direction only"},
 		Wall:       {"Wall", "a partition"},

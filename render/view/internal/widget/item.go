@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -118,6 +119,7 @@ func (it Item) Draw(p *paint.Pen, box draw.Rect) {
 // Each hue of the palette stands for a tablet, and released programs rely on the palette's length. So the violet is mixed
 // from its blue and its pink.
 func Reported(p *paint.Pen, box draw.Rect, radius float32) {
+	p.Marks.Add(legend.Reported)
 	blue, pink := draw.Term(5), draw.Term(3)
 	p.List.Rect(box, radius, draw.Style{Fill: draw.Fade(blue, 0.24), Stroke: draw.Solid(blue), Width: paint.StrokeChip})
 	p.List.Rect(box, radius, draw.Style{Fill: draw.Fade(pink, 0.36), Stroke: draw.Fade(pink, 0.62), Width: paint.StrokeChip})
