@@ -94,8 +94,6 @@ func embedded(t *testing.T, browser context.Context, base string) {
 		p.shot(fmt.Sprintf("embedded-%d", size[0]))
 		p.holds(displayed + ` === "stage caption transport"`)
 		p.click(`button[aria-label="Step"]`)
-		p.until(`tabletop.state().caption.startsWith("In the real test") && !tabletop.state().moving`) // a named stop
-		p.click(`button[aria-label="Step"]`)
 		p.until(`tabletop.state().step === 9`)
 		p.run(chromedp.Focus("#whole", chromedp.ByQuery))
 		p.holds(`new URL(document.querySelector("#whole").href).search === "" && document.querySelector("#whole").href.endsWith("&at=9")`)
