@@ -91,7 +91,6 @@ func (p *page) object() js.Value {
 	object.Set("lesson", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.navigator.Lesson()) }))
 	object.Set("catalogue", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.Library.Entries()) }))
 	object.Set("count", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.count()) }))
-	object.Set("prepareDrag", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.navigator.PrepareDrag()) }))
 	object.Set("lane", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		node, at := p.session.Display.Lane(float32(args[0].Float()), float32(args[1].Float()))
 		if node != "" {

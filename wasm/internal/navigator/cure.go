@@ -30,9 +30,6 @@ func (n *Navigator) stageCure(to screen.Screen, animate bool) (screen.Screen, er
 	if err != nil {
 		return to, err
 	}
-	if to.Variant != n.shown.Variant {
-		n.session.ForgetTrials()
-	}
 	options.OriginalInFront = to.Original
 	// A viewer who picks a seed is comparing still pictures, so that run is not animated.
 	options.Animate = animate && to.Seed == 0 && !isRace

@@ -265,7 +265,6 @@ func (n *Navigator) showRunAlone() {
 		n.choice.Part = 0
 	}
 	n.session.EndTrial()
-	n.session.ForgetTrials()
 	n.trial = nil
 	n.aside = nil
 	n.shown = screen.Screen{Kind: n.session.Status().Kind, Incident: n.shown.Incident}

@@ -1,7 +1,6 @@
 package navigator
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -60,29 +59,6 @@ func (n *Navigator) drag(value string) error {
 	}
 	to.Often = n.shown.Often
 	return n.show(to, false)
-}
-
-// PrepareDrag simulates one more position of the slider, the nearest first. It reports false when there is nothing left
-// to do.
-func (n *Navigator) PrepareDrag() bool {
-	if n.diagram == nil || n.diagram.Handle == nil {
-		return false
-	}
-	handle, variants := n.diagram.Handle, []string{n.scene().Knob.Variant}
-	if n.shown.Kind == screen.Cure {
-		variants = append(variants, n.shown.Variant)
-	}
-	distance := func(at trace.Time) trace.Time { return max(at-handle.Value, handle.Value-at) }
-	byDistance := func(a, b trace.Time) int { return cmp.Compare(distance(a), distance(b)) }
-	for _, at := range slices.SortedFunc(slices.Values(handle.Positions), byDistance) {
-		for _, variant := range variants {
-			ran := n.session.PrepareTrial(n.race.Options(variant, at))
-			if ran {
-				return true
-			}
-		}
-	}
-	return false
 }
 
 // showOften shows or hides the diagram's plot of how often runs go wrong.

@@ -185,25 +185,6 @@ func TestARoomChoosesAnOrderThatIsHiddenAndThenSeesTheHarmfulOne(t *testing.T) {
 	}
 }
 
-func TestAPositionThatWasRunAheadShowsTheSameRace(t *testing.T) {
-	const link = "kudu-3266&screen=race&cure=clock-lease"
-	prepared, plain := learning(t, link), learning(t, link)
-	runs := 0
-	for prepared.PrepareDrag() {
-		runs++
-	}
-	values := prepared.View().Race.Handle.Values
-	assert.Equal(t, 2*(len(values)-1), runs, "each other position is run once, without and with the cure")
-
-	for _, value := range []string{values[0], values[len(values)-1], values[0]} {
-		do(t, prepared, protocol.Intent{Type: "drag", Value: value})
-		do(t, plain, protocol.Intent{Type: "drag", Value: value})
-		assert.Equal(t, plain.View().Race, prepared.View().Race)
-		assert.Equal(t, plain.State().TraceHash, prepared.State().TraceHash)
-	}
-	assert.False(t, learning(t, "kudu-3266&at=3").PrepareDrag())
-}
-
 func TestACureShowsHowItWorks(t *testing.T) {
 	for _, c := range []struct{ scene, cure, says string }{
 		{"kudu-3266", "clock-lease", `Lease .*: ran out [\d.]+ s ago`},

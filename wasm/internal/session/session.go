@@ -35,7 +35,6 @@ type Session struct {
 	compared  string          // the variant to be shown beside the run, empty for none
 	rehearsal *runs.Rehearsal // the most recent rehearsal; nil for none
 	original  *Session        // on the cure screen, the session of the run without the change
-	trials    trialRuns
 	timeline  timeline
 	pacing    pacing
 	readCache readCommandCache

@@ -38,7 +38,7 @@ func (s *Session) Return(b Bookmark) {
 // It goes to the stop that shows the setting's effect.
 func (s *Session) ShowKnob(o scenes.Options) error {
 	o.Details = true
-	run, err := s.trials.run(s.tree.Scene, o)
+	run, err := runs.RunScript(s.tree.Scene, o)
 	if err != nil {
 		return err
 	}
@@ -56,11 +56,11 @@ type PairOptions struct {
 
 // ShowPair shows two runs of the open scene beside each other, each at the stop that explains its outcome.
 func (s *Session) ShowPair(o PairOptions) (compare.Pair, error) {
-	original, err := s.trials.run(s.tree.Scene, o.Original)
+	original, err := runs.RunScript(s.tree.Scene, o.Original)
 	if err != nil {
 		return compare.Pair{}, err
 	}
-	changed, err := s.trials.run(s.tree.Scene, o.Changed)
+	changed, err := runs.RunScript(s.tree.Scene, o.Changed)
 	if err != nil {
 		return compare.Pair{}, err
 	}

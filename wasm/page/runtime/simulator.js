@@ -17,7 +17,7 @@
  *   complete: Completion, menu: Action[],
  *   messages: Message[], inspection: Inspection | null, scrubbed: number | null, diagrams: DiagramChoice[],
  *   diagramText: string[], legend: LegendEntry[], glossary: Term[],
- *   ownTexts: string[], sceneText: string, sceneSource: string, sceneFile: string, count: boolean, prepareDrag: boolean,
+ *   ownTexts: string[], sceneText: string, sceneSource: string, sceneFile: string, count: boolean,
  *   census: Census | null, nextJob: Job | null, isTurn: boolean, isAttempt: boolean,
  *   handout: string, guideWorks: boolean, common: Shortcut[],
  *   requests: Shortcut[] | null, previewPlace: State, view: View, results: CourseResults, link: Link,

@@ -26,7 +26,6 @@ export class Counter {
   failed = false;
   slice = 0;
   idleSlice = 0;
-  dragSlice = 0;
 
   /**
    * @param {object} needs
@@ -49,14 +48,7 @@ export class Counter {
     clearTimeout(this.idleSlice);
     if (state.playing) return;
     this.idleSlice = setTimeout(() => this.countIdly(), untouchedMs);
-    this.dragSlice ||= setTimeout(() => this.prepareDrag(), untouchedMs);
     this.goOn();
-  }
-
-  /** Runs the positions of a race's handle ahead, one in each slice. */
-  prepareDrag() {
-    const ran = !this.simulator.stopped && !document.hidden && this.simulator.query("prepareDrag");
-    this.dragSlice = ran ? setTimeout(() => this.prepareDrag(), idleRestMs) : 0;
   }
 
   /** @param {Job[]} running */
