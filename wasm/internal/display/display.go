@@ -86,7 +86,7 @@ func (p *Pane) draw(l *draw.List, lanes draw.Rect, zoom view.Zoom) {
 // picture leaves out.
 func (p *Pane) textDescription() string {
 	m := p.model
-	// A closing card, a preview and a stop that shares its event all show another instant than the player's.
+	// The picture is not always at the player's position. A closing card, for example, shows an earlier stop.
 	if shown := &p.picture.model; p.picture.step == nil && shown.About != nil {
 		m.Cursor, m.At, m.Flights = shown.Cursor, shown.At, shown.Flights
 	}

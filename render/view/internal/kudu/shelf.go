@@ -61,8 +61,8 @@ func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
 	k.Board.DrewShape(memory.subject(), k.Board.Outlined(place.Memory, widget.MemoryRadius, style))
 }
 
-// fillCloseUp is like fillSections, but reports false for a master that is not in close-up. It also does for logs, since
-// an empty slot would claim that the master lacks something.
+// fillCloseUp calls fillSections for a master in close-up, and reports false for any other. Replayed logs get no
+// sections, because an empty slot would claim that the master lacks something that the logs only do not show.
 func (s *shelf) fillCloseUp(area draw.Rect, collect func()) (rest draw.Rect, filled bool) {
 	const roomy, margin = 150, 3
 	if s.Layout.Master(s.node).Size != layout.CloseUp || s.Frame.Logged {
