@@ -27,6 +27,7 @@ type layout struct {
 	heads                  float32   // the "along" coordinate of the centres of the lanes' names
 	outcomeArea            draw.Rect // above the lanes, or below them where time runs down
 	legendArea             draw.Rect // the area of the plots' titles, used only if time runs down
+	keyArea                draw.Rect // the place that explains the dangerous interval, if its label has no room between the lanes
 	labelArea              draw.Rect
 	grip                   draw.Point // grip is the size of the slider's knob, or zero if the diagram has no slider.
 	hidesTimes             bool       // The time labels are omitted, because the lanes need their space.
@@ -47,8 +48,14 @@ const (
 	barThickness  = 1.9
 	markRadius    = 0.66
 	edgeOfDiagram = 0.9
-	leastGapDown  = 3.7 // the smallest gap between lanes if time runs down, which fits a name such as node1
+	keyIndent     = 1.5
+	outcomePitch  = 2.85 // the height of an outcome's badge of two lines, with the gap to the next
+	leastGapDown  = 3.7  // the smallest gap between lanes if time runs down, which fits a name such as node1
 )
+
+// mostLanesBesideLabel is the number of lanes that leave room for the label of the dangerous interval if time runs
+// down. With more, the label ends up far away, and the line that leads to it looks like a message.
+const mostLanesBesideLabel = 4
 
 func textSize(stage draw.Point, least float32) float32 {
 	return paint.Round(max(smallestText, least, min(stage.X/72, stage.Y/25)) + 0.49)
@@ -138,8 +145,14 @@ func (l *layout) arrangeRight(d *Diagram, c content) {
 func (l *layout) arrangeDown(d *Diagram, c content) {
 	em, inner := l.size, paint.Inset(l.area, l.margin())
 	l.ticks = inner.Min.X + 3.5*em // The time labels are right-aligned at this coordinate.
-	l.heads = l.belowHeader(d, c) + 2.7*em
-	outcomeHeight := 3.2 * em * float32(max(1, d.mostOutcomes()))
+	top := l.belowHeader(d, c)
+	if len(c.lanes) > mostLanesBesideLabel || d.mostOutcomes() > 1 {
+		lines := paint.Wrap(draw.TextStyle{Font: draw.SansSemi, Size: em}, d.Race.Danger, inner.Dx()-keyIndent*em)
+		l.keyArea = draw.Box(inner.Min.X, top+em/4, inner.Dx(), lineHeight*em*float32(min(2, len(lines))))
+		top = l.keyArea.Max.Y - em/4
+	}
+	l.heads = top + 2.7*em
+	outcomeHeight := outcomePitch * em * float32(max(1, d.mostOutcomes()))
 	if d.Undecided {
 		outcomeHeight = 0
 	}

@@ -159,6 +159,14 @@ func (p *painter) labelArrow(c placedArrow, color draw.Token, tail, head draw.Po
 	if c.lost {
 		n.text, n.color, n.near = c.text+", lost", draw.AlarmGlyph, head
 	}
+	isUnderOpposite := func(a arrow) bool {
+		return a.from == c.to && a.to == c.from && paint.Abs(p.along(a.leaves)-c.tail) < p.size/2
+	}
+	betweenServers := c.role != toClient && c.from != p.content.grip
+	if p.down && betweenServers && slices.ContainsFunc(p.content.arrows, isUnderOpposite) {
+		sender, _ := p.content.namesOf(c.from, p.Race)
+		n.text = sender + ": " + n.text // The label's position cannot tell the two arrows apart.
+	}
 	answers := func(a arrow) bool { return a.from == c.to && a.to == c.from && a.send > c.send }
 	isAnswered := slices.ContainsFunc(p.content.arrows, answers)
 	if isAnswered || c.lost || p.Undecided {

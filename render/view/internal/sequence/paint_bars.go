@@ -56,6 +56,12 @@ func (p *painter) labelBar(b bar) {
 	if b.kind == dangerBar {
 		n.font, n.color, n.required = draw.SansSemi, draw.AlarmGlyph, true
 	}
+	if b.kind == dangerBar && p.writeKey(n) {
+		return
+	}
+	if b.from == shortlyBefore && p.down { // The lane's subtitle says that the lease has run out.
+		return
+	}
 	n.required = n.required || b.from == shortlyBefore // Without its label, the lease would seem to hold.
 	text := p.wrapped(b.text, n.font, p.area.Dx())
 	inset := 0.7 * p.size
@@ -85,6 +91,22 @@ func (p *painter) labelBar(b bar) {
 		p.list.Rect(paint.Inset(at(best), -1), 2, draw.Style{Fill: draw.Solid(draw.Panel)})
 	}
 	p.write(text, at(best), p.style(n.font, n.color))
+}
+
+// writeKey writes the label of the dangerous interval above the lanes, behind a sample of its bar. It reports false if
+// there is no room for that.
+func (p *painter) writeKey(n note) bool {
+	area := p.keyArea
+	sample := draw.Box(area.Min.X, area.Min.Y+1, p.barSize(), p.size)
+	area.Min.X += keyIndent * p.size
+	text := p.wrapped(n.text, n.font, area.Dx())
+	if p.keyArea.Empty() || text.size.Y > area.Dy()+1 {
+		return false
+	}
+	p.list.Rect(sample, p.size/3, draw.Style{Fill: draw.Fade(draw.Alarm, 0.16), Stroke: draw.Solid(draw.Alarm), Width: 1.5})
+	p.write(text, area, p.style(n.font, n.color))
+	p.keyArea = draw.Rect{}
+	return true
 }
 
 // hasBarAt reports whether a lane has a bar at a time.

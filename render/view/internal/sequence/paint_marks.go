@@ -59,6 +59,9 @@ func (p *painter) paintMark(m mark) {
 		n.required, n.toward = true, p.point(-1, sideOf(m.racer))
 	default:
 		n.font, n.color, n.required, n.toward = draw.SansBold, draw.Text, true, p.point(1, sideOf(m.racer))
+		if p.down { // A label may have to stand nearer to the other event than to its own.
+			n.text = m.order + ": " + n.text
+		}
 		radius := markRadius * p.size
 		p.list.Circle(at, radius, draw.Style{Fill: draw.Solid(draw.Text), Stroke: draw.Solid(draw.Background), Width: 1.5})
 		p.list.Text(at.Add(0, 0.36*p.size), m.order, paint.Centred(p.style(draw.SansBold, draw.Background)))

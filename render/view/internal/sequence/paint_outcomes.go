@@ -37,7 +37,7 @@ func (p *painter) paintOutcomes() {
 			text = p.wrapped(p.shortened(p.outcomeText(o), draw.SansBold, 1.6*width), draw.SansBold, width)
 		}
 		size := draw.Point{X: text.size.X + 2*padding, Y: max(2*p.size, text.size.Y+0.35*p.size)}
-		middle := draw.Point{X: paint.Centre(area).X, Y: area.Min.Y + (float32(i)+0.5)*3.2*p.size}
+		middle := draw.Point{X: paint.Centre(area).X, Y: area.Min.Y + (float32(i)+0.5)*outcomePitch*p.size}
 		if !p.down {
 			leftmost := area.Min.X + float32(i)*(share*widthOf(all[0])+3*padding) + size.X/2
 			middle = draw.Point{X: min(max(p.along(o.at), leftmost), right-size.X/2), Y: paint.Centre(area).Y}

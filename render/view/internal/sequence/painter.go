@@ -91,6 +91,10 @@ func (p *painter) paintHead(i int) {
 	if p.down {
 		width = p.narrowestGap() - 2
 	}
+	isExpiredLease := func(b bar) bool { return b.lane == p.content.lanes[i] && b.from == shortlyBefore }
+	if p.down && slices.ContainsFunc(p.content.bars, isExpiredLease) {
+		detail = "ran out"
+	}
 	title := block{lines: []string{p.shortened(name, draw.SansBold, width)}, size: draw.Point{Y: lineHeight * p.size}}
 	below := p.wrapped(detail, draw.SansMedium, width)
 	middle := p.point(p.heads, p.across[i])

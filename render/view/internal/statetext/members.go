@@ -68,6 +68,10 @@ func (d *Diagram) membersText() []string {
 			}
 		}
 		lines = append(lines, d.name(v.Node)+" has "+cmp.Or(strings.Join(parts, "; "), "no members")+" ("+d.majorityText(v)+").")
+		latest := d.LatestConfig(group)
+		if v.Config.Index < latest.Index && d.Log(v.Node, group).Last >= latest.Index {
+			lines = append(lines, d.name(v.Node)+" has a newer list of members in its log, and has yet to apply it.")
+		}
 	}
 	return append(lines, d.talliesText(group)...)
 }

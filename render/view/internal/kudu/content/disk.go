@@ -34,7 +34,7 @@ type Disk struct {
 type Voter struct {
 	Member   vocab.Member
 	Standing query.Standing
-	Promoted bool // This master still lists the member as a non-voter, but the latest configuration makes it a voter.
+	Promoted bool // The member's promotion is in this master's log, although the master has not applied it yet.
 }
 
 func (r masterReader) readDisk() Disk {
@@ -131,14 +131,15 @@ func (r masterReader) voters() (all []Voter) {
 	if own < 0 {
 		return nil
 	}
-	view := m.Views[own]
+	view, latest := m.Views[own], state.LatestConfig(group)
+	hasLatest := state.Log(r.ID, group).Last >= latest.Index
 	for i, standing := range view.Standings {
 		settled := standing == query.UUIDKnown && len(view.Config.Voters) > 0
 		if standing == query.Unlisted || standing == query.Removed || settled {
 			continue
 		}
 		member := m.Members[i].Member
-		promoted := standing == query.NonVoter && slices.Contains(state.LatestConfig(group).Voters, member)
+		promoted := standing == query.NonVoter && hasLatest && slices.Contains(latest.Voters, member)
 		all = append(all, Voter{Member: member, Standing: standing, Promoted: promoted})
 	}
 	return all
