@@ -103,13 +103,13 @@ func TestEachStepQuotesItsLine(t *testing.T) {
 	}, quotes)
 }
 
-func TestTheManualsExampleIsWhatIsPrinted(t *testing.T) {
-	manual, err := os.ReadFile("../docs/replay.md")
+func TestTheSummaryOfACutLink(t *testing.T) {
+	want, err := os.ReadFile("testdata/cut-link.golden")
 	require.NoError(t, err)
 	logs := slices.DeleteFunc(capturedBelow(t, "testdata/incidents/link-leader-follower-3.7"), func(c captured) bool {
 		return c.name == "truth.ndjson"
 	})
-	require.Contains(t, string(manual), "[cm]*\n    "+strings.Join(read(t, logs, options()).Report.Summary, "\n    ")+"\n\n")
+	require.Equal(t, string(want), strings.Join(read(t, logs, options()).Report.Summary, "\n")+"\n")
 }
 
 func TestTheSummarySaysInItsThirdLineWhatClientsSaw(t *testing.T) {

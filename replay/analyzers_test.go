@@ -42,10 +42,10 @@ func TestTheDocsListEveryAnalyzer(t *testing.T) {
 	for _, a := range analyze.All() {
 		fmt.Fprintf(&rows, "| %s | `%s` | %s |\n", a.Name, strings.Join(a.Kinds, "`, `"), a.Doc)
 	}
-	page, err := os.ReadFile(filepath.Join("..", "docs", "findings.md"))
+	page, err := os.ReadFile(filepath.Join("..", "docs", "reference", "findings.md"))
 	require.NoError(t, err)
 	_, table, _ := strings.Cut(strings.ReplaceAll(string(page), "\r", ""), "|---|---|---|\n")
-	assert.Equal(t, rows.String(), table, "the table of docs/findings.md should be:\n%s", rows.String())
+	assert.Equal(t, rows.String(), table, "the table of docs/reference/findings.md should be:\n%s", rows.String())
 }
 
 func TestAnAnalyzerThatFailsCostsOnlyItsFindings(t *testing.T) {

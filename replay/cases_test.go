@@ -21,7 +21,7 @@ import (
 
 const casesFolder = "testdata/cases"
 
-// TestCases runs every file in testdata/cases. The format is described under "Replay's cases" in docs/testing.md.
+// TestCases runs every file in testdata/cases. The format is described in replay/internal/casefile/README.md.
 func TestCases(t *testing.T) {
 	t.Parallel()
 	for _, name := range caseNames(t) {

@@ -52,7 +52,8 @@ func TestWhatIsInferredDoesNotDependOnADialectsID(t *testing.T) {
 	}
 }
 
-// tally is the dialect of an invented system, whose lines are "tally MILLISECONDS NODE VERB TERM PEER". docs/extending.md shows it.
+// tally is the dialect of an invented system, whose lines are "tally MILLISECONDS NODE VERB TERM PEER".
+// The comment of package text refers to it.
 type tally struct{}
 
 func (tally) ID() string { return "tally-text" }

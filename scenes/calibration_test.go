@@ -13,7 +13,7 @@ import (
 )
 
 // recorded is what was measured on a real Kudu 1.17.1 cluster (release build, three masters, loopback, two cores): 88
-// iterations of the failure idle, 18 loaded. docs/figures.md names the sources.
+// iterations of the failure idle, 18 loaded. scenes/calibration.md names the sources.
 type recorded struct {
 	what     string
 	settings []trace.Setting

@@ -14,7 +14,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// The bounds are wide, because the real test was run only a few times. docs/figures.md has the table that this test
+// The bounds are wide, because the real test was run only a few times. scenes/calibration.md has the table that this test
 // prints.
 func TestCalibrationOfTheEchoRace(t *testing.T) {
 	t.Parallel()

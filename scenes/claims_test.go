@@ -14,7 +14,7 @@ import (
 // seedsOf returns how many seeds a claim is tried with: few in an ordinary test, many in a long one.
 func seedsOf(few, many uint64) uint64 { return sweeptest.Size(few, many) }
 
-// What docs/figures.md says of the switches, beside the table of the recorded cluster.
+// What scenes/calibration.md says of the switches, beside the table of the recorded cluster.
 func TestWhatTheSwitchesDo(t *testing.T) {
 	t.Parallel()
 	s := find(t, "kudu-3266")

@@ -145,6 +145,16 @@ func TestTheExamplesOfTheManual(t *testing.T) {
 	assert.Equal(t, query.ValuesDiagram, r.Stops[1].Focus().Diagram)
 	assert.Equal(t, "x = 1", r.Stops[1].Question.Options[r.Stops[1].Question.Answer])
 
+	s, err = Parse("knob", []byte(strings.Split(string(manual), "```\n")[3]))
+	require.NoError(t, err)
+	r = run(t, s, Options{})
+	assert.True(t, r.AsDocumented)
+	assert.Empty(t, r.Warnings)
+	assert.True(t, run(t, s, s.Knob.Options("0s")).Bad)
+	assert.False(t, run(t, s, s.Knob.Options("400ms")).Bad)
+
+	manual, err = os.ReadFile("../docs/reference/scenes.md")
+	require.NoError(t, err)
 	_, section, _ := strings.Cut(string(manual), "    -- script --")
 	section, _, _ = strings.Cut(section, "\n\n")
 	setUp, _, _ := strings.Cut(strings.Replace(lesson, "-- cluster --", "mode sandbox\n-- cluster --", 1), "-- script --")

@@ -112,13 +112,9 @@ func TestTheWorkshopLeavesAQuarterOfAnHour(t *testing.T) {
 	}
 	assert.LessOrEqual(t, minutes, 120-15)
 
-	manual, err := os.ReadFile("../docs/teaching.md")
-	require.NoError(t, err)
-	_, section, _ := strings.Cut(string(manual), "## A workshop of two hours")
-	section, _, _ = strings.Cut(section, "\n## ")
 	var listed []string
-	for _, row := range regexp.MustCompile("(?m)^\\| (\\d+) \\| `(.*?)` \\|").FindAllStringSubmatch(section, -1) {
-		ids := strings.Split(row[2], "`, `")
+	for _, row := range regexp.MustCompile(`(?m)^# minute (\d+), (.*?):`).FindAllStringSubmatch(string(source), -1) {
+		ids := strings.Split(row[2], " and ")
 		minute, err := strconv.Atoi(row[1])
 		require.NoError(t, err)
 		assert.InDelta(t, begins[ids[0]], minute, 2, ids[0])

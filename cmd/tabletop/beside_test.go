@@ -21,7 +21,7 @@ import (
 )
 
 // Recorded clusters beside ours: the causes of a recording, given at the same intervals, must end in the same states in
-// the same order. What is compared of the recording is what its replay tells. docs/figures.md says why times differ.
+// the same order. What is compared of the recording is what its replay tells. scenes/calibration.md says why times differ.
 
 // cause is one thing that the driver of a recording did: a command to the cluster, and for a call what comes of it.
 type cause struct {

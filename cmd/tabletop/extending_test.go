@@ -26,7 +26,7 @@ func TestTheSearchOfAnotherModule(t *testing.T) {
 	assert.Contains(t, string(printed), "--- PASS: TestASearchFindsThePlantedStaleReadAlone")
 }
 
-// The example in docs/extending.md is a separate module, so it can use only the exported API.
+// The example in docs/twophase is a separate module, so it can use only the exported API.
 func TestASystemOfAnotherModule(t *testing.T) {
 	longtest.Only(t)
 	t.Parallel()
@@ -42,7 +42,7 @@ func TestASystemOfAnotherModule(t *testing.T) {
 	command("go", "build", "-o", program, ".")
 
 	printed := command(program, "blocked.scene", traceFile)
-	manual, err := os.ReadFile(filepath.Join(root(t), "docs", "extending.md"))
+	manual, err := os.ReadFile(filepath.Join(root(t), "docs", "twophase", "README.md"))
 	require.NoError(t, err)
 	for line := range strings.Lines(printed) {
 		assert.Contains(t, string(manual), strings.TrimSpace(line))

@@ -74,8 +74,10 @@ func subcommands() []subcommand {
 					"Its fit and what would have helped are printed.",
 				"ndjson: the trace, which \"tabletop run\" and the page can read.",
 				"sheet: all stops of a lesson as one PNG, to look over before a class.",
-				"knob: the share of bad runs at each value of a lesson's knob, as a PNG; --set chooses the value that is drawn.",
-				"cure: the run of --variant beside the default one, with their shares of bad runs and the price, as a PNG.",
+				"knob: a lesson's race, and the share of bad runs at each value of its knob, as a PNG; " +
+					"--set chooses the value that is drawn.",
+				"cure: the change --variant as a PNG. A cure for a race is drawn in the race's diagram. " +
+					"Any other is drawn beside the default run, with their shares of bad runs and the price.",
 				"ticket: the incident in logs as Markdown, with its evidence and what would have helped.",
 				"slides: a folder with a picture of each stop and an animation of each step. " +
 					"A .course file goes with html, handout and slides.",

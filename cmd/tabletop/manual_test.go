@@ -1,9 +1,11 @@
 package main
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -11,37 +13,73 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// manual returns the README and the docs by their paths.
-func manual(t *testing.T) map[string]string {
-	paths, err := filepath.Glob("../../docs/*.md")
-	require.NoError(t, err)
-	pages := map[string]string{}
-	for _, path := range append(paths, filepath.FromSlash("../../README.md"), filepath.FromSlash("../../CONTRIBUTING.md")) {
+// sourceTexts returns the repository's files whose names match a pattern, by their paths.
+func sourceTexts(t *testing.T, pattern string) map[string]string {
+	wanted, texts := regexp.MustCompile(pattern), map[string]string{}
+	skipped := []string{".git", "node_modules"}
+	err := filepath.WalkDir("../..", func(path string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case entry.IsDir() && slices.Contains(skipped, entry.Name()):
+			return fs.SkipDir
+		case entry.IsDir() || !wanted.MatchString(filepath.ToSlash(path)):
+			return nil
+		}
 		text, err := os.ReadFile(path)
-		require.NoError(t, err)
-		pages[path] = strings.ReplaceAll(string(text), "\r", "")
+		texts[path] = strings.ReplaceAll(string(text), "\r", "")
+		return err
+	})
+	require.NoError(t, err)
+	return texts
+}
+
+// manual returns all Markdown files by their paths.
+func manual(t *testing.T) map[string]string { return sourceTexts(t, `\.md$`) }
+
+// leadsSomewhere reports whether a file exists and, unless the anchor is empty, has that heading.
+func leadsSomewhere(pages map[string]string, path, anchor string) bool {
+	heading, unwritten := regexp.MustCompile(`(?m)^#+ (.*)$`), regexp.MustCompile(`[^a-z0-9 -]`)
+	anchors := []string{""}
+	for _, h := range heading.FindAllStringSubmatch(pages[path], -1) {
+		anchors = append(anchors, strings.ReplaceAll(unwritten.ReplaceAllString(strings.ToLower(h[1]), ""), " ", "-"))
 	}
-	return pages
+	_, err := os.Stat(path)
+	return err == nil && slices.Contains(anchors, anchor)
 }
 
 func TestTheManualsLinksLeadSomewhere(t *testing.T) {
-	link, heading := regexp.MustCompile(`\]\(([^):#]*)(?:#([^)]+))?\)`), regexp.MustCompile(`(?m)^#+ (.*)$`)
-	pages, unwritten := manual(t), regexp.MustCompile(`[^a-z0-9 -]`)
+	link, pages := regexp.MustCompile(`\]\(([^):#]*)(?:#([^)]+))?\)`), manual(t)
 	for path, text := range pages {
 		for _, m := range link.FindAllStringSubmatch(text, -1) {
 			target := path
 			if m[1] != "" {
 				target = filepath.Join(filepath.Dir(path), m[1])
 			}
-			_, err := os.Stat(target)
-			assert.NoError(t, err, path)
-			anchors := []string{""}
-			for _, h := range heading.FindAllStringSubmatch(pages[target], -1) {
-				anchors = append(anchors, strings.ReplaceAll(unwritten.ReplaceAllString(strings.ToLower(h[1]), ""), " ", "-"))
-			}
-			assert.Contains(t, anchors, m[2], "%s links to %s", path, m[0])
+			assert.True(t, leadsSomewhere(pages, target, m[2]), "%s links to %s", path, m[0])
 		}
 	}
+	readme := filepath.FromSlash("../../README.md")
+	assert.Contains(t, pages, readme)
+	assert.False(t, leadsSomewhere(pages, readme, "no-such-heading"))
+	assert.False(t, leadsSomewhere(pages, readme+"x", ""))
+}
+
+// The page, the lessons, the command's messages and comments all name a page of the manual by its path from the root.
+func TestEveryMentionOfTheManualLeadsSomewhere(t *testing.T) {
+	mention := regexp.MustCompile(`[\s("'>]((?:docs|cmd|engine|incident|replay|scenes)/[\w/-]+\.md)(?:#([\w-]+))?`)
+	pages, found := manual(t), 0
+	for path, text := range sourceTexts(t, `\.(go|js|css|html|scene|course|yml)$|/\.ci/`) {
+		isOfARelease := strings.Contains(filepath.ToSlash(path), "e2e/testdata/")
+		if isOfARelease || !strings.Contains(text, ".md") {
+			continue
+		}
+		for _, m := range mention.FindAllStringSubmatch(text, -1) {
+			assert.True(t, leadsSomewhere(pages, filepath.Join("../..", m[1]), m[2]), "%s mentions %s", path, m[0])
+			found++
+		}
+	}
+	assert.Greater(t, found, 10)
 }
 
 // argumentsAtTheRoot expands the paths of a command line as a shell in the repository's root would.
@@ -68,5 +106,5 @@ func TestTheManualsExamplesAreWhatIsPrinted(t *testing.T) {
 			shown++
 		}
 	}
-	assert.Equal(t, 3, shown)
+	assert.Equal(t, 2, shown)
 }

@@ -25,7 +25,7 @@ var threadNames = []string{
 // depends on the gossip stage having only one thread.
 func threads() []int { return []int{2, 2, 4, 1, 1, 16} }
 
-// Machine holds the distributions of service times, in microseconds. docs/figures.md names the measurements that they
+// Machine holds the distributions of service times, in microseconds. scenes/calibration.md names the measurements that they
 // were fitted to.
 type Machine struct {
 	Wire       sim.Table // the one-way latency between two processes

@@ -9,6 +9,10 @@
 //		fmt.Println(f.Kind, f.Text) // dual-leader A (term 2) and B (term 3) believed …
 //	}
 //	check.OutcomeOf(t, report.Findings) // anomaly, clean or timeout
+//
+// Each key is checked by itself, by porcupine with a limit in steps, so that every machine gives the same answer.
+// Counters, versions and sequential histories have checkers of our own, which are tested against porcupine. Names that
+// are linked by renames are checked together, up to 32 of them.
 package check
 
 import (

@@ -1,5 +1,5 @@
 // Package protocol builds a simulated system from the four handlers of a Node. The system gets clients, the general
-// faults, clocks, scene files, hunts and traces without further code. docs/extending.md walks through an example.
+// faults, clocks, scene files, hunts and traces without further code. docs/twophase has an example.
 //
 //	system := protocol.System(protocol.Spec{Name: "echo", NewNode: func() protocol.Node { return &echo{} },
 //		Operations: []trace.OperationModel{{Verb: "get", Effect: trace.Reads}}})

@@ -2,6 +2,22 @@
 // every time. A sweep's sample is small by default, larger with TABLETOP_LONG=1, and everything with TABLETOP_LONG=all.
 //
 // It is for this module's tests only; the product never imports it.
+//
+// # Conventions
+//
+//   - A sweep that takes seconds even as a sample begins with sweeptest.SkipInShortRun(t). Any other slow test below
+//     cmd/tabletop begins with longtest.Only(t).
+//   - A test may skip only as TABLETOP_LONG and TABLETOP_REQUIRE allow, or because it is about another platform.
+//   - A sweep must fail when the code under test returns an error, or returns nothing. So a failed import fails its
+//     test, unless the test lists the input as unreadable or has cut it at random.
+//   - A test that something bad does not happen also checks that the cluster ran, or that something was drawn.
+//
+// A property test calls sweeptest.Check, which fixes its seed and writes no file. To try fresh seeds, with 50 times
+// the usual 100 cases:
+//
+//	RAPID_SEED=0 RAPID_CHECKS=5000 go test -count=1 -timeout 2h ./...
+//
+// A failure prints its seed. Run it again with RAPID_SEED= that number, and keep the case as a test of its own.
 package sweeptest
 
 import (

@@ -9,7 +9,7 @@ import (
 	"strconv"
 )
 
-// Format and Version stand in the first line of the NDJSON form of a trace, which docs/trace-format.md describes. A
+// Format and Version stand in the first line of the NDJSON form of a trace, which docs/reference/formats.md describes. A
 // version is raised when an older reader would misunderstand a newer file; fields may be added without.
 const (
 	Format  = "tabletop-trace"

@@ -13,7 +13,7 @@
 //
 // # Corner cases of Jepsen and Maelstrom
 //
-// All calls must fit the same row of the table in docs/histories.md. Otherwise the test ran some other workload, and
+// All calls must fit the same row of the table in docs/reference/formats.md. Otherwise the test ran some other workload, and
 // the verdict is unknown. The signs of another workload are an unknown :f, a register value that is a pair, and a read
 // of a collection that nothing writes. A further sign is a history without :cas in which every read is invoked with a
 // value, as in a dirty-read test. In a test with several keys, a read must name its key when it is invoked.

@@ -1,12 +1,3 @@
-// Package text is what the log dialects share: regions of files cut into lines, and the statements that lines make.
-//
-// A Statement says what one line says of one node, in the words of the protocol, with the node's own clock and the line
-// it came from. The package never judges whether a line is true, never joins lines of different files and never reads a
-// file itself.
-//
-//	sink := text.NewSink()
-//	dialect.Parse(text.Region{Bytes: b, Own: len(b), First: true}, sink)
-//	sink.Statements[0].Kind // text.RoleIs: this node believes to be leader of Term
 package text
 
 import (

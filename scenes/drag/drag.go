@@ -5,6 +5,10 @@
 //	race, err := drag.New(scene)
 //	run, err := race.Run(scene.Knob.Variant, race.Start)
 //	diagram := race.Diagram(run)
+//
+// A process or a link normally draws all its random times from one stream, so one moved message shifts every later
+// draw. With "random-draws=separate", each kind of message and timer has its own. The distributions are the same, so
+// the curves are counted with shared draws, as "hunt" counts them.
 package drag
 
 import (

@@ -13,7 +13,7 @@ import (
 	"tabletop/scenes"
 )
 
-// The recorded figures in this file are those of docs/figures.md.
+// The recorded figures in this file are those of calibration.md.
 
 func TestCalibrationOfTheFailover(t *testing.T) {
 	t.Parallel()

@@ -1,7 +1,3 @@
-// Package fault defines the faults that all simulated systems share, and the commands that end them.
-//
-// Each verb is one row in table.go. The simulator, the menus, searches, the picture and the count of time without a
-// leader all read that row, so they cannot disagree about what a command does. docs/extending.md shows how to add one.
 package fault
 
 import (

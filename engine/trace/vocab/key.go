@@ -2,7 +2,7 @@
 // and the annotations of simulations. A cell is one key and value in a node's memory or on its disk. Producers write
 // texts through this package and readers parse them through it, so each wording is defined only once.
 //
-// The texts are part of trace format 1 (docs/trace-format.md) and of the trace hash. Add to them; never reword one.
+// The texts are part of trace format 1 (docs/reference/formats.md) and of the trace hash. Add to them; never reword one.
 //
 //	b.SetCell(master, group, trace.Memory, vocab.Server.Key("ts-1"), "3 replicas")
 //	server, ok := vocab.Server.Name(t.Text(cell.Key)) // "ts-1", true

@@ -1,5 +1,13 @@
 // Package cure simulates changes to a cluster that might have helped in an incident, such as a longer timeout. It
 // judges each change by its effect on clients: their time without service, and their wrong answers.
+//
+// Logs often allow more than one interpretation. So a cure that helps is tried again in each of these cases, where it
+// applies:
+//
+//   - The faults are as short, or as long, as the logs allow.
+//   - An unexplained silence was a network cut.
+//   - The clients were cut off too.
+//   - A member whose side of a partition is unknown was on the other side.
 package cure
 
 import (

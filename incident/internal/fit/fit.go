@@ -1,5 +1,14 @@
 // Package fit judges whether the scene of an incident reproduces the recording. It also chooses the details that the
 // logs leave open, such as the machine's speed and the seed.
+//
+// A fit is good if all of these conditions hold:
+//
+//   - If a fault hits a master or a member of etcd, the logs show who led at the start.
+//   - In most runs, each fault hits the leader or a follower as it did in your logs. The other runs are not used for
+//     cures.
+//   - The matches clearly outnumber the differences, and nothing differs that matters most, such as what clients
+//     suffered.
+//   - That also holds within most of the runs that are used. Wrong answers are exempt, because they depend on a race.
 package fit
 
 import (

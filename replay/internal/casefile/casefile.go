@@ -1,5 +1,5 @@
 // Package casefile reads the test cases in replay/testdata/cases, and compares a report with what a case expects.
-// Only tests import it. The format is described under "Replay's cases" in docs/testing.md.
+// Only tests import it. The format is described in replay/internal/casefile/README.md.
 package casefile
 
 import (

@@ -104,7 +104,7 @@ func TestEachKindOfExpectationCanFail(t *testing.T) {
 }
 
 func TestTheManualListsEveryKey(t *testing.T) {
-	manual, err := os.ReadFile("../../../docs/testing.md")
+	manual, err := os.ReadFile("README.md")
 	require.NoError(t, err)
 	for _, key := range slices.AppendSeq(keys(), maps.Keys(parts)) {
 		assert.Regexp(t, "`"+key+"[`:]", string(manual))

@@ -11,7 +11,7 @@ import (
 	"tabletop/scenes"
 )
 
-// measuredCluster is the cluster on which real clients were measured; docs/figures.md has the method.
+// measuredCluster is the cluster on which real clients were measured; calibration.md has the method.
 const measuredCluster = `-- scene --
 id      measured
 title   A client works through a fault
@@ -67,7 +67,7 @@ func felt(t *testing.T, run *scenes.Run, thread int) (gap float64, failed int) {
 	return gap, failed
 }
 
-// With -v this prints the model's figures for docs/figures.md.
+// With -v this prints the model's figures for calibration.md.
 func TestTheWorkloadFeelsWhatRealClientsFelt(t *testing.T) {
 	const frozenLeader = "pause ts-1\nwait 20s\nresume ts-1"
 	const precision = 0.1 // the precision of the measured figures, in seconds

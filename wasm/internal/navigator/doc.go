@@ -24,4 +24,24 @@
 //
 //   - tabletop-layout has the choice of layout, as {"version":1,"details":true}.
 //   - tabletop-finds has the last ten finds of a search, in version 1; see wasm/page/explore/kept.js.
+//
+// # From an intent to a frame
+//
+// An intent is decoded once, in the intent.go of the navigator or of the session, and from there on only typed methods
+// are called. Only the files that end in _js.go use syscall/js, so the rest is tested natively.
+//
+// The button Step sends the intent "next". The navigator asks package screen where that leads; within a run it calls
+// Session.Step, and the player starts to move. runtime/frames.js then lets time pass, and has each frame drawn from
+// Display.Draw. It shows a caption and its picture in the same paint.
+//
+//   - A lesson is computed to its end before it is shown, and moving in it is a lookup.
+//   - A live run is a journal of commands at exact positions. Acting in the past, undo and changing branch replay it
+//     from the start. Acting at the present keeps the engine, and a check.Monitor reads only the new events.
+//   - A menu entry that takes several commands, such as healing one of two partitions, is a move. The journal holds
+//     only its commands.
+//   - A live run's timeline and its sentences take what a fault cost from one account, service.Log.
+//   - Logs stay in a worker, which returns a report and a trace, and sends lines on demand.
+//
+// The page counts stops by their positions, which include the named stops. Links, talks, stored progress and
+// window.tabletop go by stop numbers. session/numbers.go and wasm/page/lib/stops.js translate.
 package navigator

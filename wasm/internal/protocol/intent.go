@@ -5,6 +5,34 @@ package protocol
 import "tabletop/engine/trace"
 
 // Intent is a request from the page, such as to step or to open a scene. Type decides which other fields are read.
+//
+// Scripts mostly need these intents:
+//
+//   - {type: "next"}, {type: "previous"}: does what Step and Back do, but goes on even while the picture is still
+//     moving.
+//   - {type: "step"}, {type: "back"}: moves only within the run, and passes over named stops.
+//   - {type: "screen", screen}: opens a screen by its name.
+//   - {type: "act", text}: gives a command and stops the lesson's script.
+//   - {type: "lesson"}: returns to the lesson.
+//   - {type: "command", text}: gives a command and keeps the script running.
+//   - {type: "seek", at_us}: goes to a time; in a run that you control, a later time runs the cluster until then.
+//   - {type: "attempt", text}: at a “Your turn”, plays a fault in place of the lesson's own, or with "on: true" in
+//     addition to the earlier ones; the state's "attempt" says whether it reached the goal.
+//   - {type: "solve"}: at a “Your turn”, makes the lesson's own move as the learner's.
+//   - {type: "again", animate: true}: plays the step to the current stop once more.
+//   - {type: "hint"}: marks the nodes of a “Your turn”.
+//   - {type: "drag", value}: moves the handle of the race or cure that is shown, or opens the race.
+//   - {type: "often", on}: shows or hides how often the race goes wrong.
+//   - {type: "knob", value}, {type: "cure", variant}: does what a link with that field does; with "dragged: true", a
+//     cure is shown at the handle's position.
+//   - {type: "order", option}: makes racer 0 or 1 come first, at a lesson's decision or at a paused node.
+//   - {type: "race", on}: shows or hides the race of a node that has resumed.
+//   - {type: "watch", step}: plays the incident of that number; without "step" it returns to the summary.
+//   - {type: "edit-stop", step, text, value}: gives a stop the sentence "text" and the note "value".
+//   - {type: "drop-stop", step}, {type: "restore-stops"}: drops a stop, or brings all dropped stops back.
+//   - {type: "check", step}: makes one of the drill's diagnostic checks.
+//   - {type: "answer", cause, node, change}, {type: "reveal"}: answers the drill and shows its solution; the results
+//     are in the state's "drill".
 type Intent struct {
 	Type     string         `json:"type"`
 	Scene    string         `json:"scene"`

@@ -13,6 +13,9 @@
 // time. The page's timers of 5 s or more never fire. Keys go through press and typeInto, which wait until a scene has
 // opened.
 //
+// A test that repeats one walk with several devices or lessons calls oneWalk, which leaves all but one to the release's
+// check.
+//
 // openTab opens Details, and learner opens Learn.
 //
 // # Other long tests

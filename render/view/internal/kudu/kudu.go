@@ -1,8 +1,3 @@
-// Package kudu paints a Kudu cluster. Package content decides what is shown, and package layout where it goes.
-//
-// Every node is a box that contains the node's data. A thick line joins the masters' disks, and a similar line joins
-// the replicas of each tablet. Colours identify tablets, never terms. docs/extending.md shows how to add to the
-// picture.
 package kudu
 
 import (

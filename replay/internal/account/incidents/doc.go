@@ -7,4 +7,13 @@
 //
 // Each effect is assigned to a fault that was active at the time, or had ended up to 7 s earlier. If there are several,
 // an active fault is preferred, then a fault on the same node, then a fault of a known kind, and then the latest.
+//
+// The wait for a cluster's first leader counts only if requests failed in it. If an excerpt shows only that a leader
+// was lost, that is an incident too.
+//
+// Incidents are ranked by wrong answers, then by a lasting outage, a forced repair, failed operations, and the time in
+// which clients could not be served. An outage of a single member counts a third, as clients can turn to the others.
+//
+// Serious slowness that no fault explains is an incident of its own. Mild slowness is a finding, but no incident. That
+// means requests which all took less than a second, and of which none timed out or was dropped.
 package incidents

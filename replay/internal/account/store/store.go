@@ -16,7 +16,7 @@ import (
 	"tabletop/replay/report"
 )
 
-// stored is the JSON form of a report in a trace's header. docs/trace-format.md describes it.
+// stored is the JSON form of a report in a trace's header. docs/reference/formats.md describes it.
 type stored struct {
 	Version int `json:"version"`
 	// TraceHash identifies the events that the report is about. If they were cut or edited, the report is ignored.

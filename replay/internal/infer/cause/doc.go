@@ -38,4 +38,35 @@
 // cause "shutdown" and the reason "sealed". A wait for unsealing after a restart belongs to that restart's incident.
 // Vault also seals when it is shut down, and only its standard output shows the difference. Without that output, a seal
 // counts as a shutdown if the server writes nothing more until its next start.
+//
+// # What a cause must explain
+//
+// A cause must be enough for its harm, and must fit all witnesses. One lost voter of three does not explain a lost
+// majority, so the report then says that something else is missing. If only one node cannot reach a peer that others
+// hear, the path between the two is blamed, and not the peer. A lasting fault, such as a member's removal, also
+// explains its later harm. The timeouts of a Kudu server that was itself cut off say nothing about its peers. A fault
+// cannot explain harm that began before it.
+//
+// A refused connection counts towards a cut only if the log of the refusing node has its start, because that node may
+// otherwise have been down.
+//
+// A member of etcd serves no clients once it is told to stop, however long it then takes to exit. If it leads and
+// fails to hand over, the cluster has no leader from that failure on.
+//
+// A member of etcd restarted if a peer's lost stream comes back just as the member logs "initialized peer connection".
+// Only a new process logs that, so the lines of its start are not needed.
+//
+// A cut ends when a message gets through, which may be seconds after the network healed, when TCP next retries. So it
+// lasted at most that long. If vote requests still crossed it in one direction, the report says so. What Jepsen's
+// nemesis did replaces what was inferred for that time.
+//
+// Planned work, such as a handover, a change of members, a snapshot or a defragmentation, is named as the cause if
+// harm follows closely and no fault explains it. Without harm it is no incident. A member serves nobody while it
+// defragments, which counts as harm.
+//
+// If only a reconnection shows that a server of Kudu was back, at least counts until the last call to it that failed.
+// That holds for the harm to its tablets too.
+//
+// A killed leader counts as lost when another node first missed it. In "leaders" it ends at its last line, and
+// "heard_until" is until when another node is inferred to have followed it.
 package cause

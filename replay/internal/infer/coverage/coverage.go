@@ -1,8 +1,3 @@
-// Package coverage determines the intervals in which each node's logs are complete. Every conclusion that depends on
-// the absence of a line must check this first, for example that a node was paused, crashed or had no fault.
-//
-// No log format proves that a log is complete, so a log counts as complete unless there is a sign that lines are
-// missing. Sign lists the signs that this package looks for.
 package coverage
 
 import (

@@ -1,5 +1,10 @@
 // Package grave picks the most severe log lines, which a search for "panic|fatal|error|warn" would find. It goes by
 // severity instead of by known messages, so it also keeps lines that the other stages do not understand.
+//
+// Lines that differ only in times, numbers and ids are listed once, with a count. A report lists up to 1,000, and
+// quotes up to 20 of each level. The level must stand in a line's first 400 bytes. In a file of unknown format, the
+// first 64 MiB are searched. If known logs are given too, only that file's fatal lines count, and none in a manifest
+// or another document. In a support bundle, a fatal line of another container is told under its name.
 package grave
 
 import (

@@ -11,4 +11,7 @@
 // failed RPC until any log shows a message from it. If no log would show such a message, the health of its tablets is
 // unknown after the last failed RPC. A process that no peer missed may have run until the next one started, so its
 // state is drawn as unknown until then.
+//
+// The counts are those of "kudu cluster ksck", with two differences. Ksck calls a tablet recovering while it is being
+// copied, and counts one as unavailable if its replicas disagree about their configuration.
 package tables

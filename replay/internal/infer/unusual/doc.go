@@ -6,4 +6,6 @@
 // template occurs only there or is ten times as frequent as elsewhere. Errors are listed first, then unrecognized
 // lines, then the lines nearest to the start of the incident. If the incident's cause is known, the report leaves
 // recognized lines out.
+//
+// Long logs are sampled, so a rare line may pass for new. Only the 100 worst incidents are searched.
 package unusual

@@ -15,4 +15,7 @@
 // A client history belongs to the cluster whose logs are in its folder, or in the nearest folder above it. If several
 // clusters qualify, it belongs to the one whose servers it names, or else to the one that was logging at the time.
 // Lines that two histories share count once. Only operations and the actions of Jepsen's nemesis count as evidence.
+//
+// Servers of etcd that each found a cluster of their own with the same peer URL get the same id. They are told apart
+// by their names, and all but one are listed as "ID-NAME".
 package roster

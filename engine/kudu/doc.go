@@ -1,0 +1,75 @@
+// Package kudu is a Kudu cluster: masters with a replicated sys catalog, tablet servers with replicated tablets, and
+// clients.
+//
+// It models what decides the documented failures and says so where it does not: no security, and no disk latency beside
+// the service times. Without tablet servers a table is created when its row is committed. It never scripts an outcome,
+// reads a clock or starts a goroutine.
+//
+//	s := kudu.New(kernel, recorder, kudu.Options{Masters: []string{"A", "B", "C"}, Clients: []string{"client"},
+//		Machine: proc.Idle(), Heartbeat: 500_000, UpdateTimeout: 2_000_000, PreVote: true})
+//	s.Start()
+//
+// # Replicas
+//
+// A tablet's leader reports a replica as failed when it has not answered for "considered-failed". The master then has
+// a new replica copied to another server, and evicts the failed one.
+//
+//   - While a server is still copying or opening a replica, it answers the leader's calls with an error. The leader
+//     counts that as a sign of life, so it never reports a replica as failed because of a slow copy or a slow start.
+//   - If a replica needs entries that its leader has already dropped from its log, it is evicted at once, before
+//     another is added.
+//   - A master adds or evicts a replica only while a majority of the voters is healthy. A voter that missed the
+//     leader's last call does not count as healthy.
+//
+// An evicted replica becomes a tombstone. A tombstone has no rows, but keeps its term, its vote and the position of
+// its last entry. It still votes. It refuses a copy from a leader whose term is below that of its last entry.
+//
+// A failed copy also leaves a tombstone on the receiving server. A copy fails if either of the two servers crashes. It
+// also fails if the sending server is paused or cut off at the time when the copy should end.
+//
+// # The long-lived client
+//
+// "write-row", "read-rows" and "workload" behave like an application that keeps one client open. They follow the rules
+// of Kudu's C++ client:
+//
+//   - The client caches a tablet's locations for five minutes. A write goes to the cached leader, and waits there
+//     until its deadline.
+//   - After a broken connection or the answer "not the leader", the client tries each other replica once, and then
+//     asks a master. Before its nth retry it sleeps for n to n+4 ms.
+//   - A timeout marks that replica as failed, so the next write asks a master. With the setting
+//     "timeout-marks-failed=false", the client keeps sending to a frozen leader. That is how the C++ client behaved
+//     before KUDU-1034. The Java client of 1.17 is not modelled: it matches this setting for a tablet's frozen leader,
+//     but took longer when the leading master was frozen or cut off too.
+//   - A write that has timed out may still take effect.
+//   - A scan, or a call to a master, waits for at most the setting "rpc-timeout", which is 10 s by default. If the
+//     operation has time left, the client then looks for another server.
+//
+// "write" and "scan" are simpler. They give each call at most "rpc-timeout", and ask a master again after any failure.
+// They never guess a leader, so they wait while the master knows none.
+//
+// # Stale answers from an old leader
+//
+// A leading master that is paused and replaced can answer from its old catalog when it resumes. How often it does
+// depends on which connections are open, because a paused process answers no handshake. Only a call on a connection
+// that is already open waits in its socket. The setting "masters" chooses which connections are open at the start:
+//
+//   - With "masters=new", all connections between the masters are open. The new leader's update is waiting, and
+//     deposes the old leader as it resumes.
+//   - With "masters=restarted", only the leader's own connections are open. A cluster also reaches this state by
+//     itself, because the followers do not call each other, and Kudu drops a connection that is unused for 65 s. The
+//     old leader learns of the new term only from the answer to its own heartbeat. On a release build, that answer
+//     still comes before a new client has finished its handshake.
+//
+// # Workloads and operators
+//
+// For each tablet, "workload" writes a new row, waits up to 5 s for the result, and pauses for 250 ms. It also opens
+// the tables in turn, with a pause of 1 s and a deadline of 30 s. "keep-creating" first asks the masters who leads,
+// like a new client, whereas "keep-opening" asks the master that it last knew as leader. Both pause for 1 s.
+//
+// Maintenance mode is stored in the catalog, so it takes effect only once a master leads. Replicas of a server in that
+// mode can still be evicted if they cannot recover, or if a tablet has too many. After "wipe-server" and a restart,
+// every tablet that still has a majority replaces the old replica at once.
+//
+// The list that "master-addresses" gives a master must match the one on its disk. A wiped master exits instead of
+// joining, until "remove-master" has removed its old identity. A wiped master that is alone creates an empty catalog.
+package kudu

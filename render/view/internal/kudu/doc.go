@@ -1,0 +1,28 @@
+// Package kudu paints a Kudu cluster. Package content decides what is shown, and package layout where it goes.
+//
+// Every node is a box that contains the node's data. A thick line joins the masters' disks, and a similar line joins
+// the replicas of each tablet. Colours identify tablets, never terms.
+//
+// # Adding to the picture
+//
+// The label "in maintenance" beside a tablet server is a small feature to copy. "git grep -i maintenance render" finds
+// all of it:
+//
+//  1. InMaintenance in matrix/belief.go reads the value from the trace. For a master, that belongs in package content.
+//     It runs for every frame, so ask the state or the index History, and never scan the events.
+//  2. annotateServers in annotation.go paints it, unless a drill hides the nodes' state.
+//  3. beliefsText in matrix/belief.go says the same to screen readers. For a master, that belongs in package
+//     frametext.
+//  4. A row in picturetest/live_test.go checks that the label comes and goes.
+//
+// A new symbol also needs an entry in package legend, and a call of Pen.Take so that labels avoid it. A master in
+// close-up has its own positions and words, in the two files closeup.go. A matrix.Matrix is cached between frames, so
+// add whatever its positions depend on to its cacheKey.
+//
+// Look at the result, also in a browser that is 390 pixels wide. The tests fail if a shape covers text at any stop of
+// any lesson. The last command accepts a change of the stored pictures:
+//
+//	go run ./cmd/tabletop export kudu-basics --to sheet --out stops.png
+//	go test ./render/view/...
+//	go test ./render/view -run 'TestGolden|TestPictures' -rewrite
+package kudu
