@@ -22,7 +22,7 @@ type Setting struct {
 	Help    string   `json:"help"`
 }
 
-// Knobs returns the settings of Kudu; Systems has those of every system. A scene offers those it names; variants may set any.
+// Knobs returns the settings of Kudu; Systems has those of every system. The page offers those that a scene names.
 func Knobs() []Setting {
 	return []Setting{
 		{"machine", "enum", "slow-build", []string{"slow-build", "idle", "loaded"},

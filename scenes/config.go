@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
@@ -30,6 +31,49 @@ func (s *Scene) availableSettings() []engine.Setting {
 		}
 	}
 	return append(all, engine.DrawsSetting())
+}
+
+// settings returns the settings that the scene offers, with the given values in place of their defaults. Any other
+// given settings of its system follow.
+func (s *Scene) settings(v Variant, given []trace.Setting) ([]trace.Setting, error) {
+	all := make([]trace.Setting, 0, len(s.Settings))
+	for _, k := range s.Settings {
+		all = append(all, trace.Setting{Key: k.Key, Value: v.Default(k)})
+	}
+	for _, g := range given {
+		k, err := s.setting(g.Key)
+		if err != nil {
+			return nil, err
+		}
+		if err := k.Check(g.Value); err != nil {
+			return nil, &UsageError{err.Error()}
+		}
+		i := slices.IndexFunc(all, func(set trace.Setting) bool { return set.Key == g.Key })
+		if i < 0 {
+			all = append(all, g)
+		} else {
+			all[i] = g
+		}
+	}
+	return all, nil
+}
+
+// setting finds a setting that a user may give. A scene must offer a node count itself, because its script names nodes.
+func (s *Scene) setting(key string) (engine.Setting, error) {
+	var keys []string
+	for _, k := range slices.Concat(s.Settings, s.system().Settings, []engine.Setting{engine.DrawsSetting()}) {
+		if k.Key == key {
+			return k, nil
+		}
+		if !slices.Contains(keys, k.Key) {
+			keys = append(keys, k.Key)
+		}
+	}
+	if key != "" && s.sandboxOnly(key) {
+		return engine.Setting{}, usage("%s has fixed nodes, so it has no setting %q: want one of %s",
+			s.ID, key, strings.Join(keys, ", "))
+	}
+	return engine.Setting{}, usage("unknown setting %q of %s: want one of %s", key, s.ID, strings.Join(keys, ", "))
 }
 
 // sandboxOnly reports whether a setting adds nodes to the cluster, as the node counts and "workload" do.

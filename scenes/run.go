@@ -34,7 +34,7 @@ type Run struct {
 	Scene        *Scene
 	Variant      Variant
 	Seed         uint64
-	Settings     []trace.Setting // all of the scene's, defaults included, in its order
+	Settings     []trace.Setting // all of the scene's, defaults included, in its order; then any others that were given
 	Trace        *trace.Trace
 	Stops        []Stop
 	Expectations []Expectation
@@ -118,7 +118,8 @@ func (r *Run) Heading() string {
 // Changed returns the settings that are not the defaults of the scene and its variant.
 func (r *Run) Changed() (settings []trace.Setting) {
 	for i, set := range r.Settings {
-		if set.Value != r.Variant.Default(r.Scene.Settings[i]) {
+		isOffered := i < len(r.Scene.Settings)
+		if !isOffered || set.Value != r.Variant.Default(r.Scene.Settings[i]) {
 			settings = append(settings, set)
 		}
 	}
@@ -188,27 +189,6 @@ func (r *runner) finishRun(seed uint64) *Run {
 	run.Refused, run.Config, run.Journal, run.End = r.refused, r.config, r.journal, r.cluster.Position()
 	run.names, run.marks, run.executed = r.names, r.marks, r.executed
 	return run
-}
-
-// settings returns all settings of the scene with the given values in place of defaults.
-func (s *Scene) settings(v Variant, given []trace.Setting) ([]trace.Setting, error) {
-	keys := make([]string, 0, len(s.Settings))
-	all := make([]trace.Setting, 0, len(s.Settings))
-	for _, k := range s.Settings {
-		keys = append(keys, k.Key)
-		all = append(all, trace.Setting{Key: k.Key, Value: v.Default(k)})
-	}
-	for _, g := range given {
-		i := slices.Index(keys, g.Key)
-		if i < 0 {
-			return nil, usage("unknown setting %q of %s: want one of %s", g.Key, s.ID, strings.Join(keys, ", "))
-		}
-		if err := s.Settings[i].Check(g.Value); err != nil {
-			return nil, &UsageError{err.Error()}
-		}
-		all[i].Value = g.Value
-	}
-	return all, nil
 }
 
 // runner executes a script on a cluster.
@@ -323,6 +303,7 @@ func (r *runner) line(l line) error {
 		if l.wait.to != "" {
 			d = r.cluster.Between(d, r.duration(l.wait.to))
 		}
+		r.warnIfPast(l, from, d)
 		return r.until(from+d, func() bool { return false })
 	case l.waitFor != nil:
 		return r.waitFor(l.waitFor)

@@ -213,7 +213,9 @@ func TestChoicesThatASceneDoesNotOffer(t *testing.T) {
 		{Options{Settings: set("machine", "fast")}, `setting machine: unknown value "fast": want one of slow-build, idle, loaded`},
 		{Options{Settings: set("pause", "long")}, `setting pause: "long" is not a duration`},
 		{Options{Settings: set("heartbeat-interval", "1ms")}, "too short"},
-		{Options{Settings: set("read", "read-index")}, `unknown setting "read"`},
+		{Options{Settings: set("paxos", "v1")}, `unknown setting "paxos"`},
+		{Options{Settings: set("master-count", "5")}, `kudu-3266 has fixed nodes`},
+		{Options{Settings: set("read", "quick")}, `read-index`},
 	} {
 		_, err := s.Run(c.o)
 		var usage *UsageError

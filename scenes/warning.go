@@ -24,14 +24,29 @@ func (w Warning) String() string { return fmt.Sprintf("line %d: %s", w.Line, w.T
 func (r *runner) waitFor(s *stop) error {
 	began := r.cluster.Now()
 	verdict, err := r.await(s)
-	isWarnedOf := slices.ContainsFunc(r.warnings, func(w Warning) bool { return w.Line == s.at })
-	if err != nil || verdict == condition.Met || r.hunted || isWarnedOf {
+	if err != nil || verdict == condition.Met || r.hunted || r.hasWarned(s.at) {
 		return err
 	}
 	text := fmt.Sprintf("the condition of this `wait for` never held, and the script went on after %s (%s)",
 		trace.Duration(r.cluster.Now()-began), r.judge.Instead(s.conditions))
 	r.warnings = append(r.warnings, Warning{Line: s.at, Text: text})
 	return nil
+}
+
+func (r *runner) hasWarned(at int) bool {
+	return slices.ContainsFunc(r.warnings, func(w Warning) bool { return w.Line == at })
+}
+
+// warnIfPast warns of a line "wait … after" that the script reaches too late. If a knob sets the duration, dragging it
+// changes nothing there.
+func (r *runner) warnIfPast(l line, mark, duration trace.Time) {
+	passed := r.cluster.Now() - mark
+	if passed <= duration || r.hunted || r.hasWarned(l.at) {
+		return
+	}
+	text := fmt.Sprintf("this `wait` has no effect: it ends %s after the mark %s, but the lines above have taken %s",
+		trace.Duration(duration), l.wait.after, trace.Duration(passed))
+	r.warnings = append(r.warnings, Warning{Line: l.at, Text: text})
 }
 
 // allWarnings returns the warnings of a run that has ended.

@@ -53,7 +53,8 @@ func runOptions(set *flag.FlagSet, o *scenes.Options) {
 // variantOptions adds the flags that run, export and hunt share.
 func variantOptions(set *flag.FlagSet, o *scenes.Options) {
 	set.StringVar(&o.Variant, "variant", "", "run the variant `NAME`; \"tabletop scenes ID\" lists them (default: the scene's first)")
-	set.Func("set", "change a setting, as `KEY=VALUE` (repeatable) (default: the values that \"tabletop scenes ID\" lists)", setting(o))
+	set.Func("set", "change any setting of the scene or its system, as `KEY=VALUE`; see docs/reference/commands.md "+
+		"(repeatable) (default: the values that \"tabletop scenes ID\" lists)", setting(o))
 }
 
 // seed returns what reads a seed.

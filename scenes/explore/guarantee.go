@@ -27,7 +27,7 @@ func (s *Search) Guarantee() *sim.Guarantee {
 	return &sim.Guarantee{Because: known.Because, Weaker: slices.DeleteFunc(slices.Clone(known.Weaker), isNotOffered)}
 }
 
-// fixed reports whether a setting cannot be changed, because the scene does not offer it.
+// fixed reports whether the scene does not offer a setting. The page then has no field in which to change it back.
 func (s *Search) fixed(set trace.Setting) bool {
 	return !slices.ContainsFunc(s.scene.Settings, func(offered engine.Setting) bool { return offered.Key == set.Key })
 }
