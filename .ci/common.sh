@@ -8,7 +8,10 @@ work=$(mktemp -d)
 declare -A started=()
 finish() {
   local status=$?
-  for pid in "${started[@]}"; do kill -- "-$pid" 2>/dev/null || true; done
+  for name in "${!started[@]}"; do
+    kill -- "-${started[$name]}" 2>/dev/null || true
+    cat "$work/$name.log"
+  done
   rm -rf "$work"
   ((status == 0)) || printf '\n== FAILED after %d s, status %d\n' "$SECONDS" "$status" >&2
 }

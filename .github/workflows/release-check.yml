@@ -20,7 +20,10 @@ jobs:
         with:
           persist-credentials: false
       - id: list
-        run: echo "parts=$(.ci/release --list | jq --raw-input --null-input --compact-output '[inputs]')" >>"$GITHUB_OUTPUT"
+        shell: bash
+        run: |
+          parts=$(.ci/release --list | jq --raw-input --null-input --compact-output '[inputs]')
+          echo "parts=$parts" >>"$GITHUB_OUTPUT"
 
   part:
     needs: list

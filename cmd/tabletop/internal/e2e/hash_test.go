@@ -51,11 +51,13 @@ func sameEngine(t *testing.T, browser context.Context, base string) {
 func everyVariant(t *testing.T, browser context.Context, base string) {
 	p := openTab(t, browser, base, "", 1280, 720)
 	p.ready()
+	seenSystems := map[string]bool{}
 	for _, sc := range slices.DeleteFunc(simulations(), func(sc *scenes.Scene) bool { return sc.Sandbox }) {
 		for _, v := range sc.Variants {
-			if !sweeptest.Takes(sc.ID+" "+v.ID, 64) {
+			if seenSystems[sc.System] && !sweeptest.Takes(sc.ID+" "+v.ID, 64) {
 				continue
 			}
+			seenSystems[sc.System] = true
 			run := ran(t, sc, scenes.Options{Variant: v.ID})
 			require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q, variant: %q, settings: {}}`, sc.ID, v.ID)))
 			p.until(fmt.Sprintf(`tabletop.state().variant === %q && tabletop.state().step === 0`, v.ID))

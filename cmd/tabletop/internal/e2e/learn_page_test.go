@@ -220,7 +220,8 @@ const whatIsCut = `(async () => {
 			const box = part.getBoundingClientRect(), bottom = ask.contains(part) ? Math.min(text.bottom, ask.getBoundingClientRect().bottom) : part.id === "caption" ? text.bottom : innerHeight;
 			if (box.height < 1 || box.top < 0 || box.bottom > bottom + 1 || box.right > innerWidth + 1) cut.push([scene, step, part.id || part.textContent].join(" "));
 		}
-		if (document.querySelector("#stage").clientHeight < (innerHeight === 664 ? 330 : 380)) cut.push([scene, step, "a low stage"].join(" "));
+		const leastOnPhone = scene.startsWith("drill") ? 300 : 330; // A drill also has three rows of buttons.
+		if (document.querySelector("#stage").clientHeight < (innerHeight === 664 ? leastOnPhone : 380)) cut.push([scene, step, "a low stage"].join(" "));
 	}
 	return cut;
 })()`
@@ -233,7 +234,8 @@ func TestEveryStopFitsInLearn(t *testing.T) {
 	for _, size := range [][2]int64{{1280, 720}, {1920, 1080}, {390, 844}, {390, 664}, {844, 390}} {
 		p.run(chromedp.EmulateViewport(size[0], size[1]))
 		for _, sc := range scenes.Outlines() {
-			if sc.Sandbox || !sweeptest.Takes(fmt.Sprint(sc.ID, size), 24) {
+			isInSample := sc.ID == "kudu-3266" || sweeptest.Takes(fmt.Sprint(sc.ID, size), 24)
+			if sc.Sandbox || !isInSample {
 				continue
 			}
 			require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, sc.ID)))

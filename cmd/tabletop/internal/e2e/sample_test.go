@@ -14,8 +14,8 @@ func onlyForRelease(t *testing.T) {
 	}
 }
 
-// oneWalk is for subtests that repeat one walk with several devices or lessons. The chosen one always runs, and the
-// others run in the release's check. Tests choose different devices, so that each device is used in every run.
+// oneWalk is for subtests that repeat one walk with several devices or lessons. The chosen ones run in .ci/run, and the
+// others only in the release's check. Tests choose different devices, so that each device is used in every run.
 func oneWalk(t *testing.T, isChosen bool) {
 	t.Helper()
 	if !isChosen {
