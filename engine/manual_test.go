@@ -41,7 +41,7 @@ func offersOf(t *testing.T, s System) []Offer {
 func commandTable(offers []Offer, general bool) string {
 	table := "| command | what it does |\n|---|---|\n"
 	for _, o := range offers {
-		isGeneral := fault.Named(o.Name) != nil
+		isGeneral := fault.Named(o.Name) != nil && o.Name != fault.Filter // Only Cassandra has messages to filter.
 		if isGeneral == general {
 			usage := strings.Replace(o.Name+" "+o.Usage, kuduClientOptions, "[OPTION]…", 1)
 			table += tableRow("`"+strings.TrimSpace(usage)+"`", o.Help)

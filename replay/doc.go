@@ -61,19 +61,19 @@
 //
 // Packages election and lifecycle run more than once: votes align the clocks, aligned clocks decide who led, and a
 // pause can move the end of a process. Stages correct the facts in place, since copies would not fit in memory. For a
-// trace without a report, retold builds the index from its events.
+// trace without a report, package retold builds the index of evidence from its events.
 //
 // Only the reading step and the dialects know the words of messages. Later stages go by a statement's Kind and Reason
 // and a node's text.Profile. For any other detail they call a decoder that returns a typed value, such as
 // kudu.ParseFatalError.
 //
 // A sentence about a fault, a finding or an incident starts as a claim.Claim, which holds its nodes, lines, times and
-// counts with their bounds. Only words turns claims into text, so that no doubt is dropped on the way. Notes about the
-// input, such as caveats, are worded where they are found. So are Report.Accidents and the stops of a trace without a
-// report, which have no claims to start from.
+// counts with their bounds. Only package words turns claims into text, so that no doubt is dropped on the way. Notes
+// about the input, such as caveats, are worded where they are found. So are Report.Accidents and the stops of a trace
+// without a report, which have no claims to start from.
 //
-// A next step starts as a claim.Situation: a problem, and the conditions that states finds when the logs end. advice
-// gives the first remedy whose preconditions are among them.
+// A next step starts as a claim.Situation: a problem, and the conditions that package states finds when the logs end.
+// Package advice gives the first remedy whose preconditions are among them.
 //
 // Report.Account collects the sentences and the chart of one incident. The terminal, the page, the ticket and the
 // post-mortem only lay it out.

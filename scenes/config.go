@@ -69,7 +69,8 @@ func (s *Scene) setting(key string) (engine.Setting, error) {
 			keys = append(keys, k.Key)
 		}
 	}
-	if key != "" && s.sandboxOnly(key) {
+	isCount := func(kind engine.NodeKind) bool { return kind.Count.Key == key }
+	if key != "" && slices.ContainsFunc(s.system().Kinds, isCount) {
 		return engine.Setting{}, usage("%s has fixed nodes, so it has no setting %q: want one of %s",
 			s.ID, key, strings.Join(keys, ", "))
 	}

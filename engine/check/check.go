@@ -10,9 +10,9 @@
 //	}
 //	check.OutcomeOf(t, report.Findings) // anomaly, clean or timeout
 //
-// Each key is checked by itself, by porcupine with a limit in steps, so that every machine gives the same answer.
-// Counters, versions and sequential histories have checkers of our own, which are tested against porcupine. Names that
-// are linked by renames are checked together, up to 32 of them.
+// Linearizability is checked for each key separately, with porcupine. Counters, versions and sequential histories have
+// checkers of our own, which are tested against porcupine. Names that are linked by renames are checked together, up
+// to 32 of them.
 package check
 
 import (

@@ -237,7 +237,7 @@ func (s *System) administration(resolve sim.Resolver) []sim.Verb {
 			Args: one}, func(id trace.NodeID) any { return addMaster{id} }),
 		s.admin(resolve, sim.Verb{Name: "remove-master", Usage: "MASTER", Help: "a master leaves the configuration", Args: one},
 			func(id trace.NodeID) any { return removeMaster{id} }),
-		{Name: "wipe", Usage: "MASTER", Help: "a crashed master loses its disk: it comes back as somebody else", Args: one,
+		{Name: "wipe", Usage: "MASTER", Help: "a crashed master loses its disk, and gets a new uuid when it restarts", Args: one,
 			Do: s.offline(resolve, func(m *Master, _ *Master, cause trace.EventID) error { m.wipe(cause); return nil })},
 		{Name: "restore", Usage: "MASTER MASTER", Help: "a crashed master loses its disk, gets its uuid back and a copy of the sys catalog from another",
 			Args: two, Do: s.offline(resolve, (*Master).restoreFrom)},

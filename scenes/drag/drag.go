@@ -7,8 +7,8 @@
 //	diagram := race.Diagram(run)
 //
 // A process or a link normally draws all its random times from one stream, so one moved message shifts every later
-// draw. With "random-draws=separate", each kind of message and timer has its own. The distributions are the same, so
-// the curves are counted with shared draws, as "hunt" counts them.
+// draw. Dragged runs therefore use "random-draws=separate", with which each kind of message and timer has its own. The
+// distributions are the same, so the curves are counted with shared draws, as "hunt" counts them.
 package drag
 
 import (

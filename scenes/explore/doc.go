@@ -25,5 +25,5 @@
 //
 // In 3,000 runs each, searches found no wrong answer with etcd's defaults, with "read=read-index" in Kudu 0.10 or
 // later, or with Paxos v2 and three or more replicas. With both "check-quorum" and "prevote", "--find no-leader" found
-// nothing. For these, [Search.Guarantee] suggests weaker ones to try.
+// nothing. For these settings, [Search.Guarantee] suggests weaker settings to try.
 package explore

@@ -4,7 +4,7 @@
 // A fit is good if all of these conditions hold:
 //
 //   - If a fault hits a master or a member of etcd, the logs show who led at the start.
-//   - In most runs, each fault hits the leader or a follower as it did in your logs. The other runs are not used for
+//   - In most runs, each fault hits the leader or a follower as it did in the logs. The other runs are not used for
 //     cures.
 //   - The matches clearly outnumber the differences, and nothing differs that matters most, such as what clients
 //     suffered.

@@ -1,7 +1,7 @@
 // Package scenefile writes an incident as a scene file: the cluster, the faults at their times, the clients, and a
 // variant for each change. It also writes the sandbox of the same cluster.
 //
-// If you have a client history, its requests are repeated as they were recorded. Otherwise the rehearsal assumes
+// If there is a client history, its requests are repeated as they were recorded. Otherwise the rehearsal assumes
 // clients that work from before the first fault until after the recovery. For etcd there is one at each member. For
 // Kudu, one client writes to every tablet, or two clients create and open tables at the masters. The ticket gives the
 // assumed deadline. A client with a longer one can wait longer for a frozen node, even with a cure.

@@ -64,9 +64,9 @@
 // harm follows closely and no fault explains it. Without harm it is no incident. A member serves nobody while it
 // defragments, which counts as harm.
 //
-// If only a reconnection shows that a server of Kudu was back, at least counts until the last call to it that failed.
-// That holds for the harm to its tablets too.
+// If only a reconnection shows that a server of Kudu was back, a duration given as "at least" ends at the last failed
+// call to it. That holds for the harm to its tablets too.
 //
-// A killed leader counts as lost when another node first missed it. In "leaders" it ends at its last line, and
-// "heard_until" is until when another node is inferred to have followed it.
+// A killed leader counts as lost when another node first missed it. In the report's field "leaders", its leadership
+// ends at its last line, and "heard_until" is until when another node is inferred to have followed it.
 package cause

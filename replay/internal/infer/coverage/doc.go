@@ -10,8 +10,8 @@
 // missing shutdown line there does not show a crash. Unless a peer missed that process, the node's state is unknown
 // until its next start, and the chart leaves that time blank.
 //
-// Where lines of a tablet server are missing, the health of tablets is not told. Lines that were cut out without any
-// such trace can still pass for a pause or a crash, so mark what you leave out.
+// Where lines of a tablet server are missing, the health of tablets is not told. Lines that were removed without
+// leaving a [Sign] can still pass for a pause or a crash.
 //
 // A statement that something did not happen, or went on without a break, needs more. It needs the log of every node
 // that it is about, without a gap, from the start of that node's process. Examples are "no incident", "remained
