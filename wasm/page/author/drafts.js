@@ -2,6 +2,7 @@
 // same stop. A lesson with mistakes keeps its last valid version. Only that server gives the page an address to poll,
 // so a static site makes no requests.
 
+import { redirect } from "../lib/address.js";
 import { element } from "../lib/controls.js";
 import { MistakeList, summary } from "./mistakes.js";
 
@@ -90,7 +91,7 @@ export class Drafts {
     const unusable = this.files.some((file) => file.mistakes.length && !file.text && (file.id === id || !file.id));
     this.awaited = unusable && !this.knows(id) ? location.hash : "";
     if (!this.awaited) return;
-    history.replaceState(null, "", "#course");
+    redirect("#course");
   }
 
   /** @param {string | null} id */

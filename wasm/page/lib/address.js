@@ -7,6 +7,8 @@ const retryMs = 1000;
 let pending;
 let pointerDown = false;
 let timer = 0;
+/** The hash that the page last wrote or was told of. The event for a followed link comes later than its new hash. */
+let knownHash = location.hash;
 
 /**
  * @param {string} address the new address, relative to the last one
@@ -17,11 +19,22 @@ export function writeAddress(address, push = false) {
   flush();
 }
 
+/**
+ * Replaces the address at once, for a caller that must redirect a link before the page follows it.
+ * @param {string} hash
+ */
+export function redirect(hash) {
+  history.replaceState(null, "", hash);
+  knownHash = location.hash;
+}
+
 function flush() {
   clearTimeout(timer);
-  if (!pending || pointerDown) return;
+  const wouldOverwriteLink = location.hash !== knownHash;
+  if (!pending || pointerDown || wouldOverwriteLink) return;
   try {
     history[pending.push ? "pushState" : "replaceState"](null, "", pending.url);
+    knownHash = location.hash;
     pending = undefined;
   } catch {
     timer = setTimeout(flush, retryMs);
@@ -37,4 +50,7 @@ for (const type of ["pointerup", "pointercancel", "keydown", "change", "blur"]) 
     flush();
   }, true);
 }
-addEventListener("hashchange", () => (pending = undefined));
+addEventListener("hashchange", () => {
+  pending = undefined;
+  knownHash = location.hash;
+});

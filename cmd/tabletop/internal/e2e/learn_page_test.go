@@ -257,3 +257,12 @@ func TestPresentIsASlide(t *testing.T) {
 	p.until(`getComputedStyle(document.querySelector("#details")).opacity === "1"`)
 	p.quiet()
 }
+
+// A browser changes the address at once, but reports the change later. A run that moves in between must not undo it.
+func TestAMovingRunDoesNotOverwriteAFollowedLink(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=kudu-3266", 1280, 720)
+	p.run(chromedp.Evaluate(`location.hash = "#scene=soft-state"; tabletop.do({type: "step"}); true`, nil))
+	p.shows("soft-state")
+	p.quiet()
+}
