@@ -29,7 +29,8 @@ func (s *Scene) incident(o Options) (*Scene, error) {
 		return nil, usage("the drill takes no commands")
 	}
 	if len(o.Settings) > 0 {
-		return nil, usage("unknown setting %q of %s: a drill has none, because they would change its solution", o.Settings[0].Key, s.ID)
+		return nil, usage("unknown setting %q of %s: a drill has none, because they would change its solution",
+			o.Settings[0].Key, s.ID)
 	}
 	return Parse(s.ID, []byte(s.DrillSet().Of(cmp.Or(o.Seed, s.Seed)).Scene()))
 }

@@ -27,7 +27,7 @@ type layout struct {
 	heads                  float32   // the "along" coordinate of the centres of the lanes' names
 	outcomeArea            draw.Rect // above the lanes, or below them where time runs down
 	legendArea             draw.Rect // the area of the plots' titles, used only if time runs down
-	keyArea                draw.Rect // the place that explains the dangerous interval, if its label has no room between the lanes
+	keyArea                draw.Rect // the place of the dangerous interval's label, if the lanes have no room for it
 	labelArea              draw.Rect
 	grip                   draw.Point // grip is the size of the slider's knob, or zero if the diagram has no slider.
 	hidesTimes             bool       // The time labels are omitted, because the lanes need their space.
