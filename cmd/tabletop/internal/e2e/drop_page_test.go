@@ -48,7 +48,7 @@ func largeFiles(t *testing.T, browser context.Context, base string) {
 	p.until(`tabletop.state().source === "log" && document.querySelector("#pane-lesson").textContent.includes("What stands out") && location.hash.includes("file")`)
 	require.Equal(t, want.Report.TraceHash, p.state().TraceHash)
 	p.shot("desktop-large-files")
-	p.run(chromedp.SetValue("#scene", "failover", chromedp.ByQuery), chromedp.Evaluate(`document.querySelector("#scene").dispatchEvent(new Event("change"))`, nil))
+	p.run(chromedp.SetValue("#scene", "failover", chromedp.ByQuery))
 	p.until(`tabletop.state().scene === "failover" && location.hash.includes("failover")`)
 	p.run(chromedp.Evaluate(`history.back()`, nil)) // they are read again
 	p.until(fmt.Sprintf(`tabletop.state().trace_hash === %q`, want.Report.TraceHash))

@@ -146,8 +146,7 @@ func setup(t *testing.T, browser context.Context, base string) {
 	p.run(chromedp.Evaluate(`[...document.querySelectorAll("#variant option")].map((o) => o.value)`, &others))
 	require.Greater(t, len(others), 1)
 	for _, id := range others {
-		p.run(chromedp.SetValue("#variant", id, chromedp.ByQuery),
-			chromedp.Evaluate(`document.querySelector("#variant").dispatchEvent(new Event("change"))`, nil))
+		p.run(chromedp.SetValue("#variant", id, chromedp.ByQuery))
 		p.until(fmt.Sprintf(`tabletop.state().variant === %q`, id))
 	}
 	require.Empty(t, p.do(`{type: "seek", step: 5}`))
@@ -189,7 +188,7 @@ func links(t *testing.T, browser context.Context, base string) {
 	assert.Equal(t, want.AtUs, got.AtUs)
 	again.run(chromedp.Evaluate(`location.hash = "#scene=kudu-3266&at=e10"`, nil))
 	again.until(`tabletop.state().event === 10`)
-	again.run(chromedp.SetValue("#scene", "failover", chromedp.ByQuery), chromedp.Evaluate(`document.querySelector("#scene").dispatchEvent(new Event("change"))`, nil))
+	again.run(chromedp.SetValue("#scene", "failover", chromedp.ByQuery))
 	again.until(`tabletop.state().scene === "failover" && location.hash.includes("failover")`)
 	again.run(chromedp.Evaluate(`history.back()`, nil))
 	again.until(`tabletop.state().scene === "kudu-3266" && tabletop.state().event === 10`)
