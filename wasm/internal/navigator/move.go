@@ -60,6 +60,7 @@ func (n *Navigator) ending(status session.Status) (e screen.Ending) {
 		e.Changes, e.Cures = []string{cure}, []string{cure}
 		return e
 	}
+	e.OnlyCures = cure != "" && sc.ComparesChanges()
 	e.Asks = len(sc.Changes()) > 1 || n.isListed() && len(sc.Changes()) > 0
 	// Finding out which variants fix the failure takes a run of each. If the learner will first be asked "Which change
 	// helps?", that can wait until the lesson's ending.

@@ -111,6 +111,7 @@ func TestWhereStepLeadsInAnEnding(t *testing.T) {
 		{"luck", desktop, "cassandra-17461", "v2", "cure v2-wait, cure v2-retry"},
 		{"a whole run", desktop, "kudu-3266&variant=clock-lease&chosen=clock-lease", "", "stop, changes, cure clock-lease"},
 		{"a room's vote", present, "kudu-3266", "check-quorum", "cure retry, cure read-index, cure clock-lease, cure no-prevote"},
+		{"a room and a named cure", present, "kudu-1353-stuck-alter", "full-report", "cure hard-state"},
 		{"a released link", desktop, "kudu-3266&cure=no-prevote&run=7", "", "cure read-index, cure clock-lease"},
 		{"a released end", desktop, "kudu-1353&at=e2994", "", "cure hard-state"},
 		{"another proposal", desktop, "kudu-1353", "full-report", "cure hard-state"},

@@ -47,6 +47,8 @@ type Ending struct {
 	Races      []string // the variants whose cure screen shows the race diagram
 	Remember   bool
 	EndsCourse bool
+	// OnlyCures keeps a presentation to the cure that the lesson names, instead of going through all changes.
+	OnlyCures bool
 }
 
 // Layout is how the page is used.
@@ -151,7 +153,7 @@ func (o Outline) ChangesOnTheWay() []string {
 		if slices.Contains(way, chosen) {
 			return way
 		}
-	} else if o.Layout.Present || o.Run.Rehearsal {
+	} else if o.Layout.Present && !o.Ending.OnlyCures || o.Run.Rehearsal {
 		way = o.Ending.Changes
 	} else if slices.Contains(way, chosen) {
 		return []string{chosen}
