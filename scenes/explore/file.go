@@ -104,7 +104,7 @@ func (t *storyWriter) head() string {
 }
 
 // settings returns the section "settings" of the scene file that is being written, with the values that the search used
-// as the defaults. The result fixed has, as KEY=VALUE, the settings that the search was given but the scene does
+// as the defaults. The second result lists, as KEY=VALUE, those of the search's settings that the scene does
 // not offer. Both omit the node counts, because the script names particular nodes.
 func (t *storyWriter) settings(counts map[string]bool) (offered string, fixed []string) {
 	known := func(all []engine.Setting, key string) bool {

@@ -13,10 +13,10 @@
 // Where lines of a tablet server are missing, the health of tablets is not told. Lines that were removed without
 // leaving a [Sign] can still pass for a pause or a crash.
 //
-// A statement that something did not happen, or went on without a break, needs more. It needs the log of every node
-// that it is about, without a gap, from the start of that node's process. Examples are "no incident", "remained
-// leader" and "until the end". These kinds of statement are listed in claim/denial.go. Where a log falls short, replay
-// says what the lines do show and when each node was last seen.
+// A statement that something did not happen, or went on without a break, has a stricter rule. It needs the log of
+// every node that it is about, without a gap, from the start of that node's process. Examples are "no incident",
+// "remained leader" and "until the end". These kinds of statement are listed in claim/denial.go. Where a log falls
+// short, replay says what the lines do show and when each node was last seen.
 //
 // A cluster is called healthy only if every member has a full log, none lost its leader or refused a message of an
 // older term, and a history shows that its clients got answers.
