@@ -201,6 +201,18 @@ func TestTheAuditCatchesPlantedFaults(t *testing.T) {
 		"a quote of another line": {"maintenance/defragmentation", "is not in", func(r *report.Report) {
 			r.Incidents[0].Steps[0].Quote.Line++
 		}},
+		"an observed line too many": {"observations/one-view-as-cluster", "observed count", func(r *report.Report) {
+			r.Observations[0].Count++
+		}},
+		"an observation that ends late": {"observations/one-view-as-cluster", "last false", func(r *report.Report) {
+			r.Observations[0].To = r.States[0].To
+		}},
+		"a reworded quotation": {"observations/one-view-as-cluster", "observed quote", func(r *report.Report) {
+			r.Observations[0].Quote = strings.ToLower(r.Observations[0].Quote)
+		}},
+		"another writer": {"observations/one-view-as-cluster", "wrote no cited line", func(r *report.Report) {
+			r.Observations[0].Nodes = []string{"birch"}
+		}},
 		"a shutdown as a crash": {"shutdown/etcd-rolling-restart", "said that it stops", func(r *report.Report) {
 			r.Incidents[0].Cause.Kind, r.Incidents[0].Cause.Evidence = report.CauseCrash, report.Inferred
 		}},

@@ -3,7 +3,6 @@ package replay_test
 import (
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"tabletop/engine/check"
@@ -14,8 +13,7 @@ import (
 // This part of the audit compares each quote with the line that it cites.
 
 var (
-	quotedWord      = regexp.MustCompile(`\w+(?:\.\d\w*)*`)
-	quoteInHeadline = regexp.MustCompile(`that no finding explains.*?: (.*) \(([^():]+):(\d+)[^()]*\)$`)
+	quotedWord = regexp.MustCompile(`\w+(?:\.\d\w*)*`)
 	// addedWords matches the words that a report adds to a quote: the line's level, and its paraphrase of Kudu's refusals
 	// under load.
 	addedWords = regexp.MustCompile(`^fatal: |^it was overloaded$`)
@@ -26,12 +24,6 @@ var (
 func (a *audit) quotes() {
 	for _, w := range a.Warnings {
 		a.quote("quoted warning", w.Sample, w.Refs[0])
-	}
-	for _, line := range a.Summary {
-		if m := quoteInHeadline.FindStringSubmatch(line); m != nil {
-			number, _ := strconv.Atoi(m[3])
-			a.quote("quoted in the summary", m[1], report.Ref{File: a.CommonFolder() + m[2], Line: number})
-		}
 	}
 	for _, f := range a.Findings {
 		if check.Quotes(f.Kind) && f.Reason() != f.Text {
@@ -89,12 +81,7 @@ func (a *audit) lineOfStop(l trace.LogLine) {
 	for _, phrase := range l.Excerpt {
 		excerpt += phrase.Text
 	}
-	// An excerpt replaces IDs and addresses by the names of nodes, which the line itself does not have.
-	isName := func(word string) bool {
-		return slices.ContainsFunc(a.Nodes, func(n report.Node) bool { return strings.Contains(n.Name, word) })
-	}
-	words := slices.DeleteFunc(quotedWord.FindAllString(excerpt, -1), isName)
-	a.quote("quoted at a stop", strings.Join(words, " "), ref)
+	a.quote("quoted at a stop", excerpt, ref)
 }
 
 // quote checks that one of the cited lines has every word and number of a text. A quote may leave words out.

@@ -64,7 +64,8 @@ func audited(r, read report.Report, files []captured) []string {
 // because a change of wording could silently switch them off.
 var auditRules = []string{
 	"silence", "line at the end", "same figure", "count", "opening time", "length", "inferred", "cited time", "slow disk", "leader",
-	"quoted warning", "quoted in the summary", "quoted error", "quoted step", "quoted unusual line", "quoted at a stop",
+	"quoted warning", "quoted error", "quoted step", "quoted unusual line", "quoted at a stop",
+	"observed quote", "observed writer", "observed count",
 }
 
 func runAudit(r, read report.Report, files []captured) *audit {
@@ -95,6 +96,7 @@ func runAudit(r, read report.Report, files []captured) *audit {
 	}
 	a.leaders()
 	a.quotes()
+	a.observations()
 	return a
 }
 

@@ -177,6 +177,7 @@ func sweptRecordings(t *testing.T) (names []string) {
 		"replay/testdata/*", "replay/testdata/incidents/*", "replay/testdata/kudu-pauses/*", "scenes/recorded/*",
 		recorded + "captures/*/*", recorded + "cases/*/*", recorded + "random-faults/*", recorded + "recovery/*/*",
 		recorded + "trials/kudu/*", recorded + "trials/kudu-operations/*", recorded + "trials/kudu-1.18/*",
+		recorded + "trials/kudu-cuts/*", recorded + "trials/kudu-cures/*", recorded + "trials/judged/*",
 	}
 	glob := func(pattern string) []string {
 		found, err := fs.Glob(os.DirFS(".."), pattern)

@@ -20,6 +20,7 @@ import (
 	"tabletop/replay/internal/infer/election"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/infer/settings"
+	"tabletop/replay/internal/infer/support"
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
@@ -33,14 +34,15 @@ import (
 // report tells of an import, without the bounds that were asked for, its incidents and its summary.
 func (m *inference) report(done *Import, hash string) report.Report {
 	r := report.Report{Files: m.files(), Nodes: m.nodes(m.Origin), Elections: m.elections(), Incidents: []report.Incident{},
-		Withheld:  []report.Withheld{},
-		RawClocks: m.Raw, Events: len(done.Trace.Events), TraceHash: hash}
+		Observations: []report.Observation{},
+		Withheld:     []report.Withheld{},
+		RawClocks:    m.Raw, Events: len(done.Trace.Events), TraceHash: hash}
 	for _, p := range m.Roster.Nodes {
 		r.Clusters = max(r.Clusters, p.Cluster+1)
 	}
 	zonesKnown := !slices.ContainsFunc(r.Files, func(f report.File) bool { return f.First != nil && !f.ZoneKnown })
 	nodes := slices.Concat(m.Roster.Nodes, m.Causes.Outsiders)
-	m.Words = words.New(nodes, withinOneDay(r.Files), zonesKnown).LimitedBy(m.Record.Supported)
+	m.Words = words.New(nodes, withinOneDay(r.Files), zonesKnown).LimitedBy(support.Judge{Record: m.Record}.Limit)
 	for _, f := range m.Findings {
 		f.Text = m.Words.Text(f.Claim)
 		done.Findings, done.shown = append(done.Findings, f.Finding), append(done.shown, f.Claim.Lines)

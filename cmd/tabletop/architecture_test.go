@@ -121,11 +121,12 @@ func stages() (all []string) {
 	const (
 		helpers   = "corrected format threshold "
 		reading   = "read/logfile read/roster read/timeline "
-		inferring = "infer/claim infer/election infer/align infer/lifecycle infer/warning infer/coverage infer/evidence " +
+		inferring = "infer/claim infer/election infer/align infer/lifecycle infer/warning infer/coverage infer/evidence infer/support " +
 			"infer/verify infer/pause infer/retold infer/cause infer/leadership infer/paxos infer/tracegen infer/tables " +
-			"infer/analyze infer/unusual infer/grave infer/settings "
-		accounting = "account/advice account/words account/states account/incidents account/turning account/quote " +
-			"account/summary account/loglines account/compose account/store"
+			"infer/analyze infer/settings "
+		accounting = "account/advice account/words account/states account/quote account/loglines account/observe " +
+			"account/incidents account/turning " +
+			"account/summary account/compose account/store"
 	)
 	for name := range strings.FieldsSeq(helpers + reading + inferring + accounting) {
 		all = append(all, "replay/internal/"+name)

@@ -30,10 +30,10 @@ func printReplay(w io.Writer, m *replay.Import, f replayFlags) {
 			o.Width = width
 		}
 	}
-	_, _ = io.WriteString(w, brief.Text(&m.Report, m.Headlines, o)) // The function Main reports write errors.
+	short := brief.Text(&m.Report, m.Headlines, o)
+	_, _ = io.WriteString(w, short) // The function Main reports write errors.
 	if !o.Alone && m.Report.Clusters > 0 {
-		say(w, "\nSummary\n")
-		replayprint.Report(w, m, f.options)
+		replayprint.Report(w, m, f.options, short)
 	}
 }
 

@@ -13,8 +13,17 @@ type TurningPoint struct {
 	// Diagram is "map" or "tablets". With any other value, only the nodes are drawn.
 	Diagram string    `json:"diagram,omitempty"`
 	Lines   []LogLine `json:"lines,omitempty"`
+	// Waiting has the requests that servers hold at this stop, and that end too late.
+	Waiting []WaitingRequest `json:"waiting,omitempty"`
 	// Minor is true if the stop adds little to the previous one. A post-mortem skips such a stop.
 	Minor bool `json:"minor,omitempty"`
+}
+
+// WaitingRequest is a request that a server has received and not yet answered, according to a later line of its log.
+type WaitingRequest struct {
+	Node   string `json:"node"`
+	Name   string `json:"name"`
+	Waited Time   `json:"waited_us"`
 }
 
 // Phase is the part of an incident that a stop belongs to.

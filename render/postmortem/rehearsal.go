@@ -1,6 +1,8 @@
 package postmortem
 
 import (
+	"slices"
+
 	"tabletop/engine/trace"
 	"tabletop/replay/report"
 )
@@ -29,27 +31,25 @@ func WithRehearsal(t *trace.Trace, result *report.Rehearsal) *trace.Trace {
 	return &kept
 }
 
-// rehearsal writes the section on which changes would have helped. It writes the result's rows as a list, because a
-// table would be too wide for paper.
+// rehearsal writes the section on which changes would have helped.
 func (p *page) rehearsal(result *report.Rehearsal) {
 	p.raw(`<section class="cures">`)
 	p.element("h2", "", "What would have helped (simulated, not measured)")
-	p.raw("<ul>")
-	for _, row := range result.Rows {
-		p.raw("<li>")
-		for i, cell := range row[:min(len(row), len(result.Head))] {
-			switch {
-			case i == 0:
-				p.element("b", "", cell)
-			case cell != "":
-				p.raw("<br>")
-				p.element("span", "note", result.Head[i]+": ")
+	p.raw("<table>")
+	for i, row := range slices.Concat([][]string{result.Head}, result.Rows) {
+		p.raw("<tr>")
+		for _, cell := range row[:min(len(row), len(result.Head))] {
+			if i == 0 {
+				p.element("th", "", cell)
+			} else {
+				p.raw("<td>")
 				p.text(cell)
+				p.raw("</td>")
 			}
 		}
-		p.raw("</li>")
+		p.raw("</tr>")
 	}
-	p.raw("</ul>")
+	p.raw("</table>")
 	for _, remark := range result.Remarks {
 		p.element("p", "note", remark)
 	}

@@ -85,12 +85,20 @@ func (s Source) commandsOf(k report.Cause) (begin, end []string) {
 	link := func(verb vocab.LinkVerb, nodes ...string) string {
 		return vocab.LinkCommand{Verb: verb, Nodes: nodes}.String()
 	}
+	hasTabletServers := slices.ContainsFunc(s.Trace.Nodes(), func(n trace.Node) bool { return n.Kind == trace.TabletServer })
 	switch {
 	case k.Kind == report.CauseLink:
 		for _, ends := range k.Links {
 			if s.hasLinks(ends[:]) {
 				begin = append(begin, link(vocab.Partition, ends[:]...))
 				end = append(end, link(vocab.HealLink, ends[:]...))
+			}
+		}
+	case k.Kind == report.CausePartition && s.hasLinks(k.Nodes) && s.hasLinks(k.Others) && hasTabletServers:
+		// Only the masters are known to be divided, so no wall may stand between them and the tablet servers.
+		for _, inside := range k.Nodes {
+			for _, other := range k.Others {
+				begin, end = append(begin, link(vocab.Partition, inside, other)), append(end, link(vocab.HealLink, inside, other))
 			}
 		}
 	case k.Kind == report.CausePartition && s.hasLinks(k.Nodes):

@@ -17,16 +17,17 @@ type Account struct {
 	// Parts are the opening sentences on the harm, the cause and the end state, where these are known.
 	Parts []Part `json:"parts"`
 	Chart *Chart `json:"chart,omitempty"`
-	// Steps are the incident's most important events, in order of time.
-	Steps []Step `json:"steps,omitempty"`
-	// Lines are further log lines worth reading, such as fatal errors. If the cause is unknown, they include unusual
-	// lines.
+	// Observations are the few things that the nodes logged which matter most, in order of time.
+	Observations []Observation `json:"observations,omitempty"`
+	// Steps are the incident's most important events, and Lines are the fatal and last errors of processes. An account
+	// is shown without them, since Observations has their lines.
+	Steps []Step      `json:"steps,omitempty"`
 	Lines []GraveLine `json:"lines,omitempty"`
 	// Others lists the other incidents, with the worst first. More counts those that did not fit in the list.
 	Others   []OtherIncident `json:"others,omitempty"`
 	More     int             `json:"more,omitempty"`
 	NextStep *NextStep       `json:"next_step,omitempty"`
-	// Missing asks for the logs that could reveal an unknown cause, or else for all logs that are not whole.
+	// Missing asks for the logs that could reveal an unknown cause.
 	Missing string `json:"missing,omitempty"`
 	KnownAs string `json:"known_as,omitempty"`
 	// SeveralDays is true if the logs span more than one day, so that a time of day needs its date.
@@ -74,6 +75,7 @@ type PartKind string
 // These are the kinds of parts, in the order in which an account shows them.
 const (
 	PartOverview   PartKind = "overview"
+	PartLogged     PartKind = "logged"
 	PartHarm       PartKind = "harm"
 	PartCause      PartKind = "cause"
 	PartTwoLeaders PartKind = "two-leaders"
@@ -123,8 +125,12 @@ func (r *Report) Account(index int) Account {
 	a.From, a.To, a.Headline, a.KnownAs = n.From, n.To, n.Headline, n.KnownAs
 	a.Parts = append(n.parts(), a.Parts...)
 	a.Chart = r.chart(n.Cluster, n)
-	a.Steps = n.keySteps()
-	a.Lines = r.extraLines(n, a.Steps)
+	// The earliest releases marked no steps as key steps, and had no field Because.
+	a.Steps = slices.DeleteFunc(n.Timeline(), func(s Step) bool { return !s.Key && n.Because != "" })
+	a.Observations = n.Observations
+	if len(a.Observations) == 0 {
+		a.Observations = ofSteps(a.Steps, a.Lines)
+	}
 	a.NextStep = cmp.Or(n.NextStep, a.NextStep)
 	if n.Missing != nil {
 		a.Missing = n.Missing.Text
@@ -136,6 +142,10 @@ func (r *Report) Account(index int) Account {
 func (r *Report) QuietAccount(cluster int) Account {
 	a := r.accountOf(cluster, -1)
 	a.Chart = r.chart(cluster, nil)
+	a.Observations = slices.DeleteFunc(r.KeyObservations(), func(o Observation) bool { return o.Cluster != cluster })
+	if len(r.Observations) == 0 {
+		a.Observations = ofSteps(nil, a.Lines)
+	}
 	return a
 }
 
@@ -148,16 +158,24 @@ func (r *Report) accountOf(cluster, index int) Account {
 	}
 	hasNodes := slices.ContainsFunc(r.Nodes, func(n Node) bool { return n.Cluster == cluster })
 	for _, end := range r.AtEnd {
-		if end.Cluster == cluster && hasNodes {
+		if end.Cluster == cluster && hasNodes && !end.Unknown {
 			a.Parts = append(a.Parts, Part{Kind: PartEnd, Label: "At the end", Text: cmp.Or(end.State, end.Text)})
-			a.NextStep, a.Missing = end.NextStep, end.Missing
+		}
+		if end.Cluster == cluster {
+			a.NextStep = end.NextStep
 		}
 	}
 	for _, line := range r.GraveLines {
 		a.NextStep = cmp.Or(a.NextStep, line.NextStep)
+		if line.Level.AtEnd() {
+			a.Lines = append(a.Lines, line)
+		}
 	}
 	for _, i := range r.Ranked() {
 		n := &r.Incidents[i]
+		if n.Cluster == cluster && (isFailingLink(n.Cause) || slices.ContainsFunc(n.Cause.Parts, isFailingLink)) {
+			a.NextStep = cmp.Or(a.NextStep, n.NextStep)
+		}
 		switch {
 		case i == index:
 		case len(a.Others) == maxOthers:
@@ -170,9 +188,16 @@ func (r *Report) accountOf(cluster, index int) Account {
 	return a
 }
 
+func isFailingLink(k Cause) bool {
+	return k.Kind == CauseLink && slices.ContainsFunc(k.Spans, func(s Span) bool { return s.Open })
+}
+
 func (n *Incident) parts() (all []Part) {
 	if n.Overview != "" {
 		all = append(all, Part{Kind: PartOverview, Label: "Overview", Text: n.Overview})
+	}
+	if n.Logged != "" {
+		all = append(all, Part{Kind: PartLogged, Label: "Logged", Text: n.Logged})
 	}
 	if n.Harm != "" {
 		all = append(all, Part{Kind: PartHarm, Label: "Harm", Text: n.Harm})
@@ -181,67 +206,16 @@ func (n *Incident) parts() (all []Part) {
 		Kind: PartCause, Label: "Cause", Text: cmp.Or(n.Because, n.Headline),
 		Refs: n.Cause.Refs, Quotes: n.Quotes, Error: n.Error, ErrorRefs: n.ErrorRefs,
 	}
+	quotesError := func(o Observation) bool { return len(o.Refs) > 0 && slices.Contains(n.ErrorRefs, o.Refs[0]) }
+	if slices.ContainsFunc(n.Observations, quotesError) {
+		cause.Error, cause.ErrorRefs = "", nil
+	}
+	if n.Logged != "" && (n.Cause.Kind != CauseUnknown || len(n.Cause.Candidates) > 0) {
+		cause.Label = "Unconfirmed"
+	}
 	all = append(all, cause)
 	if n.TwoLeaders != "" {
 		all = append(all, Part{Kind: PartTwoLeaders, Label: "Two leaders", Text: n.TwoLeaders})
-	}
-	return all
-}
-
-// keySteps returns the steps marked Key, without any quote that the cause or an earlier step already shows. Reports
-// from earlier releases mark no steps, so all their steps are returned.
-func (n *Incident) keySteps() []Step {
-	steps := n.Timeline()
-	if n.Because != "" {
-		steps = slices.DeleteFunc(steps, func(s Step) bool { return !s.Key })
-	}
-	quoted := n.quotedByCause()
-	for i, s := range steps {
-		if s.Quote == nil {
-			continue
-		}
-		if slices.Contains(quoted, s.Quote.Ref) {
-			steps[i].Quote, steps[i].Excerpt = nil, ""
-		}
-		quoted = append(quoted, s.Quote.Ref)
-	}
-	// A single step without a quote would only repeat the sentence about the cause.
-	if len(steps) == 1 && steps[0].Kind == StepCause && steps[0].Quote == nil {
-		return nil
-	}
-	return steps
-}
-
-func (n *Incident) quotedByCause() []Ref {
-	if !n.Quotes {
-		return nil
-	}
-	return slices.Clone(n.Cause.Refs[:min(1, len(n.Cause.Refs))])
-}
-
-// extraLines returns the serious or unusual log lines that the incident's steps do not quote. If the cause is known,
-// warnings are probably its effects or routine, so their text is dropped and they are only counted.
-func (r *Report) extraLines(n *Incident, steps []Step) []GraveLine {
-	all := slices.Clone(r.GraveLines)
-	unknown := n.Cause.Kind == CauseUnknown && len(n.Cause.Candidates) == 0
-	for _, u := range n.Unusual {
-		listed := len(u.Refs) == 0 || slices.ContainsFunc(all, func(l GraveLine) bool { return l.Ref == u.Refs[0] })
-		if unknown && !listed {
-			quote := Quote{Ref: u.Refs[0], Stamp: timeOf(u.At).Format("15:04:05"), Text: u.Text}
-			all = append(all, GraveLine{Quote: quote, Count: 1})
-		}
-	}
-	quoted := n.quotedByCause()
-	for _, s := range steps {
-		if s.Quote != nil {
-			quoted = append(quoted, s.Quote.Ref)
-		}
-	}
-	all = slices.DeleteFunc(all, func(l GraveLine) bool { return slices.Contains(quoted, l.Ref) })
-	for i, l := range all {
-		if l.Level == LevelWarning && !unknown {
-			all[i].Text = ""
-		}
 	}
 	return all
 }

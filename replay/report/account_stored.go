@@ -16,7 +16,7 @@ type storedAccount struct {
 // its own editable copy of them.
 func (a Account) Stored() json.RawMessage {
 	const maxOthers = 5
-	a.Steps, a.Lines = nil, nil
+	a.Observations, a.Steps, a.Lines = nil, nil, nil
 	a.More += max(0, len(a.Others)-maxOthers)
 	a.Others = a.Others[:min(len(a.Others), maxOthers)]
 	a.Parts = slices.Clone(a.Parts)

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"tabletop/replay/internal/numeric"
 )
 
 // Chart is a timeline of a cluster's states around an incident, ready to be drawn.
@@ -71,7 +73,7 @@ func (r *Report) chart(cluster int, n *Incident) *Chart {
 	if p.to.Sub(p.from) < time.Second {
 		return nil
 	}
-	lanes := slices.Concat(p.serviceLanes(), p.tableLanes(), []Lane{p.copyLane(r.Copies)}, p.nodeLanes(r.causesWithin(p, cluster, n)))
+	lanes := slices.Concat(p.serviceLanes(n), p.tableLanes(), []Lane{p.copyLane(r.Copies)}, p.nodeLanes(r.causesWithin(p, cluster, n)))
 	lanes = slices.DeleteFunc(lanes, func(l Lane) bool { return len(l.Bars) == 0 })
 	if len(lanes) == 0 {
 		return nil
@@ -142,8 +144,14 @@ var looksOfOutages = map[OutageKind]Look{
 
 func barOf(look Look) Bar { return Bar{Look: look, Tone: look.Tone(), Label: look.Meaning()} }
 
-func (p *plot) serviceLanes() []Lane {
+func (p *plot) serviceLanes(n *Incident) []Lane {
 	var clients, cluster canvas
+	for _, o := range cmp.Or(n, &Incident{}).Observations {
+		if o.WaitedUS > 0 {
+			began := Stamp(timeOf(o.From).UnixMicro() - int64(o.WaitedUS))
+			p.paint(&clients, Span{From: began, To: o.To}, barOf(LookFailed))
+		}
+	}
 	for _, o := range p.states.Outages {
 		switch o.Kind {
 		case OutageFailedRequests, OutageWrongAnswers:
@@ -245,7 +253,14 @@ func (p *plot) nodeLanes(causes []Cause) (lanes []Lane) {
 			others = append(others, node)
 		}
 	}
-	slices.SortStableFunc(faulty, func(a, b NodeStates) int { return firstCauseOf(a) - firstCauseOf(b) })
+	// If too many nodes share a cause, those that have not recovered come first.
+	recovered := func(node NodeStates) int {
+		isBack := func(i StateInterval) bool { return i.Open && (i.State == StateServing || i.State == StateLeading) }
+		return numeric.Bit(slices.ContainsFunc(node.Intervals, isBack))
+	}
+	slices.SortStableFunc(faulty, func(a, b NodeStates) int {
+		return cmp.Or(firstCauseOf(a)-firstCauseOf(b), recovered(a)-recovered(b))
+	})
 	nodes := slices.Concat(faulty, others)
 	nodes = nodes[:min(len(nodes), maxNodeLanes)]
 	slices.SortStableFunc(nodes, func(a, b NodeStates) int {

@@ -59,7 +59,7 @@ type lookRow struct {
 // looks lists the states from least to most severe. If several fall on the same position of a chart, the most severe is
 // drawn.
 var looks = []lookRow{
-	{LookServing, "─", ToneCalm, "running"},
+	{LookServing, "─", ToneCalm, "no fault seen"},
 	{LookPresumablyLeads, "▓", ToneLeads, "presumably leads"},
 	{LookLeads, "█", ToneLeads, "leads"},
 	{LookLeadsAtTimes, "▒", ToneLeads, "leads at times"},

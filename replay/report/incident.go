@@ -49,8 +49,11 @@ type Incident struct {
 	// contradict an acknowledged operation.
 	FailedOperations int `json:"failed_operations"`
 	WrongAnswers     int `json:"wrong_answers"`
-	// Unusual lists log messages that first appear around the incident, or are far more frequent there than elsewhere.
-	// The most informative comes first.
+	// Observations are the few that best show the incident, in order of time.
+	Observations []Observation `json:"observations,omitempty"`
+	// Logged is the incident's gravest observation. It is set if the logs carry no diagnosis, and is then the headline.
+	Logged string `json:"logged,omitempty"`
+	// Unusual lists the observations from the time of the incident whose messages no dialect knows.
 	Unusual []Unusual `json:"unusual"`
 	// NextStep is what operators usually do about a failure that a log states.
 	NextStep *NextStep `json:"next_step,omitempty"`
@@ -92,7 +95,7 @@ type NextStep struct {
 	Link string `json:"link"`
 }
 
-// Unusual is a log message that is new, or much more frequent than usual, around an incident.
+// Unusual is a log message from the time of an incident that no dialect knows.
 type Unusual struct {
 	Node string `json:"node"`
 	At   string `json:"at"`
@@ -207,7 +210,7 @@ type Step struct {
 	// reports from earlier releases.
 	Stop int  `json:"stop,omitempty"`
 	Key  bool `json:"key,omitempty"` // Key is true for the few steps that the short report shows.
-	// Excerpt is the important part of Quote, with node ids replaced by names.
+	// Excerpt is the important part of Quote.
 	Excerpt string `json:"excerpt,omitempty"`
 	// About selects the diagram that playback shows for this step, such as that of the tablets. It is empty for the
 	// default diagram.
@@ -254,7 +257,7 @@ func (r *Report) MainIncident(cluster int) int {
 }
 
 func (n *Incident) times() []*string {
-	all := []*string{&n.From, &n.To}
+	all := append(timesOf(n.Observations), &n.From, &n.To)
 	for _, k := range append([]Cause{n.Cause}, n.Cause.Parts...) {
 		for i := range k.Spans {
 			all = append(all, &k.Spans[i].From, &k.Spans[i].To)

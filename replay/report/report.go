@@ -39,7 +39,9 @@ type Report struct {
 	Findings  []Finding  `json:"findings"`
 	Stalls    []Stall    `json:"stalls,omitzero"` // of a file of calls
 	Warnings  []Warning  `json:"warnings"`        // the most frequent first
-	// GraveLines are in the order of their levels. Only the first of each level have a text.
+	// Observations are what the nodes logged, in order of time.
+	Observations []Observation `json:"observations"`
+	// GraveLines are the observations of warnings and errors that are not routine, in the order of their levels.
 	GraveLines []GraveLine `json:"grave_lines,omitempty"`
 	// WarningsByHour counts all warnings and errors, explained or not, where the logs span more than a day. It is in the order of time.
 	WarningsByHour []HourCount `json:"warnings_by_hour,omitempty"`
@@ -63,6 +65,8 @@ type EndState struct {
 	Text       string    `json:"text"`
 	State      string    `json:"state,omitempty"`     // Text without its time
 	NextStep   *NextStep `json:"next_step,omitempty"` // for a harm that lasts
+	// Unknown is true if Text says only that the state is unknown.
+	Unknown bool `json:"unknown,omitempty"`
 	// Missing asks for the logs that are absent, begin after the start of their process, or have gaps.
 	Missing string `json:"missing,omitempty"`
 }

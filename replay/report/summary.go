@@ -23,6 +23,7 @@ type Topic string
 const (
 	TopicQuiet    Topic = "quiet"    // The headline says that nothing went wrong.
 	TopicOverview Topic = "overview" // The headline sums up the cluster better than its main incident does.
+	TopicLogged   Topic = "logged"   // The headline is the gravest observation of a cluster without incidents.
 	TopicFinding  Topic = "finding"
 	TopicMissing  Topic = "missing" // The headline asks for missing logs.
 	TopicNothing  Topic = "nothing" // No fault was recognised, but the cluster is not known to be healthy.

@@ -65,6 +65,7 @@ func (r *Report) Within(since, until *int64, end int64) {
 			}
 		}
 	}
+	r.Observations = slices.DeleteFunc(r.Observations, func(o Observation) bool { return o.From != "" && !shows(o.From, &o.To) })
 	r.Warnings = slices.DeleteFunc(r.Warnings, func(w Warning) bool { return !shows(w.First, &w.Last) })
 	r.WarningsByHour = slices.DeleteFunc(r.WarningsByHour, func(h HourCount) bool {
 		return !shows(h.Hour, new(strings.Replace(h.Hour, ":00:00", ":59:59", 1)))
@@ -83,6 +84,7 @@ func (r *Report) Restamp(anew func(at string) string) {
 
 // times returns all times of a report. Some are nil.
 func (r *Report) times() (all []*string) {
+	all = timesOf(r.Observations)
 	for i := range r.Files {
 		all = append(all, r.Files[i].First, r.Files[i].Last, r.Files[i].CorrectedFirst, r.Files[i].CorrectedLast)
 	}

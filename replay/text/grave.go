@@ -11,6 +11,7 @@ import (
 type GraveLine struct {
 	Line  int   // Line is the line number of the error's first occurrence.
 	At    int64 // At is the log's latest timestamp up to the first occurrence, which may have none of its own.
+	Until int64 // Until is the same for the last occurrence.
 	Count int
 	Fatal bool
 }
@@ -50,6 +51,7 @@ func (s *Sink) Inspect(line []byte, number int, isHeader bool) {
 		s.Grave = append(s.Grave, GraveLine{Line: s.before + number, At: s.Latest(), Fatal: level == severity.Fatal})
 	}
 	s.Grave[known[key]].Count++
+	s.Grave[known[key]].Until = s.Latest()
 }
 
 // Likeness returns a key that is the same for messages which differ only in times, numbers and IDs. Unlike Template, it

@@ -124,6 +124,7 @@ func (d *desk) open(x workerproto.Request, files []source.File, progress func(do
 		logs.Files = append(logs.Files, report.File{Path: f.Path, Dialect: f.Dialect, Nodes: f.Nodes})
 	}
 	logs.Nodes, logs.States, logs.AtEnd, logs.GraveLines = r.Nodes, r.States, r.AtEnd, r.GraveLines
+	logs.Observations = r.KeyObservations()
 	for _, c := range r.Copies {
 		logs.Copies = append(logs.Copies, report.Copy{Target: c.Target, From: c.From, To: c.To})
 	}
@@ -160,12 +161,11 @@ func (d *desk) traceToSave(x workerproto.Request, progress func(done, all int64)
 
 // gravest returns what can be told of files that yield no node, to stand before the error.
 func gravest(r *report.Report) (text string) {
-	const most = 3
 	for _, line := range r.Summary {
 		text += line + " "
 	}
-	for _, l := range r.GraveLines[:min(len(r.GraveLines), most)] {
-		text += fmt.Sprintf("Line %d of %s says: “%s” · ", l.Line, l.File, l.Text)
+	for _, o := range r.KeyObservations() {
+		text += fmt.Sprintf("Line %d of %s says: “%s” · ", o.Refs[0].Line, o.Refs[0].File, o.Quote)
 	}
 	return text
 }

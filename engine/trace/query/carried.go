@@ -35,6 +35,7 @@ func FocusOf(t *trace.Trace, s trace.Stop) (f Focus) {
 // focusOfTurn returns what the picture should show and highlight at a turning point of an incident. A trace file may
 // name nodes that it does not contain, and those are skipped.
 func focusOfTurn(t *trace.Trace, turn *trace.TurningPoint) (f Focus) {
+	f.Waiting = turn.Waiting
 	for _, about := range turn.Subjects {
 		s := Subject{Kind: NodeSubject, Node: t.Lookup(about.Node), Peer: t.Lookup(about.Peer), Words: about.Words}
 		switch {

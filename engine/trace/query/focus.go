@@ -64,6 +64,8 @@ type Focus struct {
 	CloseUp bool
 	// The remaining fields cannot be written in the text form of a focus (see Show).
 	Subjects []Subject
+	// Waiting has the requests to draw beside the servers that hold them.
+	Waiting []trace.WaitingRequest
 	// Dim is true if a scene asks to dim everything but the Subjects. The picture does not dim anything; it outlines
 	// the Subjects.
 	Dim bool

@@ -2,7 +2,6 @@ package ticket
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -34,7 +33,7 @@ func writeAccount(out *strings.Builder, a report.Account, cite report.Citer) {
 	if a.Chart != nil && len(a.Chart.Lanes) > 1 {
 		writeChart(out, a.Chart)
 	}
-	writeTimeline(out, a, cite)
+	writeObservations(out, a, cite)
 	writeOthers(out, a)
 }
 
@@ -79,27 +78,16 @@ func laneName(name string) string {
 	return string(plain)
 }
 
-func writeTimeline(out *strings.Builder, a report.Account, cite report.Citer) {
-	const mostLines = 5
-	lines := slices.DeleteFunc(slices.Clone(a.Lines), func(l report.GraveLine) bool { return l.Text == "" || l.Program != "" })
-	if len(a.Steps)+len(lines) > 0 {
-		out.WriteString("\n### Timeline\n\n")
+func writeObservations(out *strings.Builder, a report.Account, cite report.Citer) {
+	if len(a.Observations) > 0 {
+		fmt.Fprintf(out, "\n### %s\n\n", a.Heading())
 	}
-	for _, s := range a.Steps {
-		fmt.Fprintf(out, "- %s", strings.TrimSpace(markdown(a.Clock(s.At))+" "+markdown(s.Text)))
-		if s.Quote != nil {
-			writeQuote(out, cite, *s.Quote)
-		} else {
-			writeRefs(out, cite, s.Refs)
+	for _, o := range a.Observations {
+		fmt.Fprintf(out, "- %s", strings.TrimSpace(markdown(a.When(o))+" "+markdown(o.Label)))
+		writeRefs(out, cite, o.Refs[:min(1, len(o.Refs))])
+		if o.Quote != "" {
+			fmt.Fprintf(out, "  > %s\n", markdown(strings.TrimPrefix(o.Stamp+" … "+o.Quote, " … ")))
 		}
-	}
-	for _, l := range lines[:min(len(lines), mostLines)] {
-		label := "Also in the logs"
-		if l.Level == report.LevelFatal {
-			label = "Fatal, in the same logs"
-		}
-		fmt.Fprintf(out, "- **%s**", label)
-		writeQuote(out, cite, l.Quote)
 	}
 }
 

@@ -80,24 +80,15 @@ func timeOf(stamp string) time.Time {
 	return t
 }
 
-// WithoutIncident writes a ticket for logs in which no incident was found. It has the summary and the most severe log
-// lines.
+// WithoutIncident writes a ticket for logs in which no incident was found. It has the summary and what the nodes logged.
 func WithoutIncident(r *report.Report) string {
-	const most = 10
 	out, cite := &strings.Builder{}, r.Citer()
 	out.WriteString("## What Tabletop read in the logs\n\n")
 	for _, line := range r.Summary {
 		fmt.Fprintf(out, "- %s\n", markdown(line))
 	}
-	for _, l := range r.GraveLines[:min(len(r.GraveLines), most)] {
-		fmt.Fprintf(out, "- **%s**", markdown(string(l.Level)))
-		writeQuote(out, cite, l.Quote)
+	for cluster := range max(1, r.Clusters) {
+		writeObservations(out, r.QuietAccount(cluster), cite)
 	}
 	return out.String()
-}
-
-// writeQuote ends a list item with a quoted log line.
-func writeQuote(out *strings.Builder, cite report.Citer, q report.Quote) {
-	source := markdown(cite.Lines([]report.Ref{q.Ref}))
-	fmt.Fprintf(out, " (%s)\n  > %s\n", source, markdown(strings.TrimSpace(q.Stamp+" "+q.Text)))
 }

@@ -2,7 +2,6 @@ package casefile
 
 import (
 	"slices"
-	"strings"
 
 	"tabletop/replay/report"
 )
@@ -119,18 +118,11 @@ func accountSentences(a report.Account) []string {
 			all = append(all, "> "+part.Error)
 		}
 	}
-	for _, step := range a.Steps {
-		seconds, _, _ := strings.Cut(milliseconds(step.At), ".")
-		all = append(all, seconds+" "+step.Text)
-		if step.Quote != nil {
-			all = append(all, "> "+step.Quote.Text)
-		}
+	for _, o := range a.Observations {
+		all = append(all, a.When(o)+" "+o.Label, "> "+o.Quote)
 	}
 	for _, other := range a.Others {
 		all = append(all, "Other: "+other.Text)
-	}
-	for _, line := range a.Lines {
-		all = append(all, "> "+line.Text)
 	}
 	return append(all, stepSentences(a.NextStep)...)
 }

@@ -49,20 +49,21 @@ type Line struct {
 
 // Logs is what the worker has learned from log files, apart from their trace.
 type Logs struct {
-	Name         string             `json:"name"`  // a display name for the set of files
-	Files        []report.File      `json:"files"` // only each file's path, dialect and nodes are filled in
-	Findings     []report.Finding   `json:"findings"`
-	Incidents    []report.Incident  `json:"incidents"`
-	Nodes        []report.Node      `json:"nodes"`
-	States       []report.States    `json:"states"`
-	AtEnd        []report.EndState  `json:"at_end"`
-	GraveLines   []report.GraveLine `json:"grave_lines"`
-	Copies       []report.Copy      `json:"copies"` // only each tablet copy's target and times are filled in
-	Linearizable *bool              `json:"linearizable"`
-	Caveats      []report.Caveat    `json:"caveats,omitempty"`
-	Hash         string             `json:"trace_hash"`
-	Marks        []Mark             `json:"marks"`
-	Warnings     []Burst            `json:"warnings"`
+	Name         string               `json:"name"`  // a display name for the set of files
+	Files        []report.File        `json:"files"` // only each file's path, dialect and nodes are filled in
+	Findings     []report.Finding     `json:"findings"`
+	Incidents    []report.Incident    `json:"incidents"`
+	Nodes        []report.Node        `json:"nodes"`
+	States       []report.States      `json:"states"`
+	AtEnd        []report.EndState    `json:"at_end"`
+	GraveLines   []report.GraveLine   `json:"grave_lines"`
+	Observations []report.Observation `json:"observations"` // only those of clusters without incidents
+	Copies       []report.Copy        `json:"copies"`       // only each tablet copy's target and times are filled in
+	Linearizable *bool                `json:"linearizable"`
+	Caveats      []report.Caveat      `json:"caveats,omitempty"`
+	Hash         string               `json:"trace_hash"`
+	Marks        []Mark               `json:"marks"`
+	Warnings     []Burst              `json:"warnings"`
 	// Illegal lists the wrong answers by cluster. The event ids refer to that cluster's own trace.
 	Illegal map[int][]trace.EventID `json:"illegal"`
 	// GaveUp has the operations that ended without a definite answer. The key is the Index field of the operation's
@@ -86,6 +87,8 @@ func (l *Logs) ForAccounts() *report.Report {
 		AtEnd:      l.AtEnd,
 		GraveLines: l.GraveLines,
 		Copies:     l.Copies,
+
+		Observations: l.Observations,
 	}
 }
 

@@ -3,14 +3,13 @@
 import { button } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 
-/** @import { Account, Incident, Ref, Report } from "./report.js" */
+/** @import { Account, Incident, Ref } from "./report.js" */
 /** @typedef {(refs: Ref[]) => Promise<(Ref & {text: string})[]>} Reader */
 
-const mostUnusual = 3, mostLines = 20;
+const mostLines = 20;
 
 /**
- * Returns the main parts of an account: the harm, the cause, the end state, the most severe log lines and the next
- * step.
+ * Returns the main parts of an account: the harm, the cause, the end state and the next step.
  * @param {Account} account
  * @param {Incident} incident
  * @param {Reader} read
@@ -24,35 +23,24 @@ export function parts(account, { cause }, read) {
     return [el("dt", {}, part.label), row([part.text], part.refs ?? null, how, read), ...error];
   });
   const missing = account.missing ? [el("dd", {}, account.missing)] : [];
-  const quoted = (/** @type {boolean} */ fatal) => (account.lines ?? [])
-    .filter((line) => line.text && (line.level === "fatal") === fatal)
-    .map((line) => row([el("code", {}, line.text)], [line], "", read));
-  return el("dl", {}, ...rows,
-    ...section("Fatal", quoted(true), mostUnusual),
-    ...section("Logged", quoted(false), mostUnusual),
-    ...section("Next step", [...nextStep(account), ...missing], 2));
+  const advice = [...nextStep(account), ...missing];
+  return el("dl", {}, ...rows, advice.length > 0 && el("dt", {}, "Next step"), ...advice);
 }
 
 /**
- * Returns the timeline of the most important turning points. "Watch it" plays all of them.
+ * Returns what the nodes logged, each with its quotation. "Watch it" steps through the same list.
  * @param {Account} account
  * @param {Reader} read
  */
-export function timeline({ steps = [] }, read) {
-  const rows = steps.flatMap((step) => [el("dt", {}, step.at.slice(11, 19)), row([step.text], step.refs, "", read)]);
-  return rows.length > 0 && el("section", { class: "turns" }, el("h2", {}, "Timeline"),
+export function observations({ observations: all = [], several_days: severalDays }, read) {
+  const clock = (/** @type {string} */ stamp) => stamp.slice(severalDays ? 5 : 11, 19).replace("T", " ");
+  const rows = all.flatMap((o) => [
+    el("dt", {}, clock(o.from) || o.stamp, clock(o.to) !== clock(o.from) && el("small", {}, ` to ${clock(o.to)}`)),
+    row([o.label], o.refs, "cited", read, o.quote),
+  ]);
+  return rows.length > 0 && el("section", { class: "turns" },
+    el("h2", {}, all[0].count ? "What the nodes logged" : "Timeline"),
     el("div", { class: "evidence" }, el("dl", {}, ...rows)));
-}
-
-/**
- * Quotes the most severe lines of logs that have no incident.
- * @param {Report} report
- * @param {Reader} read
- */
-export function gravestLines(report, read) {
-  const lines = (report.grave_lines ?? []).filter((line) => line.text && line.level !== "last-error").slice(0, mostLines);
-  const rows = lines.map((line) => row([el("code", {}, line.text)], [line], "", read));
-  return rows.length > 0 && el("div", { class: "evidence" }, el("dl", {}, ...section("Logged", rows, mostUnusual)));
 }
 
 /**
@@ -74,28 +62,16 @@ function nextStep({ next_step: step }) {
 const withCommands = (text) => text.split("`").map((part, i) => (i % 2 ? el("code", {}, part) : part));
 
 /**
- * @param {string} label
- * @param {HTMLElement[]} rows
- * @param {number} shown how many rows are visible before the rest is unfolded
- */
-function section(label, rows, shown) {
-  if (!rows.length) return [];
-  const rest = rows.slice(shown), fold = (/** @type {boolean} */ open) => rest.forEach((folded) => (folded.hidden = !open));
-  fold(false);
-  if (rest.length) rows[shown - 1].lastElementChild?.before(" ", disclosure(`and ${rest.length} more`, fold));
-  return [el("dt", {}, label), ...rows];
-}
-
-/**
  * @param {(string | HTMLElement)[]} text
  * @param {Ref[] | null} cited
- * @param {"stated" | "inferred" | ""} how
+ * @param {"stated" | "inferred" | "cited" | ""} how
  * @param {Reader} read
+ * @param {string} [quote]
  */
-function row(text, cited, how, read) {
+function row(text, cited, how, read, quote) {
   const refs = (cited ?? []).slice(0, mostLines).map(({ file, line }) => ({ file, line }));
   const list = el("ol", { class: "cited", hidden: true });
-  const prefix = { stated: "stated in ", inferred: "inferred from ", "": "" }[how];
+  const prefix = { stated: "stated in ", inferred: "inferred from ", cited: "see ", "": "" }[how];
   const words = `${prefix}${refs.length} line${refs.length > 1 ? "s" : ""}`;
   /** @param {boolean} open */
   const show = async (open) => {
@@ -107,7 +83,8 @@ function row(text, cited, how, read) {
       el("li", {}, el("b", {}, `${l.file}:${l.line}`), " ", el("code", {}, l.text || "The line cannot be read again."))));
   };
   return el("dd", {}, ...text, " ",
-    refs.length ? disclosure(words, show) : how === "inferred" && el("span", { class: "link" }, how), list);
+    refs.length ? disclosure(words, show) : how === "inferred" && el("span", { class: "link" }, how),
+    quote ? el("code", { class: "quoted" }, quote) : null, list);
 }
 
 /**

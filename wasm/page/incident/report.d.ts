@@ -1,7 +1,14 @@
 /** The parts of `replay --json` that the incident screen reads. */
 export interface Ref { file: string; line: number }
-export interface Step { at: string; text: string; refs: Ref[] | null }
-export interface GraveLine extends Ref { level: "fatal" | "last-error" | "error" | "warning" | ""; text: string }
+export interface Observation {
+  from: string;
+  to: string;
+  stamp: string;
+  count: number;
+  label: string;
+  quote: string;
+  refs: Ref[] | null;
+}
 export interface Cause { kind: string; evidence: "stated" | "inferred"; parts?: Cause[] }
 export interface Incident {
   cluster: number;
@@ -17,7 +24,6 @@ export interface Report {
   trace_hash: string;
   warnings_by_hour?: { node: string; hour: string; count: number }[];
   incidents: Incident[];
-  grave_lines?: GraveLine[];
   headlines: { cluster: number; text: string }[] | null;
   files: { path: string; error: string; problem?: string }[];
   nodes: { id: string; name: string; kind: string; cluster: number }[];
@@ -27,10 +33,10 @@ export interface Report {
 /** The account of one incident, as Go's report.Account encodes it. */
 export interface Account {
   number: number;
-  parts: { kind: "overview" | "harm" | "cause" | "two-leaders" | "end"; label: string; text: string; error?: string; refs?: Ref[] }[];
+  parts: { kind: string; label: string; text: string; error?: string; refs?: Ref[] }[];
   chart?: Chart;
-  steps?: Step[];
-  lines?: GraveLine[];
+  observations?: Observation[];
+  several_days?: boolean;
   others?: { number: number; cluster: number; from: string; text: string }[];
   more?: number;
   next_step?: { text: string; link: string };

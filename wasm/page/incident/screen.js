@@ -6,7 +6,7 @@ import { since, thousands, when } from "../lib/format.js";
 import { lessonLink } from "../open/taught.js";
 import { cureSection } from "../rehearse/tables.js";
 import { chart } from "./chart.js";
-import { gravestLines, parts, timeline } from "./evidence.js";
+import { observations, parts } from "./evidence.js";
 import { hours } from "./hours.js";
 
 /** @import { GoTo } from "../logs/goto.js" */
@@ -74,7 +74,7 @@ export class IncidentScreen {
       /** @type {Account} */
       const account = JSON.parse(this.simulator.go.account(number));
       const content = incident ? this.describe(account, incident) : healthy(lesson, report, account, this.act);
-      fill(this.screen, el("div", {}, ...content, !incident && gravestLines(report, this.read), hours(lesson, report),
+      fill(this.screen, el("div", {}, ...content, !incident && observations(account, this.read), hours(lesson, report),
         otherVerdict(report), unread(report), this.others(lesson, account)));
       this.screen.scrollTop = 0;
     }
@@ -100,7 +100,7 @@ export class IncidentScreen {
       el("div", { class: "evidence" }, parts(account, incident, this.read), buttons),
       chart(account.chart),
       this.helps,
-      timeline(account, this.read),
+      observations(account, this.read),
     ];
   }
 

@@ -1,12 +1,11 @@
 // Package brief lays out the account of an incident on one screen of a terminal: the harm, its cause, the state at the
-// end, the chart, the turning points and the gravest lines. It only prints what the report says.
+// end, the chart and what the nodes logged. It only prints what the report says.
 package brief
 
 import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"tabletop/engine/trace"
 	"tabletop/replay/report"
@@ -87,64 +86,33 @@ func (w *writer) about(topics ...report.Topic) (all []string) {
 	return all
 }
 
-// unread writes the brief for files in which no node was found. It can only quote their gravest lines.
+// unread writes the brief for files in which no node was found. It can only quote their lines.
 func (w *writer) unread() {
 	for _, text := range w.about(report.TopicFinding) {
 		w.add(row{text: text, style: strong})
 	}
 	w.gap()
-	isUnknown := func(f report.File) bool { return f.Dialect == "unknown" }
-	if slices.ContainsFunc(w.report.Files, isUnknown) {
-		w.graveLines("Tabletop does not know this format. These are its gravest lines:")
-	} else {
-		w.graveLines("Gravest lines")
-	}
-	w.gap()
+	w.observations("Tabletop found no cluster in these files. These lines stand out:")
 	w.advice()
-	if len(w.lines) > 0 && slices.ContainsFunc(w.report.Files, isUnknown) {
-		w.labelled("To learn more:", "Add the server's own log file in the layout that the server writes by default, "+
-			"with the date and time of each line.")
-	}
 }
 
 func (w *writer) withoutIncident() {
 	w.title()
-	told := w.about(report.TopicOverview, report.TopicQuiet, report.TopicFinding)
-	isQuiet := len(w.about(report.TopicQuiet)) > 0
-	switch {
-	case slices.ContainsFunc(w.report.GraveLines, isFatalOfServer):
-		told = append([]string{"These files have a fatal error."}, w.about(report.TopicOverview, report.TopicFinding)...)
-		isQuiet = false
-	case len(told) > 0:
-	case len(w.report.GraveLines) > 0:
-		told = []string{"No incident was recognised, but the logs have warnings or errors."}
-	default:
-		told = w.about(report.TopicNothing, "")
-	}
-	w.opening(told)
-	if !isQuiet {
-		w.parts()
-		w.gap()
-	}
-	if isQuiet && !slices.ContainsFunc(w.unreportedLines(), isNotAtEnd) && !slices.ContainsFunc(w.unreportedLines(), isFatal) {
-		w.countLines(w.unreportedLines())
-	} else {
-		w.graveLines("Gravest lines")
-		w.gap()
-	}
-	w.advice()
-	w.closing()
-}
-
-// opening prints the first sentence in bold, and the others below it with the label "Also".
-func (w *writer) opening(sentences []string) {
-	for i, text := range sentences {
+	w.gap()
+	for i, text := range w.about(report.TopicOverview, report.TopicLogged, report.TopicQuiet, report.TopicFinding, report.TopicNothing) {
 		if i == 0 {
 			w.add(row{text: text, style: strong})
 		} else {
 			w.labelled("  Also", text)
 		}
 	}
+	if len(w.about(report.TopicQuiet)) == 0 {
+		w.parts()
+	}
+	w.gap()
+	w.observations(w.account.Heading())
+	w.advice()
+	w.closing()
 }
 
 func (w *writer) withIncident() {
@@ -154,10 +122,7 @@ func (w *writer) withIncident() {
 	w.gap()
 	w.chart()
 	w.gap()
-	w.timeline()
-	w.gap()
-	w.graveLines("Also in the logs")
-	w.gap()
+	w.observations(w.account.Heading())
 	w.others()
 	w.gap()
 	w.labelled("Known as:", w.account.KnownAs)
@@ -190,35 +155,7 @@ func (w *writer) parts() {
 	}
 }
 
-// timeline prints the incident's turning points, each with the log line that shows it.
-func (w *writer) timeline() {
-	steps := w.account.Steps
-	layout := "15:04:05  "
-	hasFraction := func(s report.Step) bool { return s.Quote != nil && len(s.Quote.Stamp) > len(time.TimeOnly) }
-	if slices.ContainsFunc(steps, hasFraction) {
-		layout = "15:04:05.0"
-	}
-	for _, step := range steps {
-		when := "  " + w.clock(step.At, layout) + "  "
-		told := row{label: when, text: step.Text}
-		if step.Kind == report.StepClients {
-			told.style = red
-		}
-		if step.Quote == nil {
-			w.add(told)
-			continue
-		}
-		told.aside = w.cite.Lines([]report.Ref{step.Quote.Ref})
-		quote := row{label: strings.Repeat(" ", len(when)), text: w.quoteOf(step), quote: true, style: faint}
-		if w.height(told) > w.height(row{label: when, text: step.Text}) {
-			told.aside, quote.aside = "", told.aside
-		}
-		w.add(told)
-		w.add(quote)
-	}
-}
-
-// others lists the next worst incidents, and a few findings that the timeline does not mention.
+// others lists the next worst incidents, and a few findings that the observations do not mention.
 func (w *writer) others() {
 	const most, mostFindings = 4, 2
 	all := w.account.Others
@@ -230,7 +167,7 @@ func (w *writer) others() {
 		if n.Cluster != w.cluster {
 			label += fmt.Sprintf("cluster %d: ", n.Cluster)
 		}
-		w.add(row{label: label, text: oneLine(n.Text, 3*(w.Width-len(label))/2)})
+		w.add(row{label: label, text: oneLine(n.Text, 2*(w.Width-len(label)))})
 	}
 	if more := len(all) + w.account.More - most; more > 0 {
 		w.add(row{label: "     ", text: fmt.Sprintf("and %d more", more)})
@@ -238,9 +175,9 @@ func (w *writer) others() {
 	w.gap()
 	found := 0
 	for _, h := range w.headlines {
-		isStep := func(s report.Step) bool { return len(h.Refs) > 0 && slices.Contains(s.Refs, h.Refs[0]) }
+		isShown := func(s report.Observation) bool { return len(h.Refs) > 0 && slices.Contains(s.Refs, h.Refs[0]) }
 		isOwnFinding := h.Cluster == w.cluster && h.Topic == report.TopicFinding
-		if isOwnFinding && found < mostFindings && !slices.ContainsFunc(w.account.Steps, isStep) {
+		if isOwnFinding && found < mostFindings && !slices.ContainsFunc(w.account.Observations, isShown) {
 			w.add(row{text: h.Text})
 			found++
 		}
@@ -250,9 +187,6 @@ func (w *writer) others() {
 // advice prints the next step, and which logs the user should add.
 func (w *writer) advice() {
 	step, missing := w.account.NextStep, w.account.Missing
-	if w.account.Number == 0 && len(w.about(report.TopicMissing)) > 0 {
-		missing = strings.Join(w.about(report.TopicMissing), " ")
-	}
 	if step != nil {
 		w.withCommands("Next step:", step.Text)
 		w.unbroken(step.Link)

@@ -67,11 +67,12 @@ func (w *writer) clock(stamp, layout string) string {
 	return parsed(stamp).Format(layout)
 }
 
-// title prints the first line of the brief: the system, its nodes, and the time that the logs cover.
+// title prints the first line of the brief: the system, the writers of the logs, and the time that the logs cover.
 func (w *writer) title() {
-	text := cmp.Or(w.members(), "Client history")
+	text := cmp.Or(w.writers(), "Client history")
 	if system := w.system(); system != "" {
-		text = system + ": " + text
+		logs := slices.DeleteFunc(w.files(), func(f report.File) bool { return f.System == "" })
+		text = trace.Counted(len(logs), "log") + " of " + system + ": " + text
 	}
 	if w.report.Clusters > 1 {
 		text += fmt.Sprintf(" (cluster %d)", w.cluster)
@@ -105,45 +106,26 @@ func (w *writer) windowIsEmpty() bool {
 	return first != "" && (beginsAfterLogs || endsBeforeLogs)
 }
 
-// members describes the cluster's nodes for the title. Kudu's servers are counted by kind. Other nodes are listed by
-// name if the list is short, and are counted otherwise.
-func (w *writer) members() string {
+// writers names the nodes that have logs, or counts them if they are many. A name in a log is no proof of a member.
+func (w *writer) writers() string {
 	const shortList = 30
-	var names, parts []string
-	counts, ofUnknownKind, unidentified := map[string]int{}, 0, 0
+	var names []string
+	counts, files := map[string]int{}, w.files()
 	for _, n := range w.nodes() {
+		if !slices.ContainsFunc(files, func(f report.File) bool { return slices.Contains(f.Nodes, n.ID) }) {
+			continue
+		}
 		names = append(names, n.Name)
-		if n.KindAssumed {
-			ofUnknownKind++
-		} else {
+		if !n.KindAssumed {
 			counts[n.Kind]++
 		}
-		if n.Unidentified {
-			unidentified++
-		}
-	}
-	count := func(kind trace.NodeKind, what string) {
-		if counts[kind.String()] > 0 {
-			parts = append(parts, trace.Counted(counts[kind.String()], what))
-		}
-	}
-	count(trace.Master, "master")
-	count(trace.TabletServer, "tablet server")
-	if ofUnknownKind > 0 {
-		parts = append(parts, trace.Counted(ofUnknownKind, "server"))
 	}
 	slices.Sort(names)
-	doubtful := unidentified > 0
+	masters, servers := counts[trace.Master.String()], counts[trace.TabletServer.String()]
 	switch list := strings.Join(names, ", "); {
-	case doubtful && len(parts) > 0:
-		// A server whose log lacks its id may also be listed under that id, so these counts are upper bounds.
-		return "up to " + strings.Join(parts, " and ")
-	case doubtful:
-		// Each log without a node id may belong to one of the identified nodes, so only a lower bound is known.
-		return "at least " + trace.Counted(max(unidentified, len(names)-unidentified), "node")
-	case len(parts) > 0:
-		return strings.Join(parts, " and ")
-	case len(list) <= shortList:
+	case masters > 0 && servers > 0 && masters+servers == len(names):
+		return trace.Counted(masters, "master") + " and " + trace.Counted(servers, "tablet server")
+	case len(list) <= shortList || len(names) == 1:
 		return list
 	}
 	return trace.Counted(len(names), "node")

@@ -21,15 +21,15 @@ import (
 	"tabletop/replay/report"
 )
 
-// Report prints the full report of an import.
-func Report(w io.Writer, m *replay.Import, o replay.Options) {
-	r := m.Report
+// Report prints the full report of an import, without what the given brief has already said.
+func Report(w io.Writer, m *replay.Import, o replay.Options, brief string) {
+	r, said := m.Report, &printed{}
+	said.add(brief)
 	fromTrace := slices.ContainsFunc(r.Files, func(f report.File) bool { return f.Dialect == "trace" && f.Error == "" })
-	for _, line := range r.Summary {
-		escape.Fprintf(w, "%s\n", line)
-	}
-	writeTimelines(w, r)
-	writeEndStates(w, r)
+	writeSummary(w, r, said)
+	writeTimelines(w, r, said)
+	writeEndStates(w, r, said)
+	writeObservations(w, r, said)
 	writeWithheld(w, r)
 	escape.Fprintf(w, "\n%s\n", describeInput(r))
 	for _, limit := range r.Limits {
@@ -57,7 +57,7 @@ func Report(w io.Writer, m *replay.Import, o replay.Options) {
 			"findings that need them, such as late-line, peer-view or false-pause, are missing\n")
 	}
 	writeFindings(w, r)
-	writeFatalLines(w, r)
+	writeFatalLines(w, r, said)
 	writeWarnings(w, r)
 	writeHours(w, r)
 	if len(r.Operations) > 0 {
@@ -147,9 +147,10 @@ func writeFindings(w io.Writer, r report.Report) {
 // figure matches a number with its optional unit, but not the digits in a name such as m1.
 var figure = regexp.MustCompile(` \d+(?:\.\d+)?(?: [µm]?s| min)?[ ,:)]`)
 
-// repeatKey returns a key that is equal for findings that differ only in their numbers.
+// repeatKey returns a key that is equal for findings that differ only in their numbers and their tablet.
 func repeatKey(f report.Finding) string {
-	return fmt.Sprint(f.Kind, f.Cluster, f.Group, f.Routine, figure.ReplaceAllString(f.Text+" ", " "))
+	text := strings.ReplaceAll(f.Text, shortGroup(f.Group), "")
+	return fmt.Sprint(f.Kind, f.Cluster, check.OfGroup(f.Group) == "", f.Routine, figure.ReplaceAllString(text+" ", " "))
 }
 
 // writeWarnings lists the most frequent warnings that no finding explains.

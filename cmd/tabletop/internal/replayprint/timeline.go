@@ -8,29 +8,64 @@ import (
 	"strings"
 
 	"tabletop/cmd/tabletop/internal/escape"
+	"tabletop/engine/trace"
 	"tabletop/replay/report"
 )
 
 // writeTimelines prints the steps of the main incident of each of the first few clusters. Each step is followed by the
 // log line that proves it.
-func writeTimelines(w io.Writer, r report.Report) {
+func writeTimelines(w io.Writer, r report.Report, said *printed) {
 	const mostClusters = 3
-	cite, printed := r.Citer(), 0
+	cite, clusters := r.Citer(), 0
 	for _, n := range r.Incidents {
-		if !n.Main || printed == mostClusters {
+		if !n.Main || clusters == mostClusters {
 			continue
 		}
-		printed++
+		clusters++
 		heading := "Timeline of the main incident"
 		if r.Clusters > 1 {
 			heading += fmt.Sprintf(" of cluster %d", n.Cluster)
 		}
 		escape.Fprintf(w, "\n%s\n", heading)
-		for _, s := range n.Timeline() {
+		steps := slices.DeleteFunc(n.Timeline(), func(s report.Step) bool { return said.has(s.Text) })
+		for _, s := range steps {
 			escape.Fprintf(w, "  %s  %s\n", clockTime(s.At), s.Text)
-			writeQuote(w, cite, s.Quote)
+			if s.Quote != nil && !said.has(s.Quote.Text) {
+				writeQuote(w, cite, s.Quote)
+				said.add(s.Quote.Text)
+			}
+		}
+		if above := len(n.Timeline()) - len(steps); above > 0 {
+			escape.Fprintf(w, "  The brief above has %s of this incident.\n", trace.Counted(above, "other step"))
 		}
 	}
+}
+
+func writeSummary(w io.Writer, r report.Report, said *printed) {
+	heading := "\nSummary\n"
+	for _, line := range r.Summary {
+		if r.Clusters == 1 { // The same sentence about another cluster is news.
+			line = said.news(line)
+		}
+		if line != "" {
+			escape.Fprintf(w, heading+"%s\n", line)
+			heading = ""
+		}
+	}
+}
+
+// writeObservations lists the observations for which the brief had no room. Those without words of ours are among the
+// warnings.
+func writeObservations(w io.Writer, r report.Report, said *printed) {
+	heading, cite, shown := "\nWhat else the nodes logged\n", r.Citer(), newQuota[lineKind](3*mostAlike)
+	for _, o := range r.Observations {
+		isNews := o.Text != "" && !o.Routine && !(said.has(o.Label) && said.has(o.Quote))
+		if isNews && shown.allows(lineKind{noun: "observation"}) {
+			escape.Fprintf(w, heading+"  %s  %s (%s)\n", clockTime(o.From), o.Label, cite.Lines(o.Refs[:min(1, len(o.Refs))]))
+			heading = ""
+		}
+	}
+	writeOmitted(w, shown)
 }
 
 func writeQuote(w io.Writer, cite report.Citer, q *report.Quote) {
@@ -60,12 +95,12 @@ func writeWithheld(w io.Writer, r report.Report) {
 }
 
 // writeEndStates prints each cluster's state at the end of its logs, unless the summary already contains that sentence.
-func writeEndStates(w io.Writer, r report.Report) {
+func writeEndStates(w io.Writer, r report.Report, said *printed) {
 	for _, end := range r.AtEnd {
 		inSummary := slices.ContainsFunc(r.Summary, func(line string) bool { return strings.Contains(line, end.Text) })
 		hasServers := slices.ContainsFunc(r.Nodes, func(n report.Node) bool { return n.Cluster == end.Cluster })
 		switch {
-		case inSummary || !hasServers:
+		case inSummary || !hasServers || r.Clusters == 1 && said.news(end.Text) == "":
 		case r.Clusters > 1:
 			escape.Fprintf(w, "\nCluster %d: %s\n", end.Cluster, end.Text)
 		default:
@@ -76,12 +111,10 @@ func writeEndStates(w io.Writer, r report.Report) {
 
 // writeFatalLines quotes every fatal log line, and the errors that came last before a process or its log ended. The
 // short report above may have quoted only some of them.
-func writeFatalLines(w io.Writer, r report.Report) {
+func writeFatalLines(w io.Writer, r report.Report, said *printed) {
 	cite := r.Citer()
-	for i, l := range r.GraveLines {
-		if !l.Level.AtEnd() || l.Text == "" {
-			continue
-		}
+	isLeftOut := func(l report.GraveLine) bool { return !l.Level.AtEnd() || said.has(l.Text) }
+	for i, l := range slices.DeleteFunc(slices.Clone(r.GraveLines), isLeftOut) {
 		if i == 0 {
 			escape.Fprintf(w, "\nFatal lines and last errors\n")
 		}

@@ -31,6 +31,7 @@ func raftAnnotations(n *viewmodel.Node) []annotation.Annotation {
 	if n.Stale() {
 		all = append(all, annotation.Plain(draw.SansSemi, draw.AlarmGlyph, "stale"))
 	}
+	all = append(all, waitingRequests(n)...)
 	// Put the label of a sync in progress before the role, because it explains why the node is silent.
 	if n.Disk.Syncing {
 		all = append(all, diskAnnotation(n)...)
@@ -43,6 +44,28 @@ func raftAnnotations(n *viewmodel.Node) []annotation.Annotation {
 		all = append(all, muted(strconv.Itoa(len(n.Unread))+" unread"))
 	}
 	return all
+}
+
+// waitingRequests returns a chip for the requests that a node holds, with the time for which the oldest has waited.
+func waitingRequests(n *viewmodel.Node) []annotation.Annotation {
+	var oldest trace.WaitingRequest
+	counts := map[string]int{}
+	for _, r := range n.Frame.Focus.Waiting {
+		if n.Frame.Trace().Lookup(r.Node) != n.ID {
+			continue
+		}
+		counts[r.Name]++
+		if r.Waited >= oldest.Waited {
+			oldest = r
+		}
+	}
+	if len(counts) == 0 {
+		return nil
+	}
+	what := strconv.Itoa(counts[oldest.Name]) + " × " + oldest.Name
+	chip := strong(what + " waiting, " + paint.Elapsed(oldest.Waited))
+	chip.Chip, chip.Alarm, chip.Shorter = true, true, []string{what + " waiting", what}
+	return []annotation.Annotation{chip}
 }
 
 // processAnnotation says that a node is not started, or how long it has been paused, down or cut off. It returns nil

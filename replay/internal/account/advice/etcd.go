@@ -106,6 +106,22 @@ const restoreEarlierData = " If writes are missing, you can restore a stopped me
 	"that had not reached that file." + restoringKubernetes
 
 var etcdPlans = map[claim.Kind]*plan{
+	claim.NeedsMemberPort: {
+		look: "Run `ss -ltnp` on that host to see which process listens on the port in the error.",
+		remedies: always(page{address: "https://etcd.io/docs/v3.5/op-guide/configuration/"},
+			"It may be an earlier etcd, which still serves. Delete nothing."),
+	},
+	claim.LinkFailed: {
+		look: "Run `etcdctl endpoint status --endpoints=ENDPOINTS` to see whether all members follow one leader.",
+		remedies: always(page{address: "https://etcd.io/docs/v3.5/op-guide/failures/#network-partition"},
+			"It does not test the paths between members, so also check the firewall rules and routes between {nodes}. "+
+				"Stop no member meanwhile."),
+	},
+	claim.Crashed: {
+		look: "Run `dmesg -T` on the host of each member that ended, and look for the OOM killer.",
+		remedies: always(page{address: "https://etcd.io/docs/v3.5/op-guide/failures/"},
+			"Also read its standard error and its service's journal. Delete nothing."),
+	},
 	claim.NoSpace:            afterNoSpace,
 	claim.NoSpaceEndUnlogged: afterNoSpace,
 	claim.Corrupt:            afterCorruption,

@@ -156,6 +156,11 @@ var kuduPlans = map[claim.Kind]*plan{
 				"the server's flags. Keep a copy of them all."),
 	},
 
+	claim.TabletsRecovered: {
+		look: "Run `kudu cluster ksck MASTERS` to see whether every server and tablet is healthy now.",
+		remedies: always(ksck, "For each server that crashed or was killed, read its standard error, and look for the "+
+			"OOM killer in `dmesg -T` on its host. Delete nothing."),
+	},
 	claim.CutOff: {
 		look: "Run `kudu cluster ksck MASTERS` to see whether every server and tablet is healthy now.",
 		remedies: []remedy{{

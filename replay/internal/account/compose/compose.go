@@ -8,7 +8,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/account/loglines"
-	"tabletop/replay/internal/account/quote"
+	"tabletop/replay/internal/account/observe"
 	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/account/words"
 	"tabletop/replay/internal/corrected"
@@ -37,9 +37,9 @@ type Composer struct {
 	// LogLines is nil if the input was a trace, which has no log lines to quote.
 	LogLines *loglines.Reader
 
-	calls          []incidents.Call
-	states         []states.Cluster
-	namesByCluster map[int]quote.Names
+	calls        []incidents.Call
+	states       []states.Cluster
+	observations map[*observe.Observation]report.Observation // These are the observations that were quoted.
 }
 
 // AddLists adds the lists of pauses, restarts, leaders, tables, warnings and client operations to a report.

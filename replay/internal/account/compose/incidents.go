@@ -6,13 +6,11 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/account/incidents"
-	"tabletop/replay/internal/account/quote"
 	"tabletop/replay/internal/account/summary"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
-	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
@@ -24,12 +22,11 @@ type Options struct {
 	Stops        bool   // Stops asks for the moments at which the page pauses when it plays an incident.
 }
 
-// quotedIncidents is how many of the worst incidents get quotes and unusual lines. Both need the files to be read again.
+// quotedIncidents is how many of the worst incidents get quotations, which need the files to be read again.
 const quotedIncidents = 100
 
 // Conclude adds the incidents and their advice to a report, and returns the lines of the summary.
 func (m *Composer) Conclude(r *report.Report, o Options) []report.Headline {
-	m.namesByCluster = map[int]quote.Names{}
 	window := m.window(o)
 	in := incidents.Input{
 		Nodes:          slices.Concat(m.Roster.Nodes, m.Causes.Outsiders),
@@ -47,29 +44,27 @@ func (m *Composer) Conclude(r *report.Report, o Options) []report.Headline {
 		return n.To < window.From || n.From > window.To
 	})
 	worst := slices.SortedStableFunc(slices.Values(all), incidents.ByHarm)
-	hasMain := map[int]bool{}
+	hasMain, observed := map[int]bool{}, m.observe(all, window)
 	for _, n := range worst {
+		n.Observe(observed)
 		n.Verify(m.Checker)
 		n.Main = !hasMain[n.Cluster]
 		hasMain[n.Cluster] = true
 	}
 	if m.LogLines != nil {
-		m.LogLines.AddUnusual(worst[:min(len(worst), quotedIncidents)])
+		quoted := slices.Concat(worst[:min(len(worst), quotedIncidents)], all[:min(len(all), firstWithStops)])
+		m.addObservations(r, observed, quoted)
 	}
 	m.addIncidents(r, worst, m.newStopWriter(in, ofAllTime, o))
 	sum := &summary.Input{
 		Input:        in,
 		Window:       window,
 		Incidents:    all,
-		Warnings:     m.Unexplained,
+		Observations: observed,
 		Incomplete:   m.Incomplete,
 		Clusters:     r.Clusters,
 		Linearizable: r.Linearizable,
-		Lines:        r.Lines,
 		Repeats:      m.Words.Rounding().Repeats,
-	}
-	if m.LogLines != nil {
-		m.addGraveLines(r, sum)
 	}
 	// The advice is chosen last, because a fatal line can put the cluster's final state in doubt.
 	for i, entry := range r.Incidents {
@@ -151,10 +146,10 @@ func (m *Composer) incidentReport(n *incidents.Incident) report.Incident {
 			entry.ForcedAfterUS = trace.Time(says.From().Sub(n.From))
 		}
 	}
-	for _, l := range n.Unusual {
-		refs := m.citeFirst([]logfile.Ref{l.Ref})
-		entry.Unusual = append(entry.Unusual, report.Unusual{Node: m.Node(l.Node).ID, At: Stamp(l.At), Text: l.Text, Refs: refs})
+	if n.Logged != nil {
+		entry.Logged = entry.Title
 	}
+	m.addObserved(&entry, n)
 	return entry
 }
 

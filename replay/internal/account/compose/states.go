@@ -38,6 +38,7 @@ func (m *Composer) endReport(cluster int) report.EndState {
 	end := &m.states[cluster].End
 	entry := report.EndState{
 		Cluster:    cluster,
+		Unknown:    end.Unknown(),
 		Leaderless: end.Leaderless,
 		Down:       m.IDs(end.Down),
 		Text:       m.Words.Sentence(end.Says),

@@ -5,13 +5,8 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/replay/internal/account/quote"
 	"tabletop/replay/internal/account/turning"
-	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/infer/claim"
-	"tabletop/replay/internal/read/logfile"
-	"tabletop/replay/internal/read/severity"
-	"tabletop/replay/internal/read/wording"
 	"tabletop/replay/report"
 )
 
@@ -25,7 +20,6 @@ var stepSubjects = map[query.Diagram]report.StepSubject{
 // steps describes the key moments of an incident: first the cause, then the effects on the cluster, and then the effects
 // on clients. It quotes log lines only on request, because that means reading the files again.
 func (m *Composer) steps(n *report.Incident, points []turning.Point, quoted bool) (all []report.Step) {
-	key := turning.Key(points)
 	for i, p := range points {
 		if p.Phase == trace.PhaseBefore { // This point only shows the cluster before the incident.
 			continue
@@ -37,7 +31,7 @@ func (m *Composer) steps(n *report.Incident, points []turning.Point, quoted bool
 			Nodes: m.IDs(p.Says.Nodes),
 			Refs:  m.citeFirst(p.Says.Lines),
 			Stop:  i + 1,
-			Key:   slices.Contains(key, i),
+			Key:   p.Phase != trace.PhaseEnd && !turning.Minor(points, i),
 			About: stepSubjects[p.Diagram],
 		}
 		if quoted && p.Quotable {
@@ -45,7 +39,7 @@ func (m *Composer) steps(n *report.Incident, points []turning.Point, quoted bool
 		}
 		if step.Quote != nil {
 			step.Text = m.Words.Rounding().Caption(p.Says, true)
-			step.Excerpt = m.excerpt(p.Says.Lines[0], n.Cluster)
+			step.Excerpt = step.Quote.Text
 		}
 		all = append(all, step)
 	}
@@ -67,30 +61,4 @@ func kindOfStep(p turning.Point) report.StepKind {
 		return report.StepCause
 	}
 	return report.StepCluster
-}
-
-// excerpt shortens a log line to its key phrases. Much more of an error message is kept, because the
-// reason for the failure could be anywhere in its text.
-func (m *Composer) excerpt(line logfile.Ref, cluster int) (text string) {
-	log := m.Roster.Logs[line.Log]
-	record := log.Record(int(line.Line))
-	var phrases []trace.Phrase
-	if log.Dialect == nil {
-		phrases = quote.Operation(record)
-	} else {
-		if m.namesByCluster[cluster] == nil {
-			m.namesByCluster[cluster] = quote.NamesOf(m.Roster.Nodes, cluster)
-		}
-		_, message := logfile.Words(record)
-		level := severity.Of([]byte(record))
-		warnsWithReason := level == severity.Warning && wording.Failure(message) && !wording.Symptom(message)
-		if level >= severity.Error || warnsWithReason {
-			return format.ClipError(m.namesByCluster[cluster].In(message))
-		}
-		phrases = quote.Excerpt(m.namesByCluster[cluster].In(message))
-	}
-	for _, phrase := range phrases {
-		text += phrase.Text
-	}
-	return text
 }

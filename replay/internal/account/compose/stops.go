@@ -9,7 +9,9 @@ import (
 	"tabletop/replay/internal/account/loglines"
 	"tabletop/replay/internal/account/turning"
 	"tabletop/replay/internal/account/words"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
 )
 
@@ -64,7 +66,10 @@ func (s *stopWriter) stops(n *incidents.Incident, points []turning.Point, amongW
 	for i, p := range points {
 		stop := report.Stop{At: Stamp(p.At), Ahead: s.ahead(p.Place, n.Cluster), Note: s.words.Note(p.Says)}
 		stop.Phase, stop.Diagram, stop.Minor = p.Phase, string(p.Diagram), turning.Minor(points, i)
-		stop.Lines = s.lines(p, n.Cluster)
+		stop.Lines = s.lines(p)
+		if p.Phase != trace.PhaseEnd && p.Phase != trace.PhaseBefore {
+			stop.Waiting = s.waiting(n, p.At)
+		}
 		stop.Caption = s.words.Caption(p.Says, len(stop.Lines) > 0)
 		for _, about := range p.Subjects {
 			stop.Subjects = append(stop.Subjects, trace.StopSubject{Node: s.id(about.Node), Peer: s.id(about.Peer)})
@@ -73,6 +78,19 @@ func (s *stopWriter) stops(n *incidents.Incident, points []turning.Point, amongW
 			stop.Subjects[0].Words = s.words.Label(*cmp.Or(p.Marked, &p.Says))
 		}
 		all = append(all, stop)
+	}
+	return all
+}
+
+// waiting returns the slow requests of an incident that had begun at the given time, and had not ended before it.
+func (s *stopWriter) waiting(n *incidents.Incident, at corrected.Time) (all []trace.WaitingRequest) {
+	for _, o := range n.Observed {
+		for _, f := range o.Requests {
+			// Requests that wait for the same thing are logged within milliseconds of each other.
+			if f.Began() < at && at <= f.At+threshold.ReorderWindow {
+				all = append(all, trace.WaitingRequest{Node: s.id(f.Node), Name: o.RequestName(), Waited: trace.Time(at.Sub(f.Began()))})
+			}
+		}
 	}
 	return all
 }
@@ -101,7 +119,7 @@ func (s *stopWriter) ahead(p turning.Place, cluster int) (count int) {
 // lines returns the log lines to show at a turning point. For a node that fell silent, it prefers the node's last line
 // before the silence and its first line afterwards. If there is no such pair, it adds up to two lines that the point
 // cites, unless the point is marked as Unproven.
-func (s *stopWriter) lines(p turning.Point, cluster int) (all []trace.LogLine) {
+func (s *stopWriter) lines(p turning.Point) (all []trace.LogLine) {
 	if p.Silence != nil {
 		all = s.reader.AroundSilence(p.Silence.Node, p.Silence.At)
 	}
@@ -112,5 +130,5 @@ func (s *stopWriter) lines(p turning.Point, cluster int) (all []trace.LogLine) {
 	if p.Second != nil {
 		refs = append(refs, *p.Second)
 	}
-	return s.reader.Append(all, cluster, refs...)
+	return s.reader.Append(all, refs...)
 }

@@ -116,8 +116,11 @@ func (c *cluster) votersLeft(n *Incident) (at corrected.Time, lost claim.Nodes, 
 // tabletsLost counts the tablets that lost their majority when a second server failed while the first was still absent.
 // It returns a time just after the second failure, the second server, and a claim with the number of tablets.
 func tabletsLost(n *Incident) (at corrected.Time, lost claim.Nodes, result claim.Claim) {
-	tablets := map[*query.TabletHistory]bool{}
+	tablets, unreplicated := map[*query.TabletHistory]bool{}, map[*query.TabletHistory]bool{}
 	for _, s := range n.unhealthyIntervals {
+		if s.Health == query.Unavailable && len(s.Last().Replicas) == 1 {
+			unreplicated[s.Tablet] = true
+		}
 		if s.Health != query.Unavailable || len(s.Lost) < 2 || len(s.Last().Replicas) == 1 {
 			continue
 		}
@@ -129,7 +132,8 @@ func tabletsLost(n *Incident) (at corrected.Time, lost claim.Nodes, result claim
 		}
 	}
 	if len(tablets) > 0 && len(n.Faults) > 1 {
-		result = claim.New(claim.MajoritiesLost).With("count", claim.Count{N: len(tablets), Bound: n.Harm.Bound()})
+		result = claim.New(claim.MajoritiesLost).With("count", claim.Count{N: len(tablets), Bound: n.Harm.Bound()}).
+			With("unreplicated", claim.Counted(len(unreplicated)))
 	}
 	return at, lost, result
 }

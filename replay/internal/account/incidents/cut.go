@@ -13,6 +13,7 @@ import (
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
+	"tabletop/replay/text"
 )
 
 // incidentSeparation is the quiet time, in microseconds, after which an unexplained effect or a repeated error starts a
@@ -125,7 +126,7 @@ func Weight(kind string) int {
 
 // sameError reports whether two logged errors belong to the same problem. They must be close in time, and related in one
 // of these ways:
-//   - The same node exited twice for the same reason.
+//   - The same node exited twice for the same reason, or two nodes failed to start for the same reason.
 //   - A node exited while it had the other error, or logged the other error after its exit.
 //   - Neither error is an exit, and both are of the same kind.
 func sameError(earlier, later *cause.Fault) bool {
@@ -135,6 +136,9 @@ func sameError(earlier, later *cause.Fault) bool {
 	}
 	switch {
 	case isExit(earlier) && isExit(later):
+		if earlier.Kind == claim.FailedToStart && later.Kind == earlier.Kind && earlier.Nodes[0] != later.Nodes[0] {
+			return text.Likeness(earlier.Reason) == text.Likeness(later.Reason)
+		}
 		return earlier.Nodes[0] == later.Nodes[0] && earlier.Reason == later.Reason
 	case isExit(later) && !earlier.Span().Open && earlier.To() < later.From():
 		// The error had ended before the exit, so it does not explain the exit.
@@ -181,7 +185,10 @@ func (c *cluster) lostTogether(gap *leadership.Gap) (all []*cause.Fault) {
 		neverEnded := s.To == timeline.Forever && s.From <= gap.To()
 		// The last line about a fault may precede the gap, if the gap's own lines show that its node still did not answer.
 		stillSilent := s.fault.Span().Open && s.From <= gap.From()+startSlack && s.fault.Shares(silentIn(gap))
-		heldThen := overlapsEnough || neverEnded || stillSilent
+		// A leader that steps down reports on the election timeout that has just passed.
+		resigned := slices.ContainsFunc(gap.Why, func(why claim.Claim) bool { return why.Kind == claim.Resigned })
+		justEnded := resigned && s.From < gap.From() && gap.From().Sub(s.To) < threshold.TooLate
+		heldThen := overlapsEnough || neverEnded || stillSilent || justEnded
 		stillVotes := s.fault.Kind == claim.NoSpace || s.fault.Kind == claim.NoSpaceEndUnlogged
 		if heldThen && !stillVotes && s.fault.Shares(gap.Voters) && !slices.Contains(all, s.fault) {
 			all = append(all, s.fault)

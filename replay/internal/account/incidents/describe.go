@@ -29,7 +29,6 @@ func (c *cluster) describe(n *Incident) {
 		n.SoftState = claim.New(claim.SoftState).With("parts", parts).
 			During(parts[0].From(), parts[0].From()).By(parts[0].Lines...)
 	}
-	n.TabletEvents = c.tabletEvents(n)
 	n.MasterEvents = nonZero(c.blockedTableChange(n), c.forced(n), c.withoutServers(n))
 
 	harms, faults := c.harms(n), c.chainOf(n)
@@ -41,6 +40,7 @@ func (c *cluster) describe(n *Incident) {
 	n.Because, n.Error, n.ErrorLines = c.because(n, faults), faults.rawError, faults.errorLines
 	n.Course = append(c.leadership(n, harms), nonZero(c.noneFailed(n))...)
 	n.TwoLeaders = c.twoLeaders(n)
+	n.diagnosed = c.isDiagnosed(n, harms)
 	n.Title = title(n, harms, faults)
 	n.Headline = c.headline(n, harms, faults)
 }
@@ -51,7 +51,7 @@ func (c *cluster) standInForCause(n *Incident) {
 	for _, i := range n.Findings {
 		f := &c.Findings[i]
 		coveredByTabletHarm := n.Harm != nil && OfOneTablet(f)
-		if n.Wrong > 0 || !Alarming(f) || coveredByTabletHarm || repeatsGap(n, f) {
+		if n.Wrong > 0 || !Alarming(f) || coveredByTabletHarm || repeatsGap(n, f) || !c.carriesTwoLeaders(f) {
 			continue
 		}
 		if n.Told < 0 || Weight(f.Kind) < Weight(c.Findings[n.Told].Kind) {
@@ -191,7 +191,7 @@ func (c *cluster) remainedLeader(n *Incident) (all claim.Claims) {
 func (c *cluster) twoLeaders(n *Incident) claim.Claim {
 	for _, i := range n.Findings {
 		f := &c.Findings[i]
-		if f.Kind != check.DualLeader || OfOneTablet(f) || !Matters(f) || len(f.Claim.Nodes) != 2 {
+		if f.Kind != check.DualLeader || OfOneTablet(f) || !Matters(f) || len(f.Claim.Nodes) != 2 || !c.carriesTwoLeaders(f) {
 			continue
 		}
 		at := f.Claim.From() + startSlack

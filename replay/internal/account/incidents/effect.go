@@ -221,7 +221,7 @@ func callEffect(call Call) effect {
 // count: that can take days, and would seem to explain everything that happens meanwhile.
 func Planned(f *analyze.Finding) bool {
 	switch f.Claim.Kind {
-	case claim.Added, claim.AddedAsLearner, claim.Promoted, claim.TakenOut:
+	case claim.Added, claim.AddedAsLearner, claim.Promoted, claim.GivenVote, claim.TakenOut:
 		return true
 	}
 	return f.Kind == check.Handover || f.Kind == check.Maintenance

@@ -23,12 +23,14 @@ func (c *cluster) headline(n *Incident, harms claim.Claims, k chain) claim.Claim
 	return says
 }
 
-// title names an incident by its worst harm and its cause. It omits the time, which lists show separately.
+// title names an incident by its worst harm and its cause. Lists show when the incident began, so it has a time only
+// if the harm began much later.
 func title(n *Incident, harms claim.Claims, k chain) claim.Claim {
 	if len(harms) == 0 {
 		return claim.New(claim.Dated).With("what", firstFew(k.faults))
 	}
-	return n.harmBecause(harms[:1], shortenAndMerge(k.beforeHarm()), k)
+	beginsLater := harms[0].From() > n.From+tail && !wordingHasTime(harms[0]) && harms[0].Kind != claim.TabletsSuffered
+	return n.harmBecause(harms[:1], shortenAndMerge(k.beforeHarm()), k).With("when", claim.If(beginsLater, harms[0].Span().From))
 }
 
 // BeyondHeadline returns the details of an incident that its headline leaves out, so that a summary can add them. The
@@ -61,6 +63,9 @@ func (n *Incident) headlineOfHarm(harms claim.Claims, k chain) claim.Claim {
 		if begins.At < n.From-2*threshold.TooLate { // Requests may have been mildly slow before the incident.
 			begins = claim.At(n.From)
 		}
+		if worst.Kind == claim.TabletsSuffered {
+			begins = n.timeOfPeak(worst, begins)
+		}
 		when = begins
 	}
 	harms, faults, course := harms[:min(len(harms), 2)], k.beforeHarm(), n.Course
@@ -80,6 +85,17 @@ func (n *Incident) headlineOfHarm(harms claim.Claims, k chain) claim.Claim {
 	return n.harmBecause(harms, faults, k).With("when", when).With("course", shortened(course))
 }
 
+// timeOfPeak returns the time for a sentence that counts all affected tablets. The first may have suffered much earlier.
+func (n *Incident) timeOfPeak(suffered claim.Claim, begins claim.Moment) claim.Moment {
+	if i := slices.IndexFunc(n.Faults, inWholeStop); i >= 0 {
+		return claim.Moment{At: n.Faults[i].Whole.From, Bound: claim.Lower}
+	}
+	if suffered.ShownAt.Sub(begins.At) > threshold.CauseEstimate {
+		return claim.Moment{At: suffered.ShownAt, Bound: claim.Upper}
+	}
+	return begins
+}
+
 // harmBecause joins some harms to their faults. Of more than two faults it names the first and the last, which is the
 // one that did the harm, and counts the others.
 func (n *Incident) harmBecause(harms, faults claim.Claims, k chain) claim.Claim {
@@ -89,7 +105,7 @@ func (n *Incident) harmBecause(harms, faults claim.Claims, k chain) claim.Claim 
 		says = says.With("more", claim.New(claim.MoreFaults).With("count", claim.Counted(others)))
 	}
 	return says.With("faults", faults).
-		With("explained", claim.Flag(n.Cause.Kind != claim.Unrecognised && !k.leavesMajority)).
+		With("explained", claim.Flag(n.diagnosed && !k.leavesMajority)).
 		With("leavesMajority", claim.Flag(k.leavesMajority))
 }
 

@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/engine/trace/query"
+	"tabletop/replay/internal/account/observe"
 	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/analyze"
@@ -13,7 +15,6 @@ import (
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/infer/leadership"
 	"tabletop/replay/internal/infer/tables"
-	"tabletop/replay/internal/infer/unusual"
 	"tabletop/replay/internal/infer/verify"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
@@ -37,7 +38,12 @@ type Incident struct {
 	Headline claim.Claim
 	Title    claim.Claim // Title names the incident in a list.
 	Missing  claim.Claim // Missing names the absent logs that could reveal an unknown cause, if any.
-	Unusual  []unusual.Line
+
+	// Observed has the few observations that best show the incident. Logged is the gravest of them, and is set only if
+	// the logs carry no diagnosis.
+	Observed  []*observe.Observation
+	Logged    *observe.Observation
+	diagnosed bool
 
 	// Damage says who could not be served, and is zero if no harm is known. Because gives the reason. The headline is a
 	// short form of both.
@@ -54,8 +60,8 @@ type Incident struct {
 	// Outages are the intervals in which writes were refused or a member served no requests. Other outages are in Gaps,
 	// Harm and Failed.
 	Outages []states.Outage
-	// TabletEvents and MasterEvents are what happened to Kudu's tables and to its catalog.
-	TabletEvents, MasterEvents claim.Claims
+	// MasterEvents are what happened to Kudu's catalog.
+	MasterEvents claim.Claims
 
 	Harm *tables.Harm // Harm is the damage to Kudu's tablets, or nil if no tablet was affected.
 	// Recovery says how the affected tablets recovered. SoftState says how Kudu's masters rebuilt their in-memory
@@ -199,8 +205,8 @@ func (n *Incident) Verify(k *verify.Checker) {
 
 // Advice returns the situation on which to advise the operator after an incident, given how its cluster's logs end. If
 // neither the incident nor the end leaves a problem, a fault of Kudu's network is still worth looking into. So is a
-// server that did not answer for a while, since it may have been cut off. So are a slow disk of etcd, and writes
-// that Cassandra dropped.
+// server that did not answer for a while, since it may have been cut off. So are a slow disk, a failing link and
+// crashes that cost a majority, and writes that Cassandra dropped.
 func (n *Incident) Advice(end *states.End, nodes []roster.Node) claim.Situation {
 	situation := end.Assess(n.Situation())
 	if situation.Advice != 0 || end.Situation().Advice != 0 {
@@ -208,6 +214,9 @@ func (n *Incident) Advice(end *states.End, nodes []roster.Node) claim.Situation 
 	}
 	crashed := slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return f.Kind == claim.Crashed })
 	for _, f := range n.Faults {
+		if f.Kind == claim.StoppedAnswering && f.Span().Open {
+			return end.Assess(claim.Situation{Advice: claim.Advice(claim.EndUnreached), Nodes: f.Nodes})
+		}
 		mayBeOfNetwork := f.IsOfNetwork() || f.Kind == claim.StoppedAnswering
 		if mayBeOfNetwork && nodes[f.Nodes[0]].OfKudu() {
 			shown := claim.AlsoCrashed.If(crashed)
@@ -215,9 +224,14 @@ func (n *Incident) Advice(end *states.End, nodes []roster.Node) claim.Situation 
 		}
 	}
 	for _, f := range n.Faults {
-		if f.Kind == claim.SlowDisk && nodes[f.Nodes[0]].Profile.PeerStreams {
-			return end.Assess(claim.Situation{Advice: claim.Advice(claim.SlowDisk), Nodes: f.Nodes})
+		linkStillFails := f.Kind == claim.LinkFailed && f.Span().Open
+		crashCostMajority := f.Kind == claim.Crashed && n.quorum != nil
+		if (f.Kind == claim.SlowDisk || linkStillFails || crashCostMajority) && nodes[f.Nodes[0]].Profile.PeerStreams {
+			return end.Assess(claim.Situation{Advice: claim.Advice(f.Kind), Nodes: f.Nodes})
 		}
+	}
+	if crashed && n.Harm.Count(query.Unavailable) > 0 {
+		return end.Assess(claim.Situation{Advice: claim.Advice(claim.TabletsRecovered), Nodes: n.Suffered()})
 	}
 	dropped := Dropped(n.Drops)
 	if writes, _ := dropped.Value("writes").(claim.Count); writes.N > 0 {

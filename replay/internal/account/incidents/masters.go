@@ -35,9 +35,16 @@ func failedWhenEmpty(wiped, f *cause.Fault) bool {
 	return wiped.Wipe != nil && ended && f.Shares(wiped.Nodes) && f.From().Sub(wiped.Wipe.At) < threshold.StartupTime
 }
 
-// causeClaims returns the claims for an incident's faults. It merges the faults of a whole-cluster stop into one claim.
+// causeClaims returns the claims for an incident's faults. It merges the faults of a whole-cluster stop into one claim,
+// and so the starts that failed with the same error.
 func (c *cluster) causeClaims(n *Incident) claim.Claims {
 	first := slices.IndexFunc(n.Faults, inWholeStop)
+	otherFault := func(f *cause.Fault) bool {
+		return f.Kind != claim.FailedToStart || len(f.Spans) > 1 || text.Likeness(f.Reason) != text.Likeness(n.Cause.Reason)
+	}
+	if len(n.Faults) > 1 && !slices.ContainsFunc(n.Faults, otherFault) {
+		return claim.Claims{n.Cause.Of(n.Suffered()...).Over(n.Faults[len(n.Faults)-1].Span())}
+	}
 	if first < 0 {
 		return cause.Claims(n.Faults, c.ofKudu(n))
 	}

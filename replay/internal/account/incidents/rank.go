@@ -48,6 +48,7 @@ func (n *Incident) severity() []int64 {
 		n.leaderless(),
 		whether(n.weight() == needsOperator),
 		whether(n.weight() >= costLeader),
+		count(n.Harm.Count(query.UnderReplicated)),
 		whether(n.slowed),
 		count(int(n.weight())),
 		n.To.Sub(n.From),

@@ -33,7 +33,7 @@ func (r *Reader) OfEvent(id trace.EventID, cluster int) (lines []trace.LogLine) 
 		// A count of votes does not say who won. The node's next line does.
 		ref = r.nearestLine(id, 1, func(other *trace.Event) bool { return other.Node == e.Node })
 	}
-	return r.Append(lines, cluster, ref)
+	return r.Append(lines, ref)
 }
 
 func (r *Reader) isTally(ref logfile.Ref) bool {

@@ -10,7 +10,6 @@ import (
 	"unicode/utf8"
 
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/account/quote"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
@@ -34,10 +33,9 @@ type Input struct {
 // Reader reads the lines of one import, and caches what it has looked up.
 type Reader struct {
 	Input
-	logs           []*logfile.Log
-	namesByCluster map[int]quote.Names
-	pages          map[pageOfLog][]Line
-	clientsByLine  map[logfile.Ref]trace.NodeID // This maps a history's line to its client. It is built on first use.
+	logs          []*logfile.Log
+	pages         map[pageOfLog][]Line
+	clientsByLine map[logfile.Ref]trace.NodeID // This maps a history's line to its client. It is built on first use.
 }
 
 type pageOfLog struct{ log, page int }
@@ -45,10 +43,9 @@ type pageOfLog struct{ log, page int }
 // NewReader returns a reader with empty caches.
 func NewReader(in Input) *Reader {
 	return &Reader{
-		Input:          in,
-		logs:           in.Evidence.Roster.Logs,
-		namesByCluster: map[int]quote.Names{},
-		pages:          map[pageOfLog][]Line{},
+		Input: in,
+		logs:  in.Evidence.Roster.Logs,
+		pages: map[pageOfLog][]Line{},
 	}
 }
 

@@ -14,9 +14,8 @@ import (
 // longestQuoted is the number of bytes after which a quoted line is cut.
 const longestQuoted = 2 << 10
 
-// line prepares a log line for display. Its excerpt has the names of the cluster's nodes in place of their IDs.
-// It returns false if the line cannot be read again.
-func (r *Reader) line(ref logfile.Ref, cluster int) (trace.LogLine, bool) {
+// line prepares a log line for display. It returns false if the line cannot be read again.
+func (r *Reader) line(ref logfile.Ref) (trace.LogLine, bool) {
 	if ref.Log < 0 || r.logs[ref.Log].Trace {
 		return trace.LogLine{}, false
 	}
@@ -41,23 +40,16 @@ func (r *Reader) line(ref logfile.Ref, cluster int) (trace.LogLine, bool) {
 		line.Excerpt = quote.Operation(raw)
 		return line, true
 	}
-	if r.namesByCluster[cluster] == nil {
-		r.namesByCluster[cluster] = quote.NamesOf(r.Nodes, cluster)
-	}
-	var message string
-	line.Stamp, message = logfile.Words(record)
-	if strings.TrimSpace(message) == "" { // This happens if a JSON record is too long to be read whole.
-		message = line.Text
-	}
-	line.Excerpt = quote.Excerpt(r.namesByCluster[cluster].In(message))
+	stamp, message := log.Quote(int(ref.Line))
+	line.Stamp, line.Excerpt = stamp, quote.Excerpt(message)
 	return line, true
 }
 
 // Append reads the referenced log lines and adds them to a list, skipping duplicates. If the list has the two lines that
 // a node logged before and after a silence, the new lines go between those two.
-func (r *Reader) Append(lines []trace.LogLine, cluster int, refs ...logfile.Ref) []trace.LogLine {
+func (r *Reader) Append(lines []trace.LogLine, refs ...logfile.Ref) []trace.LogLine {
 	for _, ref := range refs {
-		line, ok := r.line(ref, cluster)
+		line, ok := r.line(ref)
 		same := func(l trace.LogLine) bool { return l.File == line.File && l.Line == line.Line }
 		if ok && !slices.ContainsFunc(lines, same) {
 			lines = append(lines, line)
@@ -123,7 +115,7 @@ func (r *Reader) AroundSilence(n roster.NodeIndex, moment corrected.Time) (all [
 		if !met {
 			continue
 		}
-		if line, ok := r.line(nearest.Ref, node.Cluster); ok {
+		if line, ok := r.line(nearest.Ref); ok {
 			line.Node, line.Writer, line.Side = node.ID, node.Name, side
 			all = append(all, line)
 		}

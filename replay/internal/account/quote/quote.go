@@ -1,5 +1,4 @@
-// Package quote shortens a log message for display. It replaces node ids and addresses by names, highlights the key
-// phrases, and omits text that is far from them.
+// Package quote shortens a log message for display. It highlights the key phrases, and omits text that is far from them.
 package quote
 
 import (
@@ -17,8 +16,7 @@ const Longest = 100
 
 const ellipsis = "…"
 
-// Excerpt shortens a message and splits it into plain and highlighted phrases. The caller should already have replaced
-// node ids by names.
+// Excerpt shortens a message and splits it into plain and highlighted phrases.
 func Excerpt(message string) []trace.Phrase {
 	message = strings.Join(strings.Fields(trace.Visible(longID.ReplaceAllString(message, "$1"+ellipsis))), " ")
 	marks := wording.Highlights(message)

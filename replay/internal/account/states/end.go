@@ -8,6 +8,7 @@ import (
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/coverage"
 	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/infer/support"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
@@ -29,6 +30,13 @@ type End struct {
 	cluster *cluster    // This is nil if none of the cluster's nodes has a log.
 	split   claim.Claim // split is set if etcd's members no longer share one history.
 	doubted bool
+	unknown bool // This is true if the logs show neither who leads nor who is down.
+}
+
+// Unknown reports whether the logs show nothing about the end.
+func (e *End) Unknown() bool {
+	remarks, _ := e.Says.Value("obstacles").(claim.Claims)
+	return e.unknown && len(remarks) == 0
 }
 
 // Doubt marks the end state as unknown. It is called when a log has a fatal line that no fault explains, since that
@@ -51,9 +59,15 @@ func (c *cluster) readEnd() {
 	end.Incomplete = slices.DeleteFunc(c.Evidence.NotWhole(c.Members, c.Extent), c.wasOnlyIdle)
 	state, absent := c.describeLeader(), c.describeAbsent()
 	var remarks claim.Claims
-	if len(state) > 0 && absent[0].Kind == claim.EndNoneDown {
-		remarks = absent // This may turn into several sentences on when each node was last seen.
-	} else {
+	// That no node is down takes all logs to show.
+	absent[0] = support.Judge{Record: c.Evidence}.Limit(absent[0])
+	switch {
+	case absent[0].Kind == claim.None && (len(state) == 0 || state[0].Kind == claim.EndLeaderUnknown):
+		state, end.unknown = claim.Claims{claim.New(claim.EndUnknown)}, true
+	case absent[0].Kind == claim.None:
+	case absent[0].Kind == claim.EndNoneDown && len(state) > 0:
+		remarks = absent
+	default:
 		state = append(state, absent...)
 	}
 	last := len(state) - 1
@@ -203,6 +217,9 @@ func (c *cluster) failingLinks() claim.Claims {
 func (c *cluster) noneLeads() bool {
 	gap, last, voters := c.openGap(), c.lastLeader(), c.finalVoters()
 	if !voters.lacksMajority() && slices.ContainsFunc(voters.all, c.mayLeadUnseen) {
+		return false
+	}
+	if slices.ContainsFunc(voters.all, c.foundPortTaken) {
 		return false
 	}
 	if gap != nil && gap.Kind == claim.NoLeader {

@@ -38,7 +38,7 @@ func (c *cluster) markLeaders() {
 	}
 
 	if last := c.lastLeader(); last != nil && c.stillLeads(last) {
-		since := claim.At(last.From)
+		since := c.startOfLeading(last.Node, claim.At(last.From))
 		c.add(last.Node, Interval{
 			Span: claim.Unended(since, c.end), State: report.StateLeading, Term: last.Term,
 			Lines: []logfile.Ref{last.First},
@@ -57,6 +57,16 @@ func (c *cluster) markLeaders() {
 	}
 }
 
+// startOfLeading returns when a node began to lead. If its timestamp has only whole seconds, and its predecessor stepped
+// down within that second, nothing shows that the two overlapped.
+func (c *cluster) startOfLeading(n roster.NodeIndex, logged claim.Moment) claim.Moment {
+	latest := logged.At.Add(c.Evidence.Resolutions[timeline.Instant{Node: n, At: logged.At}])
+	if before := c.group.Latest(logged.At - 1); before != nil && logged.At < before.To && before.To <= latest {
+		return claim.Moment{At: before.To, Bound: claim.About}
+	}
+	return logged
+}
+
 // markLeadership records the interval in which one node led. An idle leader logs nothing, so the node may have led for
 // longer than the logs prove. That extra time is recorded as a second, inferred interval, which ends no later than
 // nextElection.
@@ -64,6 +74,7 @@ func (c *cluster) markLeadership(l *claim.Claim, nextElection corrected.Time) {
 	n := l.Nodes[0]
 	term, _ := l.Value("term").(claim.Number)
 	led := Interval{Span: l.Span(), State: report.StateLeading, Term: uint64(term), Lines: l.Lines}
+	led.From = c.startOfLeading(n, led.From)
 	if heard, ok := l.Value("heard").(claim.Moment); ok {
 		led.To = heard
 	}
@@ -183,7 +194,10 @@ func (c *cluster) lastWorkOfLeader() *timeline.Fact {
 func (c *cluster) holdsToEnd(n roster.NodeIndex, stated corrected.Time) bool {
 	since := corrected.Span{From: max(stated, c.Evidence.Coverage(n).Lines.From), To: c.end}
 	logs := c.Evidence.Coverage(n)
-	wouldShow := c.Evidence.FullLog(n) && c.end <= logs.Reach.To && !logs.Omits(since)
+	// An idle master logs nothing for hours. Had it failed, the servers that send it heartbeats would have missed it.
+	idleMaster := c.ofKudu() && c.wasOnlyIdle(n) && c.Evidence.About(n).After(logs.Lines.To).Find(timeline.MissesPeer) == nil
+	reachesEnd := c.end <= logs.Reach.To || idleMaster
+	wouldShow := c.Evidence.FullLog(n) && reachesEnd && !logs.Omits(since)
 	return wouldShow || c.end.Sub(stated) < threshold.CauseEstimate
 }
 

@@ -10,6 +10,7 @@ import (
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/internal/read/wording"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
 )
@@ -84,7 +85,7 @@ func troubled(f *cause.Fault) claim.Nodes {
 func (c *cluster) markFaults() {
 	for i := range c.faults {
 		f := &c.faults[i]
-		known := Interval{State: stateIn(f), Inferred: f.Basis != claim.Stated, Lines: f.Lines}
+		known := Interval{State: stateIn(f), Inferred: f.Basis != claim.Stated || f.Kind == claim.LostContact, Lines: f.Lines}
 		nodes := f.Had()
 		if known.State == "" {
 			known.Trouble, nodes = f.Cause, troubled(f)
@@ -217,13 +218,20 @@ func (c *cluster) markProcesses() {
 // mayBeBackUnseen reports whether missing log lines could hide the restart of a node whose process ended.
 func (c *cluster) mayBeBackUnseen(n roster.NodeIndex, end *roster.ProcessEnd) bool {
 	since := corrected.Span{From: end.At, To: c.end}
-	if c.Evidence.Coverage(n).Omits(since) {
+	if c.foundPortTaken(n) || c.Evidence.Coverage(n).Omits(since) {
 		return true
 	}
 	if c.Evidence.AnyOmits(n, since) {
 		return c.Evidence.About(n).From(c.end-threshold.CauseEstimate).Find(timeline.MissesPeer) == nil
 	}
 	return c.Evidence.Filtered(n) && c.end.Sub(end.At) > threshold.ShutdownTime && !c.missedLately(n)
+}
+
+// foundPortTaken reports whether a node's last process ended because another held its port. That one may be serving,
+// and its lines are not in this log.
+func (c *cluster) foundPortTaken(n roster.NodeIndex) bool {
+	end := c.Evidence.Node(n).End
+	return end != nil && end.Died != nil && wording.PortTaken(end.Died.Words)
 }
 
 // missedLately reports whether peers still consider a node down, or failed to reach it shortly before the logs end.
@@ -276,7 +284,7 @@ func (c *cluster) removals() (all claim.Claims) {
 func (c *cluster) readmission(n roster.NodeIndex, removed corrected.Time) corrected.Time {
 	for i := range c.Findings {
 		says := &c.Findings[i].Claim
-		adds := says.Kind == claim.Added || says.Kind == claim.AddedAsLearner
+		adds := says.Kind == claim.Added || says.Kind == claim.AddedAsLearner || says.Kind == claim.GivenVote
 		if adds && says.Nodes[0] == n && says.To() > removed {
 			return max(removed, says.From())
 		}

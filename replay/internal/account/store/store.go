@@ -29,13 +29,14 @@ type stored struct {
 	Unlogged  []string          `json:"unlogged"`
 
 	// Traces of earlier releases lack the following fields.
-	Names      []string           `json:"names,omitempty"` // The stored sentences call the servers by these names.
-	Leaders    []report.Leader    `json:"leaders,omitempty"`
-	Withheld   []report.Withheld  `json:"withheld,omitempty"`
-	Stops      [][]report.Stop    `json:"stops,omitempty"` // There is one list for each incident.
-	AtEnd      []report.EndState  `json:"at_end,omitempty"`
-	States     []report.States    `json:"states,omitempty"`
-	GraveLines []report.GraveLine `json:"grave_lines,omitempty"` // Only the last errors of processes are stored.
+	Names        []string             `json:"names,omitempty"` // The stored sentences call the servers by these names.
+	Leaders      []report.Leader      `json:"leaders,omitempty"`
+	Withheld     []report.Withheld    `json:"withheld,omitempty"`
+	Stops        [][]report.Stop      `json:"stops,omitempty"` // There is one list for each incident.
+	AtEnd        []report.EndState    `json:"at_end,omitempty"`
+	States       []report.States      `json:"states,omitempty"`
+	GraveLines   []report.GraveLine   `json:"grave_lines,omitempty"` // Only the last errors of processes are stored.
+	Observations []report.Observation `json:"observations,omitempty"`
 	// LetteredHash is the hash that reports show. It is computed with the nodes named by letters instead of by their
 	// display names. It is stored only if it differs from TraceHash.
 	LetteredHash string `json:"lettered_hash,omitempty"`
@@ -80,6 +81,8 @@ func Save(t *trace.Trace, hash string, r *report.Report, extras Extras) {
 		Stops:     report.StopsOf(r.Incidents),
 		AtEnd:     r.AtEnd,
 		States:    r.States,
+
+		Observations: r.Observations,
 	}
 	if hash != r.TraceHash {
 		s.LetteredHash = r.TraceHash
@@ -139,7 +142,7 @@ func Load(t *trace.Trace, r *report.Report) (*Extras, error) {
 	s.withdrawAdvice()
 	r.Incidents, r.Findings = s.Incidents, []report.Finding{}
 	r.Withheld = append(r.Withheld, s.Withheld...)
-	r.GraveLines = s.GraveLines
+	r.GraveLines, r.Observations = s.GraveLines, append(r.Observations, s.Observations...)
 	r.TraceHash = cmp.Or(s.LetteredHash, r.TraceHash)
 	report.SetStops(r.Incidents, s.Stops)
 	if len(s.Names) == len(r.Nodes) {

@@ -5,12 +5,13 @@ import (
 	"slices"
 
 	"tabletop/replay/internal/account/incidents"
+	"tabletop/replay/internal/account/observe"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/election"
 	"tabletop/replay/internal/infer/evidence"
-	"tabletop/replay/internal/infer/warning"
 	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/severity"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/text"
@@ -42,19 +43,18 @@ func (c *cluster) lastLeader() (leader *election.Leadership) {
 }
 
 // quiet reports whether a cluster without incidents also has no lesser sign of trouble, such as a lost leader, an
-// unanswered operation or an unexplained error.
+// unanswered operation or an unknown warning.
 func (c *cluster) quiet() bool {
-	if len(c.members) == 0 || c.Evidence.End(c.members[0]) < c.Window.From {
+	if len(c.members) == 0 || len(c.Evidence.Logged(c.members[0])) == 0 || c.Evidence.End(c.members[0]) < c.Window.From {
 		return false
 	}
 	leader := c.lastLeader()
-	unclearLogs := c.Lines.Understood == 0 || len(c.warnings) > 0
+	warns := func(o *observe.Observation) bool { return o.Level >= severity.Warning && o.Gravity >= observe.Context }
 	switch {
-	case leader == nil && unclearLogs:
+	case leader == nil && slices.ContainsFunc(c.observed, warns):
 	case c.lostLeader(leader):
 	case c.Linearizable != nil && !*c.Linearizable:
 	case slices.ContainsFunc(c.calls, func(o incidents.Call) bool { return !o.Answered }):
-	case slices.ContainsFunc(c.warnings, func(w *warning.Group) bool { return w.Error }):
 	default:
 		return true
 	}
@@ -84,6 +84,10 @@ func (c *cluster) missingLogs() []Line {
 		return nil
 	}
 	lacking := c.Evidence.NotWhole(c.members, c.extent())
+	// A name in a log is no proof of another member, so ask for the rest of the given logs first.
+	if given := slices.DeleteFunc(slices.Clone(lacking), func(n roster.NodeIndex) bool { return !c.Nodes[n].HasLines }); len(given) > 0 {
+		lacking = given
+	}
 	if len(lacking) == 0 {
 		return nil
 	}
@@ -99,8 +103,12 @@ func (c *cluster) allWell() []Line {
 			With("count", claim.Counted(len(c.calls))).
 			With("verdict", c.verdict())
 	}
+	isError := func(o *observe.Observation) bool { return o.Cluster == c.number && o.Level >= severity.Error }
 	says := claim.New(claim.NoIncident).Of(c.members[0]).During(c.extent().From, c.extent().To).
 		With("clients", clients).
+		With("writers", claim.Nodes(c.Evidence.Logged(c.members[0]))).
+		With("startup", c.startup()).
+		With("routineErrors", claim.Flag(slices.ContainsFunc(c.Observations.All, isError))).
 		With("unknownClients", claim.Flag(len(c.calls) == 0)).
 		With("stopped", c.stoppedAtEnd()).
 		With("changesAtEnd", c.changesAtEnd())
@@ -108,7 +116,7 @@ func (c *cluster) allWell() []Line {
 	leader := c.lastLeader()
 	switch {
 	case leader == nil && len(c.members) == 1:
-		says = says.As(claim.Inconclusive).With("peersUnknown", claim.Flag(true))
+		says = says.As(claim.Inconclusive)
 	case leader == nil:
 	case len(c.calls) > 0:
 		says = ledThroughout(says.As(claim.Healthy), leader)
@@ -117,6 +125,22 @@ func (c *cluster) allWell() []Line {
 	}
 	return append([]Line{{Says: says}}, c.missingLogs()...)
 }
+
+// startup returns how long the only node with a log took from its first line until it accepted clients, or nil.
+func (c *cluster) startup() claim.Value {
+	writers := c.Evidence.Logged(c.members[0])
+	ready := slices.IndexFunc(c.observed, func(o *observe.Observation) bool { return o.Kind == claim.WroteReady })
+	if len(writers) != 1 || ready < 0 {
+		return nil
+	}
+	boot := c.Evidence.Stated(writers[0], boots).First()
+	if boot == nil || c.Evidence.Restarted(writers[0], boot.At+1, c.observed[ready].From) {
+		return nil
+	}
+	return claim.Exactly(c.observed[ready].From.Sub(boot.At))
+}
+
+var boots = evidence.OfKind(text.Boot, text.Start)
 
 // ledThroughout fills in the leader of a claim such as "m1 led throughout". If that leader was elected well after the
 // logs begin, the claim says from when it led.
@@ -153,19 +177,4 @@ func (c *cluster) changesAtEnd() claim.Count {
 		}
 	}
 	return claim.Counted(count)
-}
-
-// noFinding returns the summary line for a cluster in whose logs no fault was recognised.
-func (c *cluster) noFinding() Line {
-	says := claim.New(claim.NoFinding)
-	// Say how many log lines were read, but only if there is a single cluster, because the counts are totals over all
-	// files. If the input was a saved trace, there are no counts.
-	hasCounts := c.Lines.Understood > 0 || len(c.groups) == 0
-	if c.Clusters == 1 && hasCounts {
-		says = says.With("read", claim.New(claim.LinesRead).
-			With("records", claim.Counted(c.Lines.Matched)).
-			With("lines", claim.Counted(c.Lines.Total)).
-			With("understood", claim.Counted(c.Lines.Understood)))
-	}
-	return Line{Says: says}
 }

@@ -11,15 +11,16 @@ import (
 	"tabletop/replay/internal/infer/analyze"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
-	"tabletop/replay/internal/infer/unusual"
 	"tabletop/replay/internal/read/roster"
-	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
 
 // This file builds the summary lines about a cluster's worst incident.
 
 func headline(n *incidents.Incident) Line {
+	if n.Logged != nil {
+		return Line{Says: n.Headline, At: &n.From, Lines: n.Logged.Says().Lines}
+	}
 	return Line{Says: n.Headline, At: &n.From, Lines: n.Cause.Lines, Alarm: n.Wrong > 0}
 }
 
@@ -85,7 +86,7 @@ func (c *cluster) rollingRestart() (rolling Line, others []*incidents.Incident) 
 		}
 	}
 	says = says.With("prepared", claim.Flag(prepared)).With("underReplicated", claim.Counted(underReplicated))
-	return lineOf(says.With("counts", tally.Claims()).With("noHistory", claim.Flag(len(c.calls) == 0))), others
+	return lineOf(says.With("counts", claim.If(len(others) == 0, tally.Claims())).With("noHistory", claim.Flag(len(c.calls) == 0))), others
 }
 
 // nextStep returns the summary lines that advise the operator what to do, or which missing logs could reveal the cause.
@@ -135,43 +136,13 @@ func (c *cluster) showsEnd() bool {
 	return len(c.States[c.number].Nodes) > 0 && c.Evidence.End(c.members[0]) <= c.Window.To
 }
 
-// explanation returns possible reasons for an incident that its headline does not give: two leaders at the time of a
-// wrong answer, or unusual log lines.
+// explanation says that two nodes led at the time of a wrong answer, which the headline does not.
 func (c *cluster) explanation(n *incidents.Incident) (all []Line) {
-	const most = 2 // One summary line has room for only two quotes.
 	if dual := c.twoLeaders(n); dual != nil && n.Wrong > 0 {
 		says := dual.Claim.Wrapped(claim.LikelyCause, "what", incidents.Gist(dual))
 		all = append(all, lineOf(says.With("masters", claim.Flag(dual.Group == trace.SysCatalog))))
 	}
-	line := Line{At: &n.From}
-	var quotes claim.Claims
-	for _, l := range n.Unusual {
-		if len(quotes) < most && mayExplain(l, n) {
-			quotes = append(quotes, claim.New(claim.Quoted).Of(l.Node).With("text", claim.Quote(l.Text)))
-			line.Lines = append(line.Lines, l.Ref)
-		}
-	}
-	if len(quotes) > 0 {
-		line.Says = claim.New(claim.UnusualLines).With("quotes", quotes)
-		all = append(all, line)
-	}
 	return all
-}
-
-// mayExplain reports whether an unusual log line may show the reason for an incident. Even a known cause, such as a
-// crash, may be the result of an earlier error.
-func mayExplain(l unusual.Line, n *incidents.Incident) bool {
-	nodeIsGone := n.Cause.Holds && n.Cause.Kind == claim.LostContact
-	switch kind := n.Cause.Cause; {
-	case nodeIsGone, n.Cause.Kind == claim.StoppedAnswering, n.Cause.Wipe != nil:
-		// The peers' complaints about a lost node are effects, not causes. So use the rule after this switch, which
-		// accepts only errors from before the incident.
-	case kind == report.CauseUnknown && n.Cause.Reason == "":
-		return l.Error || !l.Known
-	case kind == report.CauseError, kind == report.CauseMaintenance:
-		return false
-	}
-	return l.Error && !l.Known && l.At <= n.From
 }
 
 // twoLeaders returns the finding that two nodes both believed they led the cluster when a client got a wrong answer, or

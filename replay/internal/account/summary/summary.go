@@ -2,7 +2,7 @@
 // cluster, and how it affected clients. It only selects from the incidents and findings, and infers nothing itself.
 //
 // A summary does not mention two simultaneous leaders if they overlap by less than 10 ms or by less than the clock
-// error. It also omits the warnings of a process that is starting or stopping.
+// error.
 package summary
 
 import (
@@ -12,13 +12,15 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/account/incidents"
+	"tabletop/replay/internal/account/observe"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/analyze"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/leadership"
-	"tabletop/replay/internal/infer/warning"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/severity"
+	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
 )
 
@@ -31,12 +33,10 @@ type Input struct {
 	incidents.Input
 	Window       corrected.Span
 	Incidents    []*incidents.Incident
-	Warnings     []*warning.Group // Warnings holds the logged warnings that no finding explains.
-	Incomplete   map[string]bool  // Incomplete has the kinds of findings that were too many to list.
-	Fatal        []Line           // Fatal quotes fatal log lines, for clusters that have no incident.
+	Observations *observe.Set
+	Incomplete   map[string]bool // Incomplete has the kinds of findings that were too many to list.
 	Clusters     int
 	Linearizable *bool
-	Lines        report.Lines
 	// Repeats reports whether a headline already has the words of another claim.
 	Repeats func(headline, other claim.Claim) bool
 }
@@ -77,6 +77,8 @@ func (l Line) Topic() report.Topic {
 		return report.TopicFinding
 	case claim.WouldSettle:
 		return report.TopicMissing
+	case claim.WroteLine:
+		return report.TopicLogged
 	case claim.NoFinding:
 		return report.TopicNothing
 	}
@@ -102,8 +104,7 @@ type cluster struct {
 	wrong     []*analyze.Finding
 	planned   []*analyze.Finding // planned holds the planned operations that belong to no incident.
 	calls     []incidents.Call
-	warnings  []*warning.Group // warnings omits those logged only during incidents, starts and stops.
-	templates []string         // templates has the message template of every unexplained warning.
+	observed  []*observe.Observation // observed has the observations that the brief shows.
 	groups    []*leadership.Group
 }
 
@@ -165,14 +166,11 @@ func split(in *Input) []*cluster {
 			all[g.Cluster].groups = append(all[g.Cluster].groups, g)
 		}
 	}
-	for _, w := range in.Warnings {
-		c := all[0]
-		if w.Node != roster.None {
-			c = all[in.Nodes[w.Node].Cluster]
-		}
-		c.templates = append(c.templates, w.Template)
-		if c.isUnexpected(w) {
-			c.warnings = append(c.warnings, w)
+	for _, c := range all {
+		if len(c.incidents) > 0 {
+			c.observed = c.incidents[0].Observed
+		} else if in.Observations.Lines != nil {
+			c.observed = in.Observations.OfCluster(c.number)
 		}
 	}
 	return all
@@ -216,9 +214,10 @@ var consequences = []string{
 // summarize returns one cluster's summary. It describes the worst incident, and then the rest in order of importance.
 func (c *cluster) summarize() []Line {
 	lines := c.notLinearizable()
-	fatal := slices.IndexFunc(c.Fatal, func(l Line) bool { return l.Cluster == c.number })
-	if fatal >= 0 && len(c.incidents) == 0 {
-		lines = append(lines, c.Fatal[fatal])
+	// Any sign of trouble contradicts "no incident", unless it is part of planned work.
+	unplanned := slices.DeleteFunc(slices.Clone(c.observed), c.duringPlannedWork)
+	if o := observe.Gravest(unplanned, observe.Symptom); o != nil && len(c.incidents) == 0 {
+		lines = append(lines, c.lineOfObservation(o))
 	}
 	left := rest{findings: byKind(c.findings), changes: c.unreportedChanges()}
 	none := &incidents.Incident{}
@@ -250,11 +249,7 @@ func (c *cluster) summarize() []Line {
 	default:
 		return c.withoutIncident(append(lines, c.clients(none)...), left)
 	}
-	// Kudu logs a few harmless warnings at every start and for every new table.
-	if len(c.members) > 0 && c.Nodes[c.members[0]].OfKudu() {
-		c.warnings = slices.DeleteFunc(c.warnings, c.isNegligible)
-	}
-	lines = slices.Concat(lines, c.plannedOperations(), c.pastElections(), c.unexplained(1))
+	lines = slices.Concat(lines, c.plannedOperations(), c.pastElections(), c.logged(lines))
 	return lines[:min(len(lines), MaxLines)]
 }
 
@@ -264,13 +259,39 @@ func (c *cluster) withoutIncident(lines []Line, left rest) []Line {
 	room := MaxLines - len(missing)
 	lines = append(lines, c.describeRest(left, room-len(lines))...)
 	lines = append(lines, c.pastElections()...)
-	quoted := 1
-	if len(lines) == 0 { // Nothing was recognised, so fill the summary with the unexplained errors.
-		lines, quoted = []Line{c.noFinding()}, room
+	if o := observe.Gravest(c.observed, observe.Routine); len(lines) == 0 && o != nil {
+		lines = []Line{c.lineOfObservation(o)}
+	} else if len(lines) == 0 {
+		lines = []Line{{Says: claim.New(claim.NoFinding)}}
 	}
-	lines = append(lines, c.plannedOperations()...)
-	lines = append(lines, c.unexplained(min(quoted, room-len(lines)))...)
+	lines = slices.Concat(lines, c.plannedOperations(), c.logged(lines))
 	return append(lines[:min(len(lines), room)], missing...)
+}
+
+func (c *cluster) duringPlannedWork(o *observe.Observation) bool {
+	return o.Level != severity.Fatal && slices.ContainsFunc(c.planned, func(f *analyze.Finding) bool {
+		return f.Claim.From()-threshold.TooLate <= o.From && o.To <= f.Claim.To()+threshold.ClusterRestart
+	})
+}
+
+func (c *cluster) lineOfObservation(o *observe.Observation) Line {
+	line := lineOf(c.Observations.Headline(o))
+	if o.To != 0 {
+		line.At = &o.From
+	}
+	return line
+}
+
+// logged returns a line for each failure in the brief that we have no words for, unless the given lines cite it.
+func (c *cluster) logged(said []Line) (all []Line) {
+	for _, o := range slices.SortedStableFunc(slices.Values(c.observed), observe.ByGravity) {
+		isCited := slices.ContainsFunc(said, func(l Line) bool { return slices.Contains(l.Lines, o.Quoted) })
+		if o.Kind == claim.None && o.Gravity >= observe.Doubt && !isCited {
+			all = append(all, c.lineOfObservation(o))
+			all[len(all)-1].minor = true
+		}
+	}
+	return all
 }
 
 // Fit shortens the combined summaries of several clusters to fit within MaxLines, and returns how many lines it dropped.

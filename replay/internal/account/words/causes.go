@@ -53,8 +53,7 @@ var causeSentences = map[claim.Kind]string{
 		"[{wiped}. It came back with a new UUID]" +
 		"[{single}. Its log has no line {lastLine:after}]",
 	claim.NeverAnswered: "{nodes}[{single} was added[{learner} as a learner] {added} and] did not answer" +
-		"[{closed} for {length}]" +
-		". No line shows that {nodes:it|they} {open:ever ran|ran before}",
+		"[{closed} for {length}]",
 	claim.Paused: were + " paused" + lasting,
 	claim.Silent: were + " silent" + lasting + ". The cause is unknown, but {nodes:it|they} may have been paused",
 	claim.Collected: "{node} {paused:was paused for|logged a garbage collection of} {longest}" +
@@ -165,6 +164,7 @@ var causeSentences = map[claim.Kind]string{
 	claim.NeedsMasterNames:    "its list of masters is not the one on disk",
 	claim.NeedsMastersAdded:   "it was given more masters than its disk lists",
 	claim.NeedsMastersRemoved: "it was given fewer masters than its disk lists",
+	claim.NeedsMemberPort:     "its port is taken",
 	claim.NeedsPort:           "its port is taken",
 	claim.NeedsPermission:     "it lacks a permission",
 	claim.NeedsMasterList:     "its list of masters is not the one on disk",

@@ -166,6 +166,7 @@ var findingSentences = map[claim.Kind]string{
 		"It added {voter} to its ring[{preparedAgain} and prepared a new ballot]",
 	claim.Added:          "{node} was added to the cluster",
 	claim.AddedAsLearner: "{node} was added to the cluster as a learner",
+	claim.GivenVote:      "{node} was given a vote",
 	claim.Promoted:       "{node} was a learner and has a vote now",
 	claim.TakenOut:       "{node} was removed from the cluster",
 	claim.LeftRing:       "{node} is not in the ring any more",

@@ -17,10 +17,9 @@ const readable = 20
 
 var nameParts = regexp.MustCompile(`[^./_-]+[./_-]*|[./_-]+`)
 
-// shortNames returns a short name for each node, and a replacer that shortens those names in quoted text. The long
-// names of a cluster lose their common suffix, such as a domain. If they are still long, they lose their common prefix
-// too.
-func shortNames(nodes []roster.Node) ([]string, *strings.Replacer) {
+// shortNames returns a short name for each node. The long names of a cluster lose their common suffix, such as a domain.
+// If they are still long, they lose their common prefix too.
+func shortNames(nodes []roster.Node) []string {
 	names, long, taken := make([]string, len(nodes)), map[int][]int{}, map[roster.NameKey]bool{}
 	for n, p := range nodes {
 		names[n] = p.Name
@@ -29,23 +28,19 @@ func shortNames(nodes []roster.Node) ([]string, *strings.Replacer) {
 			long[p.Cluster] = append(long[p.Cluster], n)
 		}
 	}
-	var pairs []string
 	for _, cluster := range slices.Sorted(maps.Keys(long)) {
 		members := long[cluster]
-		// Replace the longest names first, since one name may be part of another.
-		slices.SortStableFunc(members, func(a, b int) int { return len(names[b]) - len(names[a]) })
 		var parts [][]string
 		for _, n := range members {
 			parts = append(parts, nameParts.FindAllString(names[n], -1))
 		}
 		for i, short := range distinctParts(parts) {
 			if key := (roster.NameKey{Cluster: cluster, Name: short}); short != "" && !taken[key] {
-				pairs = append(pairs, names[members[i]], short)
 				names[members[i]], taken[key] = short, true
 			}
 		}
 	}
-	return names, strings.NewReplacer(pairs...)
+	return names
 }
 
 // distinctParts shortens node names by dropping the pieces that they all share, such as a domain. Each name is passed

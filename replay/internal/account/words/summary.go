@@ -41,13 +41,14 @@ var summarySentences = map[claim.Kind]string{
 		"[{leavesMajority}, but that alone leaves a majority]" +
 		"[. {more}]" +
 		"[. {course}]",
-	claim.InDetail:       "{parts}",
-	claim.Chain:          "[{before}. Then ]{fault}. {result}[. Later {later:, and }]",
-	claim.RawError:       "the error was: {error}",
-	claim.NotEnough:      "{what}. That alone leaves a majority, and these logs do not show what else failed",
-	claim.VotersLeft:     "that left {count} of {total:voter}, which is not a majority",
-	claim.MajoritiesLost: "that left {count:tablet} without a majority of {count:its|their} replicas",
-	claim.CannotVote:     "{node} came back with an empty disk and could not vote",
+	claim.InDetail:   "{parts}",
+	claim.Chain:      "[{before}. Then ]{fault}. {result}[. Later {later:, and }]",
+	claim.RawError:   "the error was: {error}",
+	claim.NotEnough:  "{what}. That alone leaves a majority, and these logs do not show what else failed",
+	claim.VotersLeft: "that left {count} of {total:voter}, which is not a majority",
+	claim.MajoritiesLost: "that left {count:tablet} without a majority of {count:its|their} replicas" +
+		"[. {unreplicated} more had no other replica]",
+	claim.CannotVote: "{node} came back with an empty disk and could not vote",
 	claim.TwoLeaders: "{node} and {peer} both claimed to lead for {length}" +
 		"[{paused}, most of it while {node} was paused]. " +
 		termsDiffered +
@@ -79,9 +80,7 @@ var summarySentences = map[claim.Kind]string{
 	claim.WokeAsLeader: "{pause}. When it woke, it still believed that it was the leader",
 	claim.CallsFailed: "{count:client operation}[ at {node}] {timedOut:timed out|failed}" +
 		"[. {count:It|The longest} waited {longest}]",
-	claim.CallsFailedAt: "{count:client operation} {timedOut:timed out|failed}[: {servers}]",
-	claim.CallsAt:       "{count} at {node}",
-	claim.NoneFailed:    "no client operation failed",
+	claim.NoneFailed: "no client operation failed",
 
 	claim.RollingRestart: "This was a rolling {upgrade:upgrade|restart}[ from {oldVersion} to {newVersion}]: " +
 		"{nodes} were {prepared:prepared, stopped|shut down cleanly} and restarted, one after the other[ {from:from}]" +
@@ -92,9 +91,7 @@ var summarySentences = map[claim.Kind]string{
 	claim.AlsoPlanned: "Planned work: {operations}" +
 		"[. There {more:was|were} {more:more operation}]" +
 		"[{harmless}. No client operation failed during that work]",
-	claim.LikelyCause:  "Likely cause[ {from}]: {what}. {masters:This is KUDU-3266|KUDU-3266 is like this}",
-	claim.UnusualLines: "These lines are unusual for that time: {quotes}",
-	claim.Quoted:       "{node} logged \"{text}\"",
+	claim.LikelyCause: "Likely cause[ {from}]: {what}. {masters:This is KUDU-3266|KUDU-3266 is like this}",
 	claim.MoreIncidents: "There {count:was|were} {count:more incident}: {tallies:, }" +
 		"[. Also found: {titles:, }]" +
 		"[. In all, that brought {counts}]",
@@ -122,35 +119,19 @@ var summarySentences = map[claim.Kind]string{
 		"[{!count}the cluster has]" +
 		" reached {oneTerm:term|terms} {firstTerm}[ to {lastTerm}], so there have been very many elections in the past",
 	claim.Repeated: "{what}. That happened {count:times} in these logs",
-	claim.Unexplained: "{node}[{!node}An unknown node] logged " +
-		"{count} {isError:error|warning}{count:|s of one kind} that no finding explains" +
-		"[ ({otherKinds:other kind} too)]" +
-		"[{several}, {from:from} {to:to}]" +
-		"[{!several}, {from}]" +
-		": {text}",
-	claim.FatalLine: "the logs have a fatal error: {text}",
 	claim.KsckFound: "according to ksck, {count:tablet} of {tables} {count:is|are} {health}" +
 		"[, with replicas not running on {hosts}]",
 	claim.KsckUnanswered: "according to ksck, {hosts} {count:does|do} not answer",
 	claim.MayBeListedTwice: "no line gives the {nodes:id|ids} of {nodes}, " +
 		"so {nodes:it|they} may also be listed as {nodes:a node|nodes} without a log",
-	claim.NoFinding: "Tabletop cannot tell from these lines what happened[. {read}]",
-	claim.LinesRead: "It read {records} of {lines:line} as log records, " +
-		"and {understood} of those {understood:is|are} about elections, processes, peers or slowness",
+	claim.NoFinding: "Tabletop cannot tell from these lines what happened",
 	claim.MoreLines: "{count:more line} of the summary did not fit. Replay the logs of one cluster to see them",
 
 	claim.NoIncident: "No incident: the logs show no pause, crash, slow disk or network cut" + restOfHealthy,
-	claim.Inconclusive: "[{!peersUnknown}These logs are too incomplete to rule out an incident]" +
-		"[{peersUnknown}Tabletop recognised only one member in these logs, so it cannot rule out an incident]" +
-		"[. They show {leader} as leader]" +
-		"[. {lastSeen}]" +
+	claim.Inconclusive: "{writers} [started in {startup}, and ]logged {routineErrors:only routine errors|no error} in these lines" +
+		"[. {leader} is the last leader that {writers:its log shows|their logs show}]" +
 		"[{!unknownClients}. {clients}]" +
 		stoppedAtEnd,
-	claim.LastSeen:        "{nodes} {nodes:was|were} last seen {from}",
-	claim.LastSeenBetween: "what these logs show of {nodes} ends {from:between} {to:and}",
-	claim.NeverSeen:       "no line shows {nodes} running",
-	claim.MayHaveWritten: "{writers} may be the same {writers:node|nodes} as {nodes:or}, " +
-		"because {writers:its log gives|their logs give} no id",
 	claim.WouldSettle: "To learn more, add the full {nodes:log|logs} of {nodes}" +
 		"[ {since:from} on]" +
 		"[{!since}{!haveStarts}, from the start of {nodes:its process|their processes}]" +
@@ -189,5 +170,6 @@ var summarySentences = map[claim.Kind]string{
 
 // pattern returns the full sentence pattern for a kind of claim.
 func pattern(k claim.Kind) string {
-	return cmp.Or(findingSentences[k], causeSentences[k], summarySentences[k], tableSentences[k], stopSentences[k])
+	return cmp.Or(findingSentences[k], causeSentences[k], summarySentences[k], tableSentences[k], stopSentences[k],
+		observationSentences[k])
 }

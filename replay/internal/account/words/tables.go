@@ -76,7 +76,7 @@ var tableSentences = map[claim.Kind]string{
 	claim.EndNoLeader:      "no {masters:master|node} leads",
 	claim.EndLeaderUnknown: "it is unknown {masters:which master|who} leads",
 	claim.EndNoneDown:      "no node is known to be down",
-	claim.EndLastSeen:      "{lastSeen}",
+	claim.EndUnknown:       "the state of the nodes is unknown",
 	claim.EndWithoutLogs:   "no server's log shows the state of the cluster",
 	claim.EndStopped:       "{nodes} {nodes:has|have} been shut down",
 	claim.EndUnreached:     "{nodes} {nodes:does|do} not answer",

@@ -1,8 +1,8 @@
 // Package words turns claims into English. It formats all their times, durations and counts, so that a qualifier such
 // as "about" or "at least" is never lost.
 //
-// Each kind of claim has a pattern, in causes.go, findings.go, summary.go, tables.go or stops.go. Some have a shorter one
-// in headline.go.
+// Each kind of claim has a pattern, in causes.go, findings.go, summary.go, tables.go, observations.go or stops.go. Some
+// have a shorter one in headline.go.
 //
 //   - {longest} inserts the claim's value of that name. The function part defines the names that every claim has,
 //     such as {nodes} and {length}.
@@ -31,9 +31,8 @@ import (
 type Writer struct {
 	names          []string
 	kinds          []trace.NodeKind
-	nameBeginnings map[string]bool   // The first word of a node's name is never capitalized.
-	shorten        *strings.Replacer // The replacer shortens the names of nodes in quoted text.
-	oneDay         bool              // All logs are from one day, so times need no date.
+	nameBeginnings map[string]bool // The first word of a node's name is never capitalized.
+	oneDay         bool            // All logs are from one day, so times need no date.
 	zone           string
 	rounds         bool                          // Estimated durations are rounded to two digits.
 	supported      func(claim.Claim) claim.Claim // This weakens a claim that the logs cannot support.
@@ -44,7 +43,7 @@ type Writer struct {
 // New returns a writer for claims about the given nodes. It shortens long names as far as they stay distinct.
 func New(nodes []roster.Node, oneDay, zoneKnown bool) *Writer {
 	w := &Writer{oneDay: oneDay, zone: " UTC", nameBeginnings: map[string]bool{}}
-	w.names, w.shorten = shortNames(nodes)
+	w.names = shortNames(nodes)
 	for n := range nodes {
 		w.kinds = append(w.kinds, nodes[n].Kind)
 	}
@@ -84,8 +83,8 @@ func (w *Writer) Text(c claim.Claim) string { return w.punctuate(w.draft(c)) }
 // Sentence writes a claim with a capital and a full stop. A node's name at its beginning stays as it is.
 func (w *Writer) Sentence(c claim.Claim) string { return w.sentence(w.Text(c)) }
 
-// Quote writes text from a log, with the short names of nodes.
-func (w *Writer) Quote(q claim.Quote) string { return withoutMarks(w.shorten.Replace(string(q))) }
+// Quote writes text from a log.
+func (w *Writer) Quote(q claim.Quote) string { return withoutMarks(string(q)) }
 
 // draft writes a claim with marks in place of the ends of its sentences, so that it can become part of another claim.
 func (w *Writer) draft(c claim.Claim) string {

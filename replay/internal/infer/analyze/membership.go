@@ -90,6 +90,9 @@ func (r *membershipLog) changed(f *timeline.Fact) (id string, what claim.Kind) {
 		if f.Statement.Role == trace.Learner {
 			return f.Statement.Peer, claim.AddedAsLearner
 		}
+		if r.Node(f.Node).Profile.LogsChangesOnce { // hashicorp/raft logs AddVoter for old and new members alike.
+			return f.Statement.Peer, claim.GivenVote
+		}
 		return f.Statement.Peer, claim.Added
 	case f.Kind == text.Admits && r.learners[f.Node] != nil:
 		// etcd's "promote member" line does not name the learner, but a cluster has only one at a time.

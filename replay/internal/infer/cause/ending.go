@@ -76,6 +76,9 @@ func (f *finder) statedExit(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	if etcdError.RaftLogLost && f.OfEtcdServer(n) {
 		fault.Advice = claim.Advice(claim.NeedsRaftLog)
 	}
+	if wording.PortTaken(l.Died.Words) && f.Node(n).Profile.PeerStreams {
+		fault.Advice = claim.Advice(claim.NeedsMemberPort)
+	}
 	fault.Shows = claim.FilesDamaged.If(etcdError.FileDamaged)
 	if f.Node(n).OfKudu() {
 		start := KuduStart(kudu.ParseFatalError(l.Died.Words))

@@ -11,6 +11,7 @@ import (
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
+	"tabletop/replay/text"
 )
 
 // linkFailure is a period in which messages between two nodes were lost, and no fault of either node explains that.
@@ -110,6 +111,7 @@ func (f *finder) linkFailures() (all []linkFailure) {
 	}
 	for i := range all {
 		f.advanceTo(&all[i], f.End(all[i].From)+threshold.LateReport)
+		f.extendUnended(&all[i], absent)
 	}
 	return slices.DeleteFunc(all, func(b linkFailure) bool {
 		dial := f.Timers(b.From).Dial
@@ -120,6 +122,25 @@ func (f *finder) linkFailures() (all []linkFailure) {
 		return transient || tooShort || f.stillConnecting(&b, b.From) || f.stillConnecting(&b, b.To)
 	})
 }
+
+// extendUnended moves the end of a failure to the last complaint about its link, if no message ever got through again.
+// A restart of either node does not repair a link.
+func (f *finder) extendUnended(b *linkFailure, absent []timeline.Spans) {
+	if !b.Open || f.Talked(b.Link, corrected.Span{From: b.Last + 1, To: timeline.Forever}) || f.Filtered(b.To) {
+		return
+	}
+	for _, link := range []evidence.Link{b.Link, b.Reverse()} {
+		last := f.Reported(link.To, link.From, failedProbes).After(b.Until).Last()
+		if last == nil {
+			continue
+		}
+		if _, peerIsGone := absent[link.From].Open(last.At, last.At-threshold.ClusterRestart); !peerIsGone {
+			b.Until = last.At
+		}
+	}
+}
+
+var failedProbes = evidence.Where(func(f *timeline.Fact) bool { return f.Kind == text.Unreachable && f.Statement.Probe })
 
 // repeatsLeave reports whether a peer's line about a node's leave only repeats what the node's own log says of its stop.
 // The two lines may be some seconds apart, because gossip takes time and the clocks differ.

@@ -2,7 +2,7 @@ package claim
 
 // Denial describes a kind of claim which says that something did not happen, or did not end. An excerpt of a log cannot
 // show that. Such a claim needs the log of every node that it is about, from the start of the node's process and without
-// a gap. Stages make these claims freely, and evidence.Record.Supported weakens them just before they are put into
+// a gap. Stages make these claims freely, and support.Judge.Limit weakens them just before they are put into
 // words.
 type Denial struct {
 	About Scope
@@ -26,7 +26,7 @@ var denials = map[Kind]Denial{
 	NoIncident:     {About: ItsCluster, Otherwise: Inconclusive},
 	LedThroughout:  {About: ItsCluster, Otherwise: Inconclusive},
 	Healthy:        {About: ItsCluster, Otherwise: Inconclusive},
-	EndNoneDown:    {About: ItsCluster, Otherwise: EndLastSeen},
+	EndNoneDown:    {About: ItsCluster},
 	UntilLogEnds:   {About: ItsNodes, Otherwise: UntilUnknown},
 	RemainedLeader: {About: ItsNodes},
 	LedAllThatTime: {About: ItsNodes},

@@ -32,6 +32,7 @@ const (
 	NeedsMastersAdded
 	NeedsMastersRemoved
 	NeedsPort
+	NeedsMemberPort
 	CalledByOtherUUID
 	AddedBeforeItRan
 	RefusedWithError
@@ -200,6 +201,7 @@ const (
 	Added
 	AddedAsLearner
 	Promoted
+	GivenVote
 	TakenOut
 	LeftRing
 	ForcedAlone
@@ -265,15 +267,11 @@ const (
 	Lasted
 	WrongAnswers
 	CallsFailed
-	CallsFailedAt
-	CallsAt
 	NoneFailed
 	RollingRestart
 	NextStep
 	AlsoPlanned
 	LikelyCause
-	UnusualLines
-	Quoted
 	MoreIncidents
 	Followed
 	CountOfChanges
@@ -289,20 +287,13 @@ const (
 	Changes
 	HighTerms
 	Repeated
-	Unexplained
 	NoFinding
-	FatalLine
 	WokeAsLeader
 	KsckFound
 	KsckUnanswered
-	LinesRead
 	MoreLines
 	NoIncident
 	Inconclusive
-	LastSeen
-	LastSeenBetween
-	NeverSeen
-	MayHaveWritten
 	WouldSettle
 	LedThroughout
 	Healthy
@@ -373,7 +364,7 @@ const (
 	EndNoLeader
 	EndLeaderUnknown
 	EndNoneDown
-	EndLastSeen
+	EndUnknown
 	EndWithoutLogs
 	EndStopped
 	EndUnreached
@@ -413,7 +404,6 @@ const (
 	NowAfterLastSign
 	NowFaultUnended
 	NowTabletsUnled
-	NowTabletsElected
 	NowAcknowledged
 	NowAsks
 	NowLeads
@@ -433,19 +423,9 @@ const (
 	NowCutOff
 	NowSplit
 	NowLinkFailed
-	NowUnreached
-	NowMarkedDown
-	NowCampaigns
-	NowCampaignsInVain
-	NowTabletCampaignFails
-	NowElected
-	NowHandedOver
 	NowLeaderless
 	NowNoMajority
-	NowCopies
 	NowSilent
-	NowRefused
-	NowStepsDown
 	NowWrongAnswer
 	NowUndatedAnswer
 	NowGivesUp
@@ -458,7 +438,55 @@ const (
 	NowLastSlowSync
 	NowLastSign
 	NowOver
-	NowMarkedUp
+
+	// These kinds are observations. Their nodes are the writers of the lines.
+	WroteStart
+	WroteReady
+	WroteStop
+	WroteSignal
+	WroteDeath
+	WroteNewIdentity
+	WroteSeal
+	WroteDefragmentation
+	WroteCampaign
+	WroteElection
+	WroteLeader
+	WroteStepDown
+	WroteResignation
+	WroteHandover
+	WroteNewerTerm
+	WroteOlderTerm
+	WroteVoteDenied
+	WroteStillLed
+	WroteNoLeader
+	WroteLeaderLost
+	WroteUnreached
+	WrotePeerError
+	WrotePeerDown
+	WrotePeerLeft
+	WroteContact
+	WroteSlowDisk
+	WroteCollection
+	WroteDelay
+	WroteLateHeartbeat
+	WroteSlowRequest
+	WroteTimeout
+	WroteSlowRead
+	WroteDrops
+	WroteQuota
+	WroteNotJoined
+	WroteMember
+	WrotePromotion
+	WroteRemoval
+	WroteForcing
+	WroteCatalog
+	WroteFullReport
+	WroteRegistration
+	WroteCopy
+	WroteNoSpare
+	WroteLogCollected
+	WroteOther
+	WroteLine
 
 	Kinds // Kinds is the number of kinds.
 )

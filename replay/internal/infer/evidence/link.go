@@ -149,7 +149,7 @@ func (r *Record) StatedReason(f *timeline.Fact) string {
 	}
 	// If the text wraps no inner error, it says only what failed and not why.
 	if end := wording.ChainEnd(said); end != said {
-		return format.ClipError(r.Roster.WithNames(end))
+		return format.ClipError(end)
 	}
 	return ""
 }

@@ -132,7 +132,7 @@ func (r *Record) findStops(n roster.NodeIndex, unattributed [][]int64) {
 		for _, f := range r.Reported(roster.None, n, livenessReports).From(s.Last).Before(s.Next) {
 			if timeline.ShowsPeerRan(f) {
 				s.Missed = nil
-			} else if s.Missed == nil && !sealed {
+			} else if s.Missed == nil && !sealed && !r.mayBeCutOff(f) {
 				s.Missed = &Contact{f.At, f.Ref}
 			}
 		}
@@ -142,6 +142,19 @@ func (r *Record) findStops(n roster.NodeIndex, unattributed [][]int64) {
 		p.stops = append(p.stops, s)
 	}
 	p.down = timeline.NewSpans(down)
+}
+
+var timeouts = Where(func(f *timeline.Fact) bool {
+	return f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonReplyTimeout
+})
+
+// mayBeCutOff reports whether a node missed one peer just as its calls to another timed out. It is then no witness
+// of its peer's end.
+func (r *Record) mayBeCutOff(call *timeline.Fact) bool {
+	toAnother := func(f *timeline.Fact) bool { return f.Peer != call.Peer && f.Peer != roster.None }
+	around := r.Stated(call.Node, timeouts).Within(call.At-threshold.StartBanner, call.At+threshold.StartBanner)
+	onlyHeardNothing := timeouts.keeps(call) || call.Kind == text.Stands
+	return onlyHeardNothing && around.Find(toAnother) != nil
 }
 
 // findEnd records the end of a node's last process, if the logs show one. Either the node's log states the end and no

@@ -23,6 +23,8 @@ type Gap struct {
 	Why     claim.Claims     // Why is the evidence that there was no quorum. It is empty for a normal election.
 	Voters  claim.Nodes
 	Routine bool // Routine means that an operator was shutting the cluster down.
+	// Contradicted means that other nodes logged that they had a leader.
+	Contradicted bool
 }
 
 // Change records that a Raft group elected a new leader, or re-elected its leader in a new term.
@@ -276,7 +278,7 @@ func (g *Group) gap(s draftGap) Gap {
 
 // Outage reports whether a gap counts as an outage. Very short gaps and planned shutdowns of the cluster do not.
 func (g *Gap) Outage() bool {
-	if g.Routine {
+	if g.Routine || g.Contradicted {
 		return false
 	}
 	return g.Span().Open || g.To().Sub(g.From()) >= minGap

@@ -10,7 +10,7 @@ import (
 	"tabletop/replay/internal/infer/coverage"
 	"tabletop/replay/internal/infer/election"
 	"tabletop/replay/internal/infer/evidence"
-	"tabletop/replay/internal/numeric"
+	"tabletop/replay/internal/infer/support"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
@@ -215,6 +215,14 @@ func (g *Group) unanswered(k *election.Campaign, nextCampaign corrected.Time) (d
 	if gaveUp {
 		end = nextCampaign
 	}
+	// An idle leader logs nothing, so it may have led until a peer found that its process had ended.
+	if l := g.Latest(start.At); l != nil && !l.SteppedDown && g.pauses.At(l.Node, start.At) == nil {
+		stop := g.r.StopBefore(l.Node, start.At)
+		missedLater := stop != nil && stop.Last >= l.From && stop.Missed != nil && start.At < stop.Missed.At
+		if missedLater && !g.r.Down(l.Node, start.At+threshold.PromptRead) {
+			return draftGap{}, false
+		}
+	}
 	s := noticedAt(start, &quorumLoss{voters: voters, candidates: claim.Nodes{k.Node}, silent: claim.Nodes{}})
 	for _, v := range voters {
 		if line, ok := g.silent(k, v, end, gaveUp); ok {
@@ -374,11 +382,10 @@ func downTogether(stops []*evidence.Stop, atLeast int, from corrected.Time) (cor
 // explain adds to a gap the reasons why there was no quorum. If the logs are too incomplete to prove that nobody led,
 // it weakens the claim to say that certain nodes knew of no leader.
 func (g *Group) explain(gap *Gap, s draftGap) {
-	l, uncovered := s.noQuorum, 0
+	l := s.noQuorum
 	var unlogged claim.Nodes
 	for _, v := range l.voters {
 		p := g.r.Node(v)
-		uncovered += numeric.Bit(!g.r.Down(v, l.at) && !g.logsAt(v, l.at))
 		// Without the voter's log, we cannot tell whether the voter failed or the candidate was cut off.
 		if !p.HasLines && len(l.candidates) > 0 && slices.Contains(l.silent, v) {
 			unlogged = append(unlogged, v)
@@ -398,10 +405,10 @@ func (g *Group) explain(gap *Gap, s draftGap) {
 	gap.Voters = l.voters
 	stoppedForGood := s.open && !restarted && !leftRunning
 	gap.Routine = stoppedForGood && g.Planned(l.voters, l.at) && !g.failsClients(l.voters, l.at)
-	majorityUncovered := len(l.voters) > 0 && uncovered > len(l.voters)/2
-	linesMissing := majorityUncovered || g.resignedAlone(l) || g.omitted(s)
+	judge, proposed := support.Judge{Record: g.r}, gap.With("voters", l.voters).During(l.at, s.to.At)
+	gap.Contradicted = judge.Contradicted(proposed)
 	onlyStated := len(l.voters) == 0 && l.stated != nil
-	if linesMissing || g.mayStillLead(l, s.nodes) || onlyStated {
+	if !judge.Carries(proposed) || g.omitted(s) || g.mayStillLead(l, s.nodes) || onlyStated {
 		gap.Kind = claim.KnewNoLeader
 		// "Knew no leader" would be false of a paused leader, which still believed that it led, or of a node that was down.
 		wasDown := func(n roster.NodeIndex) bool { return g.r.Down(n, s.from.At+threshold.TooLate) }
@@ -492,21 +499,6 @@ func (g *Group) omitted(s draftGap) bool {
 		during.From -= threshold.StormWindow
 	}
 	return len(s.nodes) > 0 && g.r.AnyOmits(s.nodes[0], during)
-}
-
-// resignedAlone reports whether a leader resigned and we know nothing about the rest of its group at that time, not even
-// who the voters were. The leader may then just have been cut off, while its peers elected another.
-func (g *Group) resignedAlone(l *quorumLoss) bool {
-	if len(l.voters) > 0 || len(l.resigned) == 0 {
-		return false
-	}
-	witness := func(n roster.NodeIndex) bool {
-		if n == l.resigned[0] {
-			return false
-		}
-		return g.logsAt(n, l.at) || g.r.Down(n, l.at)
-	}
-	return !slices.ContainsFunc(g.r.Peers(l.resigned[0]), witness)
 }
 
 // logsAt reports whether a node's log has lines before and after the given time, with no sign of missing lines there.

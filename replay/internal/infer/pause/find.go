@@ -7,10 +7,13 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/align"
+	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/infer/support"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
+	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
 
@@ -36,6 +39,9 @@ func Find(r *evidence.Record, rules []Rule) *Result {
 					return false
 				}
 				p, paused := s.observed().judge(rules)
+				if paused && p.Evidence == report.BySilence {
+					paused = support.Judge{Record: r}.Carries(p.Claim().Known(claim.Absent))
+				}
 				if paused {
 					found.of[n] = append(found.of[n], p)
 				}

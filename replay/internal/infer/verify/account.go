@@ -100,7 +100,7 @@ func (k *Checker) ledWhileDown(c *claim.Claim) bool {
 }
 
 // covered checks a claim that depends on the absence of a line, such as an inferred pause. The logs must be complete
-// for that time, or the line may simply be missing. Claims that nothing happened need more, and evidence.Record.Supported
+// for that time, or the line may simply be missing. Claims that nothing happened need more, and support.Judge.Limit
 // sees to those.
 func (k *Checker) covered(c *claim.Claim) verdict {
 	if !k.known(c) || len(c.Spans) == 0 {

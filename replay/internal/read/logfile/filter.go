@@ -55,7 +55,7 @@ func (l *Log) hasCommonWord(log []byte) bool {
 		}
 		line = bytes.TrimSpace(line)
 		if l.isHeader(line, sink) {
-			message, _ := Message(string(line))
+			message, _, _ := strings.Cut(Message(string(line)), gap)
 			messages = append(messages, strings.ToLower(loggerName.ReplaceAllString(message, "")))
 		}
 	}

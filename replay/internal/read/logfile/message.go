@@ -1,52 +1,73 @@
 package logfile
 
 import (
+	"cmp"
+	"encoding/json"
 	"regexp"
 	"slices"
 	"strings"
-
-	"tabletop/replay/internal/format"
-	"tabletop/replay/internal/read/jsonscan"
 )
 
-// Message returns the text of a log record without its header, shortened for display. It also reports whether the
-// record's level is error or above.
-func Message(record string) (message string, isError bool) {
-	message, isError = WholeMessage(record)
-	return format.ClipError(message), isError
-}
-
-// WholeMessage is like Message, but does not shorten the text, which makes it much faster.
-func WholeMessage(record string) (message string, isError bool) {
+// Message returns the first line of a log record without its header.
+func Message(record string) string {
 	const longestHeader = 700 // This many bytes leave room for a prefix, such as the journal's, before the header.
-	record, more, _ := strings.Cut(record, "\n")
-	head := record[:min(len(record), longestHeader)]
-	if at := strings.Index(head, `{"`); at >= 0 && isJSONRecord(record[at:]) {
-		object := []byte(record[at:])
-		field := func(name string) string { return string(jsonscan.Field(object, name)) }
-		message = strings.TrimSuffix(field("msg")+field("@message")+": "+field("error"), ": ")
-		return message, isErrorLevel(field("level") + field("@level"))
+	line, _, _ := strings.Cut(record, "\n")
+	head := line[:min(len(line), longestHeader)]
+	if at := strings.Index(head, `{"`); at >= 0 && isJSONRecord(line[at:]) {
+		return cmp.Or(withoutMetadata(line[at:]), line[at:])
 	}
 	end := headerEnd(head)
-	message, isError = withoutReplica(record[end:]), slices.ContainsFunc(strings.Fields(record[:end]), isErrorLevel)
-	if message == "" {
-		return strings.TrimSpace(more), isError
+	// A Go panic has no header, although its text may look like one.
+	if at := runtimeDeath.FindStringIndex(head[:end]); at != nil {
+		end = at[0]
 	}
-	exception, _, _ := strings.Cut(more, "\n")
-	if isError && strings.Contains(exception, ": ") && !hasOwnTime(exception) {
-		message += ": " + strings.TrimSpace(exception)
+	return strings.TrimSpace(leadingTime.ReplaceAllString(withoutReplica(line[end:]), ""))
+}
+
+var (
+	leadingTime  = regexp.MustCompile(`^(?:raft)?[\s\d/T[-]*\d\d:\d\d:\d\d\S* +(?:INFO: )?`)
+	runtimeDeath = regexp.MustCompile(`\b(?:panic|fatal error): `)
+)
+
+// metadata lists the fields of a JSON record that a quotation leaves out.
+var metadata = []string{
+	"level", "ts", "caller", "logger", "stacktrace", "local-member-id", "stream-reader-type", "stream-writer-type",
+	"@level", "@timestamp", "@caller", "@module",
+}
+
+// withoutMetadata returns the message of a JSON record and its other fields, as they are written. It stops at the first
+// syntax error.
+func withoutMetadata(object string) string {
+	var pieces []string
+	d := json.NewDecoder(strings.NewReader(object))
+	_, _ = d.Token() // The caller has seen the opening brace.
+	for continues := false; d.More(); {
+		var value json.RawMessage
+		from := d.InputOffset()
+		token, err := d.Token()
+		if err != nil || d.Decode(&value) != nil {
+			break
+		}
+		key, _ := token.(string)
+		field, isMessage := object[from:d.InputOffset()], key == "msg" || key == "@message"
+		isKept := !isMessage && !slices.Contains(metadata, key)
+		switch {
+		case isMessage:
+			pieces = append(pieces, strings.TrimSuffix(strings.TrimPrefix(string(value), `"`), `"`))
+		case isKept && continues:
+			pieces[len(pieces)-1] += field
+		case isKept:
+			pieces = append(pieces, strings.TrimLeft(field, ", "))
+		}
+		continues = isKept
 	}
-	return message, isError
+	return strings.Join(pieces, gap)
 }
 
 // isJSONRecord reports whether s begins like a JSON record from zap (etcd's logger) or hclog (HashiCorp's logger).
 func isJSONRecord(s string) bool {
 	return strings.HasPrefix(s, `{"level":`) || strings.HasPrefix(s, `{"@`)
 }
-
-// hasOwnTime reports whether a line has a time of day near its start. Such a line comes from another program, and does
-// not continue the record above it.
-func hasOwnTime(line string) bool { return timeOfDay.MatchString(line[:min(len(line), 40)]) }
 
 // headerEnd returns the offset in a log line at which the header ends and the message begins. It returns 0 if the line
 // has no known header.
@@ -94,11 +115,3 @@ var (
 	journalPrefix  = regexp.MustCompile(`^.{0,120}?\[\d+\]: |^\w{3} +\d+ [\d:]{8} \S+ [\w.-]+: `)
 	bracketedLevel = regexp.MustCompile(` \[(?:TRACE|DEBUG|INFO|WARN|ERR|ERROR|FATAL) ?\] +`)
 )
-
-func isErrorLevel(word string) bool {
-	glog := len(word) >= 5 && strings.Trim(word[1:], "0123456789") == ""
-	if glog {
-		return word[0] == 'E' || word[0] == 'F'
-	}
-	return slices.Contains([]string{"error", "fatal", "panic", "e", "c", "[err]", "[error]"}, strings.ToLower(word))
-}

@@ -1,31 +1,64 @@
 package logfile
 
 import (
-	"bytes"
-	"encoding/json"
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
 
+	"tabletop/replay/internal/read/severity"
+	"tabletop/replay/internal/read/wording"
 	"tabletop/replay/text"
 )
 
 var timeOfDay = regexp.MustCompile(`\d\d:\d\d:\d\d(?:[.,]\d{1,6})?`)
 
-// Quote returns a log line for quoting in a report: its time of day exactly as written, and its message without the
-// header. Lines are counted from 0. Both results are empty if the line cannot be read.
-func (l *Log) Quote(line int) (stamp, words string) {
-	const longest = 240
-	record := l.Record(line)
-	first, _, _ := strings.Cut(record, "\n")
-	if l.Dialect == nil { // The lines of a client history have no header to remove.
-		return "", string(text.WithoutMiddle([]byte(strings.TrimSpace(first)), longest))
+// Quote returns the time of day and the message of a record, whose first line is counted from 0. Both are exactly as
+// written, except that " … " stands for what is left out. They are empty if the line cannot be read.
+//
+// The message includes what matters of the continuation lines: an exception and its root cause, or the longest step of
+// one of Kudu's traces.
+func (l *Log) Quote(line int) (stamp, message string) {
+	const deepestStack = 150
+	next := l.linesFrom(line)
+	first := next()
+	if l.History != nil {
+		return "", shortened(strings.TrimSpace(string(first)), longestQuotes[severity.Warning])
 	}
-	words, _ = Message(record)
-	if at := strings.Index(first, `{"`); at >= 0 && isJSONRecord(first[at:]) {
-		words = words + string(text.Shorten([]byte(otherFields(first[at:])), longest))
+	level, pieces := severity.Of(first), []string{Message(string(first))}
+	if level != severity.Info || pieces[0] == "" {
+		var below []byte
+		for i := 0; i < deepestStack && len(below) < text.MaxBody; i++ {
+			below = append(append(below, next()...), '\n')
+		}
+		pieces = append(pieces, wording.Continuation(pieces[0], below)...)
+		pieces = append(pieces, wording.DecidingSteps(below)...)
 	}
-	return timeOfDay.FindString(first), words
+	message = strings.TrimPrefix(strings.Join(pieces, gap), gap)
+	if limit := longestQuotes[level] - len(gap); level == severity.Info && len(message) > 4*limit {
+		// Such a line lists settings, and only its beginning matters.
+		message = message[:max(limit/4, strings.LastIndexAny(message[:limit/2], ", "))] + " …"
+	}
+	return string(timeOfDay.Find(first)), shortened(cmp.Or(message, string(first)), longestQuotes[level])
+}
+
+const gap = " … "
+
+// longestQuotes limits the bytes of a quotation by its level. The reason for an error can be anywhere in its text.
+var longestQuotes = [...]int{
+	severity.Unknown: 600, severity.Info: 200, severity.Warning: 400, severity.Error: 700, severity.Fatal: text.MaxReason,
+}
+
+// shortened leaves out dumps of data and then the middle of a message, and changes nothing else.
+func shortened(message string, limit int) string {
+	message = strings.ToValidUTF8(message, "…")
+	short := string(text.Shorten([]byte(message), limit))
+	for piece := range strings.SplitSeq(short, "…") {
+		if !strings.Contains(message, strings.TrimSpace(piece)) {
+			return string(text.WithoutMiddle([]byte(message), limit))
+		}
+	}
+	return short
 }
 
 // QuoteWarning returns the message of the warning on a line, counted from 0, including any error that it reports. Only
@@ -43,49 +76,6 @@ func (l *Log) QuoteWarning(line int) string {
 	if len(sink.Warnings) > 0 {
 		return sink.Warnings[0].Sample
 	}
-	message, _ := Message(record)
+	_, message := l.Quote(line)
 	return message
-}
-
-// standardHeader matches the header of Go's standard logger, which older versions of etcd's raft library use.
-var standardHeader = regexp.MustCompile(`^raft\d{4}/\d\d/\d\d \d\d:\d\d:\d\d [A-Z]+: `)
-
-// Words returns a log record's time of day and its message without the header. Unlike Quote, it takes the record's text
-// and does not shorten the message.
-func Words(record string) (stamp, words string) {
-	first, _, _ := strings.Cut(record, "\n")
-	words, _ = WholeMessage(record)
-	words = standardHeader.ReplaceAllString(words, "")
-	if at := strings.Index(first, `{"`); at >= 0 && isJSONRecord(first[at:]) {
-		words += otherFields(first[at:])
-	}
-	return timeOfDay.FindString(first), words
-}
-
-// unquoted lists the fields of a JSON log record that otherFields skips, because they are metadata or already part of
-// the message.
-var unquoted = []string{
-	"level", "ts", "caller", "logger", "msg", "error", "stacktrace", "local-member-id",
-	"@level", "@timestamp", "@caller", "@module", "@message",
-}
-
-// otherFields formats the fields of a JSON log record as " key=value", except for those in unquoted. It stops at the
-// first syntax error.
-func otherFields(object string) string {
-	var out strings.Builder
-	d := json.NewDecoder(strings.NewReader(object))
-	if _, err := d.Token(); err != nil {
-		return ""
-	}
-	for d.More() {
-		var value json.RawMessage
-		token, err := d.Token()
-		if err != nil || d.Decode(&value) != nil {
-			break
-		}
-		if key, _ := token.(string); !slices.Contains(unquoted, key) {
-			out.WriteString(" " + key + "=" + string(bytes.Trim(value, `"`)))
-		}
-	}
-	return out.String()
 }

@@ -2,16 +2,10 @@ package logfile
 
 import (
 	"bufio"
-	"cmp"
 	"io"
 	"iter"
 	"path"
-	"regexp"
 	"slices"
-	"strings"
-
-	"tabletop/replay/internal/format"
-	"tabletop/replay/text"
 )
 
 // IsDocument reports whether the file's extension marks it as a manifest, configuration, script or document. Such a
@@ -42,29 +36,3 @@ func (l *Log) UnknownLines() iter.Seq2[int, []byte] {
 		}
 	}
 }
-
-// WholeReason returns the time of day and the message of an error line, counted from 0. The message includes any cause
-// that the following lines give, as in a Java stack trace.
-func (l *Log) WholeReason(line int) (stamp, words string) {
-	const deepestStack = 150
-	next := l.linesFrom(line)
-	first := string(next())
-	stamp, words = Words(first)
-	var below []byte
-	for i := 0; i < deepestStack && len(below) < text.MaxBody; i++ {
-		below = append(append(below, next()...), '\n')
-	}
-	// A Go panic has no log header, so the function Words may have stripped the start of the message by mistake.
-	// Restore the whole message.
-	at := runtimeDeath.FindStringIndex(first)
-	if at != nil && len(first)-at[0] > len(words) && !strings.HasSuffix(first, "}") {
-		words = first[at[0]:]
-	}
-	words = leadingTime.ReplaceAllString(words, "")
-	words = string(text.Continued([]byte(strings.TrimSpace(words)), below))
-	return stamp, format.ClipError(strings.ToValidUTF8(cmp.Or(words, first), "\uFFFD"))
-}
-
-var leadingTime = regexp.MustCompile(`^[\s\d/T[-]*\d\d:\d\d:\d\d\S* +`)
-
-var runtimeDeath = regexp.MustCompile(`\b(?:panic|fatal error): `)

@@ -43,11 +43,24 @@ func (c *Roster) ReplaceLetters() (all []string) {
 	}
 	for _, members := range clusters {
 		c.replaceStandardName(members)
+		c.nameBy(members, c.shortIDs(members))
 	}
 	for _, p := range c.Nodes {
 		all = append(all, p.Name)
 	}
 	return all
+}
+
+// shortIDs proposes the first digits of each member's ID as its name, which a reader can at least search for.
+func (c *Roster) shortIDs(members []NodeIndex) map[NodeIndex]string {
+	const digits = 8
+	names := map[NodeIndex]string{}
+	for _, n := range members {
+		if p := &c.Nodes[n]; len(p.ID) >= digits && generatedID.MatchString(p.ID) && p.Name != ThisMaster {
+			names[n] = p.ID[:digits]
+		}
+	}
+	return names
 }
 
 // namesInLines proposes two names for each node that has only a generated one. The first is the host or container that

@@ -35,3 +35,6 @@ func DialledAddress(message string) string {
 
 // Highlights returns the start and end offsets of the phrases that carry a message's meaning.
 func Highlights(message string) [][]int { return highlightPattern().FindAllStringIndex(message, -1) }
+
+// PortTaken reports whether an error says that another process listens on a port.
+func PortTaken(message string) bool { return saysAny(message, []string{"address already in use"}) }

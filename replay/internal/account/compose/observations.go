@@ -1,0 +1,165 @@
+package compose
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/account/incidents"
+	"tabletop/replay/internal/account/observe"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/analyze"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/severity"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/kudu"
+	"tabletop/replay/report"
+)
+
+// mostObservations limits a report's list, apart from those that incidents show. Each is read from its file again.
+const mostObservations = 500
+
+var lineLevels = map[severity.Level]report.LineLevel{
+	severity.Warning: report.LevelWarning,
+	severity.Error:   report.LevelError,
+	severity.Fatal:   report.LevelFatal,
+}
+
+func (m *Composer) observe(all []*incidents.Incident, window corrected.Span) *observe.Set {
+	in := observe.Input{Evidence: m.Record, Causes: m.Causes, Window: window, Lines: m.LogLines}
+	in.Incidents = map[int][]corrected.Span{}
+	for _, n := range all {
+		in.Incidents[n.Cluster] = append(in.Incidents[n.Cluster], n.Span)
+	}
+	return observe.Find(in)
+}
+
+// addObservations lists the gravest observations, and all that the given incidents or a quiet cluster show.
+func (m *Composer) addObservations(r *report.Report, found *observe.Set, quoted []*incidents.Incident) {
+	listed := slices.SortedStableFunc(slices.Values(found.All), observe.ByGravity)
+	listed = listed[:min(len(listed), mostObservations)]
+	var key []*observe.Observation
+	for cluster := range max(1, r.Clusters) {
+		if len(found.Incidents[cluster]) == 0 {
+			key = append(key, found.OfCluster(cluster)...)
+		}
+	}
+	for _, n := range quoted {
+		listed = append(listed, n.Observed...)
+	}
+	// A compressed file is read fastest from its start to its end.
+	byPlace := func(a, b *observe.Observation) int {
+		return cmp.Or(cmp.Compare(a.Quoted.Log, b.Quoted.Log), cmp.Compare(a.Quoted.Line, b.Quoted.Line))
+	}
+	m.observations = map[*observe.Observation]report.Observation{}
+	for _, o := range slices.Compact(slices.SortedFunc(slices.Values(append(listed, key...)), byPlace)) {
+		m.observations[o] = m.observationReport(o)
+	}
+	for _, o := range found.All {
+		if entry, isListed := m.observations[o]; isListed {
+			entry.Key = slices.Contains(key, o)
+			r.Observations = append(r.Observations, entry)
+			m.addGraveLine(r, o)
+		}
+	}
+	if more := len(found.All) - len(r.Observations); more > 0 {
+		r.Limits = append(r.Limits, fmt.Sprintf("more than %d observations: the %d mildest are left out", mostObservations, more))
+	}
+	levels := []report.LineLevel{report.LevelFatal, report.LevelLastError, report.LevelError, report.LevelWarning}
+	slices.SortStableFunc(r.GraveLines, func(a, b report.GraveLine) int {
+		return slices.Index(levels, a.Level) - slices.Index(levels, b.Level)
+	})
+}
+
+func (m *Composer) observationReport(o *observe.Observation) report.Observation {
+	says, log := o.Says(), m.Roster.Logs[o.Quoted.Log]
+	entry := report.Observation{
+		Cluster: o.Cluster,
+		Nodes:   m.IDs(o.Writers),
+		Count:   o.Count,
+		Label:   m.Words.Sentence(says),
+		Level:   lineLevels[o.Level],
+		Routine: o.Gravity == observe.Routine,
+	}
+	if o.To != 0 {
+		entry.From, entry.To = Stamp(o.From), Stamp(o.To)
+	}
+	if o.Kind != claim.None {
+		entry.Text = entry.Label
+	} else if program := logfile.OtherProgram(log, m.Roster.Logs); program != "" {
+		entry.Label = "Another program, " + program + ", logged a fatal error."
+	}
+	if o.UntoldCount() > 0 {
+		entry.Label = fmt.Sprintf("%s (%d lines).", strings.TrimSuffix(entry.Label, "."), o.Count)
+	}
+	if o.Kind == claim.WroteTimeout && len(o.Requests) > 0 {
+		entry.WaitedUS = trace.Time(o.From.Sub(o.Requests.Began()))
+	}
+	entry.Stamp, entry.Quote = log.Quote(int(o.Quoted.Line))
+	for _, line := range says.Lines {
+		entry.Refs = append(entry.Refs, m.Cite(line))
+	}
+	return entry
+}
+
+// addObserved gives an incident its observations, if they were quoted.
+func (m *Composer) addObserved(entry *report.Incident, n *incidents.Incident) {
+	for _, o := range n.Observed {
+		quoted, isQuoted := m.observations[o]
+		if !isQuoted {
+			entry.Observations = nil
+			return
+		}
+		entry.Observations = append(entry.Observations, quoted)
+		if writer := m.LogLines.Writer(o.Quoted); o.Kind == claim.None && o.During(n.Span) && writer != roster.None {
+			unusual := report.Unusual{Node: m.Node(writer).ID, At: quoted.From, Text: quoted.Quote, Refs: quoted.Refs[:1]}
+			entry.Unusual = append(entry.Unusual, unusual)
+		}
+	}
+}
+
+// addGraveLine lists an observation among the report's warnings and errors, with any advice for its line. A fatal line
+// that nothing explains puts the final state of its cluster in doubt.
+func (m *Composer) addGraveLine(r *report.Report, o *observe.Observation) {
+	quoted, log, writer := m.observations[o], m.Roster.Logs[o.Quoted.Log], m.LogLines.Writer(o.Quoted)
+	if quoted.Level == "" || quoted.Routine {
+		return
+	}
+	entry := report.GraveLine{Level: quoted.Level, Count: o.Count, Program: logfile.OtherProgram(log, m.Roster.Logs)}
+	entry.Quote = report.Quote{Ref: quoted.Refs[0], Stamp: quoted.Stamp, Text: quoted.Quote}
+	if o.Level == severity.Error && writer != roster.None && m.endsSoonAfter(writer, o.To) {
+		entry.Level = report.LevelLastError
+	}
+	endsKuduServer := log.Profile().TabletServers && entry.Level.AtEnd()
+	if endsKuduServer || kudu.IsFailedCheck(entry.Text) {
+		situation := cause.KuduStart(kudu.ParseFatalError(entry.Text))
+		if writer != roster.None {
+			situation.Nodes = claim.Nodes{writer}
+			situation = m.states[o.Cluster].End.Assess(situation)
+		}
+		entry.NextStep = m.Words.NextStep(situation)
+	}
+	r.GraveLines = append(r.GraveLines, entry)
+	if o.Level == severity.Fatal && log.Dialect != nil && entry.Program == "" && !m.explains(o.Quoted) {
+		m.states[o.Cluster].End.Doubt()
+		r.AtEnd[o.Cluster] = m.endReport(o.Cluster)
+	}
+}
+
+// endsSoonAfter reports whether a node's process or log ended just after the given time.
+func (m *Composer) endsSoonAfter(n roster.NodeIndex, at corrected.Time) bool {
+	stop := m.StopBefore(n, at+threshold.RetryTime)
+	return stop != nil && stop.Last >= at || m.Record.Last(n).Sub(at) <= threshold.TooLate
+}
+
+// explains reports whether the report already accounts for a fatal log line, by citing the line in a finding or by
+// showing that some process ended. It also returns true if the logs contain no cluster at all.
+func (m *Composer) explains(line logfile.Ref) bool {
+	cites := func(f analyze.Finding) bool { return slices.Contains(f.Claim.Lines, line) }
+	return len(m.states) == 0 || len(m.Causes.Stops) > 0 || slices.ContainsFunc(m.Findings, cites)
+}

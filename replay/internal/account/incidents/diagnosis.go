@@ -1,0 +1,63 @@
+package incidents
+
+import (
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace/query"
+	"tabletop/replay/internal/account/observe"
+	"tabletop/replay/internal/infer/analyze"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/support"
+	"tabletop/replay/report"
+)
+
+// This file decides whether an incident's headline is a diagnosis or an observation.
+
+// isDiagnosed reports whether the logs carry an incident's cause. A cause that a line states needs no other witness.
+func (c *cluster) isDiagnosed(n *Incident, harms claim.Claims) bool {
+	judge, first := support.Judge{Record: c.Evidence}, n.Faults[0]
+	if n.Cause.Kind == claim.Unrecognised || len(harms) > 0 && !judge.Precedes(first.Claim, first.Began(), harms[0]) {
+		return false
+	}
+	return n.Cause.Stated() || judge.Carries(n.Cause.Claim)
+}
+
+// carriesTwoLeaders is false for a finding of two leaders that rests on the log of only one node.
+func (c *cluster) carriesTwoLeaders(f *analyze.Finding) bool {
+	return f.Kind != check.DualLeader || support.Judge{Record: c.Evidence}.Carries(f.Claim)
+}
+
+// showsOutage reports whether clients were hurt, or enough logs show that the cluster had two leaders or none,
+// or that a tablet was unavailable.
+func (n *Incident) showsOutage() bool {
+	gap := n.longestGap()
+	ofCluster := gap != nil && (gap.Kind == claim.NoLeader || gap.Kind == claim.NoMajority)
+	return ofCluster || n.TwoLeaders.Kind != claim.None || n.Wrong+len(n.Failed)+n.Harm.Count(query.Unavailable) > 0
+}
+
+// Observe chooses an incident's observations. The gravest of them becomes the headline, unless the logs carry a
+// diagnosis or show an outage.
+func (n *Incident) Observe(all *observe.Set) {
+	n.Observed = all.OfIncident(n.Cluster, n.Span, n.Faults)
+	least := observe.Detail
+	switch {
+	case all.Lines == nil, n.showsOutage():
+		return
+	case n.diagnosed && n.Cause.Cause == report.CauseUnknown && n.Damage.Kind == claim.None:
+		least = observe.Failure // A logged failure says more than a fault of unknown cause does.
+	case n.diagnosed:
+		return
+	}
+	during := slices.DeleteFunc(slices.Clone(n.Observed), func(o *observe.Observation) bool {
+		// A message that was already repeating belongs to an earlier incident, unless this incident cites one like it.
+		isCited := len(n.Cause.Lines) > 0 && all.KindAt(n.Cause.Lines[0]) == o.Kind
+		isOlder := o.From < n.From-tail && !isCited
+		return isOlder || !o.During(n.Span)
+	})
+	n.Logged = observe.Gravest(during, least)
+	if n.Logged != nil {
+		n.Headline = n.Headline.With("what", all.Headline(n.Logged))
+		n.Title = all.Headline(n.Logged).With("when", nil)
+	}
+}

@@ -1,0 +1,185 @@
+package observe
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/numeric"
+	"tabletop/replay/internal/read/severity"
+	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/text"
+)
+
+const (
+	// mostShown is how many observations a brief has room for.
+	mostShown = 8
+	// aftermath is how long after an incident a line still belongs to it, in microseconds.
+	aftermath = 5_000_000
+)
+
+// ByGravity orders observations by gravity, then by the number of their writers, and then by their count. The one that
+// matters most comes first.
+func ByGravity(a, b *Observation) int {
+	startsLast := numeric.Bit(a.Kind == claim.WroteStart) - numeric.Bit(b.Kind == claim.WroteStart)
+	return cmp.Or(int(b.Gravity-a.Gravity), startsLast, len(b.Writers)-len(a.Writers), b.Count-a.Count)
+}
+
+// Gravest returns the observation that matters most, or nil if none has at least the given gravity.
+func Gravest(all []*Observation, least Gravity) *Observation {
+	if len(all) == 0 {
+		return nil
+	}
+	if o := slices.MinFunc(all, ByGravity); o.Gravity >= least {
+		return o
+	}
+	return nil
+}
+
+// During reports whether an observation has lines from the time of an incident.
+func (o *Observation) During(incident corrected.Span) bool {
+	return o.To >= incident.From-threshold.CauseEstimate && o.From <= incident.To+aftermath
+}
+
+// candidate is an observation with its claim to a place in the brief.
+type candidate struct {
+	*Observation
+	weight Gravity
+}
+
+// OfIncident chooses the observations to show for an incident, in order of time. They include the lines that state its
+// faults. If there is room, they also include grave lines that belong to no incident.
+func (s *Set) OfIncident(cluster int, during corrected.Span, faults []*cause.Fault) []*Observation {
+	const mostSearched = 5000
+	var all, lastElection []candidate
+	for _, f := range faults[:min(len(faults), mostShown/2)] {
+		for _, line := range statingLines(f) {
+			if o := s.ofFaults[line]; o != nil {
+				all = append(all, candidate{o, Fatal + 1})
+			}
+		}
+	}
+	first := sort.Search(len(s.All), func(i int) bool { return s.All[i].From >= during.From })
+	until := s.endOfAftermath(cluster, during)
+	for _, o := range s.All[max(0, first-threshold.MaxRefs):min(len(s.All), first+mostSearched)] {
+		if o.From > until && !s.isExcerpt {
+			break
+		}
+		switch isNew := o.From >= during.From-threshold.CauseEstimate; {
+		case o.Cluster != cluster:
+		case isNew && o.From <= until && o.Gravity == Turn && (o.tablets == nil || o.Kind == claim.WroteCopy):
+			// Without these, the reader could not follow how the incident began and ended.
+			all = append(all, candidate{o, Failure})
+			if o.Kind == claim.WroteElection {
+				lastElection = []candidate{{o, Fatal}}
+			}
+		case isNew && o.From <= until && o.During(during) && (o.Gravity > Detail || s.isExcerpt):
+			all = append(all, candidate{o, o.Gravity})
+		case s.isExcerpt:
+			all = append(all, candidate{o, o.Gravity - 1})
+		case o.During(during) && o.Gravity >= Symptom:
+			all = append(all, candidate{o, o.Gravity - 1})
+		}
+	}
+	all = append(all, lastElection...)
+	for _, o := range s.outsideIncidents(cluster) {
+		all = append(all, candidate{o, o.Gravity - 2})
+	}
+	return s.choose(all)
+}
+
+// endOfAftermath returns the time of the last line that may belong to an incident, and not to the next one.
+func (s *Set) endOfAftermath(cluster int, during corrected.Span) corrected.Time {
+	all := s.Incidents[cluster]
+	next := sort.Search(len(all), func(i int) bool { return all[i].From > during.To })
+	if next == len(all) {
+		return during.To + threshold.RejoinTime
+	}
+	return min(during.To+threshold.RejoinTime, all[next].From-1)
+}
+
+// outsideIncidents returns the gravest lines of a cluster that no other incident would show, and its fatal lines.
+func (s *Set) outsideIncidents(cluster int) []*Observation {
+	if all, cached := s.apart[cluster]; cached {
+		return all
+	}
+	var all []*Observation
+	incidents := timeline.NewSpans(s.Incidents[cluster])
+	for _, o := range s.All {
+		_, inIncident := incidents.Open(o.From+threshold.CauseEstimate, o.From-aftermath)
+		isTrouble := o.Gravity >= Symptom || o.Gravity == Doubt
+		if o.Cluster == cluster && (o.Level == severity.Fatal || isTrouble && !inIncident) {
+			all = append(all, o)
+		}
+	}
+	slices.SortStableFunc(all, ByGravity)
+	s.apart[cluster] = all[:min(len(all), mostShown)]
+	return s.apart[cluster]
+}
+
+// OfCluster chooses the observations to show for a cluster without incidents, in order of time.
+func (s *Set) OfCluster(cluster int) []*Observation {
+	var all []candidate
+	for _, o := range s.All {
+		// Starts and elections may be all that a quiet log shows.
+		isMilestone := kinds[o.Kind].always && kinds[o.Kind].gravity == Turn || o.Kind == claim.WroteReady
+		if o.Cluster == cluster && isMilestone && o.Kind != claim.WroteNewIdentity && o.tablets == nil {
+			all = append(all, candidate{o, Doubt})
+		} else if o.Cluster == cluster && (o.Gravity > Context || o.Level > severity.Info || s.isExcerpt) {
+			all = append(all, candidate{o, o.Gravity})
+		}
+	}
+	return s.choose(all)
+}
+
+// choose takes the weightiest candidates. Each one lowers the weight of the others of its kind, so that one kind of
+// message about many peers does not fill the brief.
+func (s *Set) choose(all []candidate) (chosen []*Observation) {
+	all = slices.DeleteFunc(all, func(c candidate) bool {
+		// Somebody may have pasted an excerpt because of a warning that looks routine to us.
+		mayBeSelected := s.isExcerpt && c.Level >= severity.Warning
+		return c.weight <= Routine && !mayBeSelected
+	})
+	for len(all) > 0 && len(chosen) < mostShown {
+		best := slices.MinFunc(all, func(a, b candidate) int {
+			wordedFirst := numeric.Bit(a.Kind == claim.None) - numeric.Bit(b.Kind == claim.None)
+			return cmp.Or(int(b.weight-a.weight), wordedFirst, len(b.Writers)-len(a.Writers), b.Count-a.Count)
+		})
+		if best.weight <= Routine && !s.isExcerpt {
+			break
+		}
+		chosen = append(chosen, best.Observation)
+		all = slices.DeleteFunc(all, func(c candidate) bool { return c.Observation == best.Observation })
+		for i, c := range all {
+			switch {
+			case c.Kind != best.Kind, c.weight > Fatal:
+			case c.topic == best.topic:
+				all[i].weight -= 2
+			case c.Kind != claim.None || c.Level == best.Level && !s.isExcerpt:
+				all[i].weight--
+			}
+		}
+	}
+	slices.SortFunc(chosen, func(a, b *Observation) int { return a.place - b.place })
+	return chosen
+}
+
+// Headline returns an observation as a claim that can stand alone. It has the time, and it quotes the line unless our
+// words say what that means.
+func (s *Set) Headline(o *Observation) claim.Claim {
+	const longest = 240
+	says := claim.New(claim.WroteLine).By(o.Says().Lines...).
+		With("what", o.Says()).
+		With("repeated", claim.Flag(o.To.Sub(o.From) >= threshold.TooLate)).
+		With("when", claim.If(len(o.Writers) > 0, claim.At(o.From))).
+		With("lines", claim.Counted(o.UntoldCount()))
+	if o.Kind == claim.None || o.Kind == claim.WroteDeath || o.Kind == claim.WrotePeerError {
+		_, message := s.Evidence.Roster.Logs[o.Quoted.Log].Quote(int(o.Quoted.Line))
+		says = says.With("text", claim.Quote(text.WithoutMiddle([]byte(message), longest)))
+	}
+	return says
+}

@@ -1,0 +1,243 @@
+// Package observe groups log lines into observations, which are the body of a report. An observation is one kind of
+// message about one peer or subject, with its writers, its count, its first and last time, and one line to quote. The
+// package infers nothing, and its words claim no more than the lines do.
+//
+// A line that a dialect understands is grouped by what it states (kinds.go). Any other warning or error is grouped by
+// its template, which is the message without its numbers and IDs, and gets no words of ours (unworded.go).
+//
+// A report shows only a few observations at first. They are chosen by gravity and by the number of nodes that wrote
+// them (choose.go). Lines that healthy clusters write too, such as the warnings of a starting process, are routine, and
+// are not chosen.
+package observe
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"tabletop/replay/internal/account/loglines"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/infer/warning"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/severity"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/text"
+)
+
+// Observation is a run of log lines that say the same thing.
+type Observation struct {
+	corrected.Span // The span runs from the first line to the last. It is zero if the lines' times cannot be read.
+	Cluster        int
+	Kind           claim.Kind  // Kind is claim.None for a message that no dialect knows.
+	Writers        claim.Nodes // Writers leaves out the writers that are unknown.
+	Count          int
+	Level          severity.Level
+	Gravity        Gravity
+	// Quoted is the line that best shows the observation, and QuotedAt is its time.
+	Quoted   logfile.Ref
+	QuotedAt corrected.Time
+	// Lines has the first line of each writer and message template.
+	Lines []logfile.Ref
+	// Requests has the first few requests that took a second or more.
+	Requests evidence.Series
+
+	details
+	topic      topic
+	place      int // This is the index in Set.All.
+	sources    []source
+	quoteRank  int64
+	longestGap int64
+}
+
+// source is a writer together with one of its message templates.
+type source struct {
+	writer   roster.NodeIndex
+	template *warning.Group
+	// These tell the messages below the level of a warning apart, which have no template.
+	opening string
+	reason  text.Reason
+	pre     bool
+}
+
+// Input holds the results of the earlier stages of an import.
+type Input struct {
+	Evidence *evidence.Record
+	Causes   *cause.Result
+	Window   corrected.Span // Window is the time that the user asked about.
+	// Incidents has the times of each cluster's incidents, in order of their starts.
+	Incidents map[int][]corrected.Span
+	// Lines is nil if the input was a trace.
+	Lines *loglines.Reader
+}
+
+// Set holds the observations of one import.
+type Set struct {
+	Input
+	All []*Observation // All is in order of time.
+
+	isExcerpt bool
+	open      map[topic]*Observation
+	edges     map[int][]corrected.Time     // These are the starts and ends of each cluster's incidents, in order.
+	ofFaults  map[logfile.Ref]*Observation // This has an entry for the first line of each stated fault.
+	apart     map[int][]*Observation       // This caches the results of outsideIncidents.
+}
+
+// topic is what the lines of one observation have in common.
+type topic struct {
+	cluster int
+	kind    claim.Kind
+	node    roster.NodeIndex // This is the peer or the writer by which the kind is grouped, if any.
+	subject string
+	term    uint64
+	routine bool
+}
+
+// entry is a line, or a few similar lines that were counted together while the log was read.
+type entry struct {
+	corrected.Span
+	topic
+	source
+	line    logfile.Ref
+	count   int
+	level   severity.Level
+	gravity Gravity
+	rank    int64 // The first entry with the highest rank is quoted.
+}
+
+// Find returns the observations in all logs.
+func Find(in Input) *Set {
+	s := &Set{
+		Input:    in,
+		open:     map[topic]*Observation{},
+		edges:    map[int][]corrected.Time{},
+		ofFaults: map[logfile.Ref]*Observation{},
+		apart:    map[int][]*Observation{},
+	}
+	for cluster, all := range in.Incidents {
+		s.edges[cluster] = edgesOf(all)
+	}
+	s.isExcerpt = isExcerpt(in.Evidence)
+	for i := range in.Causes.Faults {
+		for _, line := range statingLines(&in.Causes.Faults[i]) {
+			s.ofFaults[line] = nil
+		}
+	}
+	s.addStatements()
+	if in.Lines != nil {
+		s.addUnworded()
+	}
+	slices.SortStableFunc(s.All, byTime)
+	for i, o := range s.All {
+		o.place = i
+	}
+	return s
+}
+
+// statingLines returns the lines that state a fault, which a report must quote.
+func statingLines(f *cause.Fault) (all []logfile.Ref) {
+	quotesLine := f.Stated() || f.Value("error") != nil
+	if quotesLine && f.Role != cause.Noted && len(f.Lines) > 0 {
+		all = append(all, f.Lines[0])
+	}
+	if f.Wipe != nil {
+		all = append(all, f.Wipe.Ref)
+	}
+	return all
+}
+
+// edgesOf returns the times at which some incident begins while none is under way, and those at which the last ends.
+func edgesOf(incidents []corrected.Span) (all []corrected.Time) {
+	for _, n := range incidents {
+		if last := len(all) - 1; last > 0 && n.From+threshold.TooLate < all[last] {
+			all[last] = max(all[last], n.To+threshold.TooLate)
+		} else {
+			all = append(all, n.From-threshold.TooLate, n.To+threshold.TooLate)
+		}
+	}
+	slices.Sort(all)
+	return all
+}
+
+// isExcerpt reports whether the logs are so short and incomplete that somebody has probably selected their lines.
+func isExcerpt(r *evidence.Record) bool {
+	const mostRecords = 150
+	records := 0
+	for _, l := range r.Roster.Logs {
+		records += l.Sink.Headers
+	}
+	if records > mostRecords || len(r.Roster.Nodes) == 0 {
+		return records <= mostRecords
+	}
+	return len(r.Members(0)) < 2 || len(r.NotWhole(r.Members(0), r.Extent(0))) > 0
+}
+
+func byTime(a, b *Observation) int { return cmp.Compare(a.From, b.From) }
+
+// add counts an entry in the observation of its topic. The entries of a topic must come in order of time. It returns
+// nil for an entry outside the time that the user asked about.
+func (s *Set) add(e entry) *Observation {
+	if e.To != 0 && (e.To < s.Window.From || e.From > s.Window.To) {
+		return nil
+	}
+	_, statesFault := s.ofFaults[e.line]
+	o := s.open[e.topic]
+	if o == nil || s.hasEnded(o, e.From) {
+		o = &Observation{Span: e.Span, Cluster: e.cluster, Kind: e.kind, topic: e.topic, quoteRank: -1}
+		s.open[e.topic], s.All = o, append(s.All, o)
+	}
+	o.longestGap = max(o.longestGap, e.From.Sub(o.To))
+	o.To, o.Count, o.Level = max(o.To, e.To), o.Count+e.count, max(o.Level, e.level)
+	if !e.routine || statesFault {
+		o.Gravity = max(o.Gravity, e.gravity)
+	}
+	o.Writers = with(o.Writers, e.writer)
+	if len(o.sources) < threshold.MaxRefs && !slices.Contains(o.sources, e.source) {
+		o.sources, o.Lines = append(o.sources, e.source), append(o.Lines, e.line)
+	}
+	if statesFault {
+		s.ofFaults[e.line] = o
+		if !kinds[e.kind].measured {
+			e.rank = math.MaxInt64
+		}
+	}
+	if e.rank > o.quoteRank {
+		o.Quoted, o.QuotedAt, o.quoteRank = e.line, e.From, e.rank
+	}
+	return o
+}
+
+// hasEnded reports whether a line at the given time begins a new observation of the same topic. A message that repeats
+// steadily stays one observation through any incident. One that breaks off belongs to the incident in which it returns.
+func (s *Set) hasEnded(o *Observation, next corrected.Time) bool {
+	const longestBreak = 15 * 60_000_000
+	gap := next.Sub(o.To)
+	if gap <= max(threshold.CauseEstimate, 2*o.longestGap) {
+		return false
+	}
+	edges := s.edges[o.Cluster]
+	i, _ := slices.BinarySearch(edges, o.To)
+	crossesIncident := i < len(edges) && edges[i] < next && (!s.isExcerpt || gap > threshold.StartupTime)
+	return crossesIncident || gap > cmp.Or(kinds[o.Kind].within, longestBreak)
+}
+
+// with adds a known node to a list, unless it is already there.
+func with(nodes claim.Nodes, n roster.NodeIndex) claim.Nodes {
+	if n == roster.None || slices.Contains(nodes, n) {
+		return nodes
+	}
+	return append(nodes, n)
+}
+
+// isRoutine reports whether lines were written while a cluster formed or was shut down, or while their writer started
+// or stopped. Healthy nodes miss their peers and warn about their settings at those times.
+func (s *Set) isRoutine(e *entry) bool {
+	if e.writer == roster.None || e.level == severity.Fatal {
+		return false
+	}
+	isCalm := s.Causes.Calm(e.cluster, e.From) && s.Causes.Calm(e.cluster, e.To)
+	return isCalm || s.Evidence.Routine(e.writer, e.Span, e.level == severity.Error)
+}

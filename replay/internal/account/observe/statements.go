@@ -1,0 +1,371 @@
+package observe
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/warning"
+	"tabletop/replay/internal/numeric"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/severity"
+	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/internal/read/wording"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/text"
+)
+
+// This file observes the lines that a dialect understands.
+
+// details holds what the words of an observation need from its lines.
+type details struct {
+	peers               claim.Nodes
+	subject, address    string
+	tablets             map[string]bool
+	firstTerm, lastTerm uint64
+	longest             int64
+	requests            int // A single line may report several requests or messages.
+	// These count the lines about pre-votes, about connections that ended, and about calls that got no answer.
+	pre, ended, unanswered int
+	unreached              bool // This is true if some line says that a call did not get through.
+	peerless               bool // This is true if some line names no peer.
+}
+
+func (s *Set) addStatements() {
+	leads := make([]bool, len(s.Evidence.Roster.Nodes))
+	lastLine := slices.Repeat([]logfile.Ref{logfile.NoLine}, len(leads))
+	counted, reasons := s.countedRequests(), map[*warning.Group]string{}
+	for i := range s.Evidence.Facts {
+		f := &s.Evidence.Facts[i]
+		if !f.Says(f.Kind) {
+			continue
+		}
+		k := kindOf(f.Statement)
+		// etcd has no line for stepping down. A leader logs only that it "became follower".
+		if leads[f.Node] && f.Kind == text.RoleIs && f.Statement.Role == trace.Follower && !ofTablet(f) {
+			k = claim.WroteStepDown
+		}
+		changesRole := k == claim.WroteElection || k == claim.WroteStepDown || k == claim.WroteResignation
+		if k == claim.WroteStart || changesRole && !ofTablet(f) {
+			leads[f.Node] = k == claim.WroteElection
+		}
+		if f.Ref.Log >= 0 && f.Ref == lastLine[f.Node] || !s.isObserved(f, k) {
+			continue
+		}
+		lastLine[f.Node] = f.Ref
+		e := s.entryOf(f, k)
+		if k == claim.WroteUnreached || k == claim.WrotePeerError {
+			s.describeFailedCall(&e, f, reasons)
+		}
+		if k == claim.WroteNewerTerm && !leads[f.Node] && e.level < severity.Warning {
+			e.gravity = Detail // Every voter logs this in every election.
+		}
+		if o := s.add(e); o != nil {
+			o.note(f, e.subject)
+			s.reweigh(o, f)
+			s.addCounted(o, e, f, counted[f.Ref])
+		}
+	}
+}
+
+// reweigh applies what a line means for the observations so far.
+func (s *Set) reweigh(o *Observation, f *timeline.Fact) {
+	const manyCampaigns = 5
+	switch o.Kind {
+	case claim.WroteCampaign:
+		if o.Gravity != Routine && o.Count >= manyCampaigns*max(1, len(o.tablets)) {
+			o.Gravity = Symptom
+		}
+	case claim.WroteLeaderLost:
+		if o.Gravity != Routine && len(s.Incidents[o.Cluster]) == 0 {
+			o.Gravity = Symptom
+		}
+	case claim.WroteElection, claim.WroteLeader:
+		if lost := s.open[topic{cluster: o.Cluster, kind: claim.WroteLeaderLost, node: roster.None}]; lost != nil {
+			lost.Gravity = Detail
+		}
+		if !ofTablet(f) && o.Kind == claim.WroteElection { // Any later campaign is for another election.
+			for _, n := range s.Evidence.Logged(f.Node) {
+				delete(s.open, topic{cluster: o.Cluster, kind: claim.WroteCampaign, node: n})
+			}
+		}
+	case claim.WroteContact:
+		// Failures that come after this line are not a steady repetition of the earlier ones.
+		if failed := s.open[topic{cluster: o.Cluster, kind: claim.WroteUnreached, node: f.Peer}]; failed != nil {
+			failed.longestGap = 0
+		}
+	}
+}
+
+// isObserved reports whether a statement is observed here. A line without words of ours is only if it states a fault.
+// If it is a warning, it is observed by its template instead.
+func (s *Set) isObserved(f *timeline.Fact, k claim.Kind) bool {
+	switch k {
+	case claim.None:
+		_, statesFault := s.ofFaults[f.Ref]
+		return statesFault && f.Statement.Warning == 0 && s.KindAt(f.Ref) == claim.None
+	case claim.WroteUnreached, claim.WrotePeerError, claim.WroteNewerTerm:
+		return true
+	case claim.WroteLeader:
+		return f.Peer != roster.None && f.Peer != f.Node && f.Statement.Warning == 0
+	}
+	return kinds[k].by != peer || f.Peer != roster.None && (f.Peer != f.Node || kinds[k].gravity == Turn)
+}
+
+// KindAt returns the kind of observation for a line, which may make several statements.
+func (s *Set) KindAt(line logfile.Ref) claim.Kind {
+	if line.Log < 0 {
+		return claim.None
+	}
+	all := s.Evidence.Roster.Logs[line.Log].Statements
+	i := sort.Search(len(all), func(i int) bool { return all[i].Line >= int(line.Line) })
+	for ; i < len(all) && all[i].Line == int(line.Line); i++ {
+		if k := kindOf(&all[i]); k != claim.None && !all[i].Told {
+			return k
+		}
+	}
+	return claim.None
+}
+
+func ofTablet(f *timeline.Fact) bool {
+	return f.Statement.Group != trace.SysCatalog && timeline.GroupOf(f.Statement.Group) != ""
+}
+
+// timeOf returns the time of a line. A timestamp in whole seconds stands for any time in that second. If an incident
+// begins in it, the line is placed after that start, so that no effect is listed before its cause.
+func (s *Set) timeOf(f *timeline.Fact) corrected.Time {
+	if f.Blur() == 0 {
+		return f.At
+	}
+	all := s.Incidents[s.Evidence.Node(f.Node).Cluster]
+	next := sort.Search(len(all), func(i int) bool { return all[i].From > f.At })
+	if next < len(all) && all[next].From < f.At.Add(f.Blur()) {
+		return all[next].From + 1
+	}
+	return f.At
+}
+
+func (s *Set) entryOf(f *timeline.Fact, k claim.Kind) entry {
+	st, how := f.Statement, &kinds[k]
+	e := entry{line: f.Ref, count: 1, level: severity.Info, gravity: how.gravity}
+	e.From = s.timeOf(f)
+	e.To = e.From
+	e.topic = topic{cluster: s.Evidence.Node(f.Node).Cluster, kind: k, node: roster.None}
+	e.source = source{writer: f.Node, template: s.Evidence.Warnings.Of(f)}
+	if e.template != nil {
+		e.level = levelOf(e.template)
+	} else {
+		e.opening, e.reason, e.pre = st.Text[:min(len(st.Text), 3)], st.Reason, st.Pre
+	}
+	switch {
+	case how.by == peer:
+		e.node = f.Peer
+	case how.by == writer && (how.measured || !ofTablet(f)): // The elections of all tablets are told together.
+		e.node = f.Node
+	}
+	switch k {
+	case claim.None:
+		e.subject, e.gravity = text.Likeness(st.Text), Turn
+	case claim.WroteDeath:
+		e.subject, e.level = text.Likeness(st.Text), severity.Fatal
+	case claim.WroteSignal:
+		e.subject = st.Text
+	case claim.WroteMember:
+		e.subject = s.memberRole(f)
+	case claim.WroteSlowRequest, claim.WroteTimeout:
+		if s.Evidence.Node(f.Node).OfKudu() {
+			e.subject = st.Text // This is the method that was called.
+		}
+	case claim.WroteElection, claim.WroteLeader:
+		if !ofTablet(f) {
+			e.term = st.Term
+		}
+		if k == claim.WroteLeader && !s.Evidence.Covers(f.Peer, f.At) {
+			e.gravity = Turn // No other line can show this leader.
+		}
+	}
+	if how.measured {
+		e.measure(st.Length)
+	}
+	if st.Reason == text.ReasonFailureDetector && len(s.Incidents[e.cluster]) == 0 {
+		e.gravity = Detail // Cassandra reports the time that it took to start as a pause.
+	}
+	if how.always {
+		ofNewTablet := ofTablet(f) && st.Term == 1 && k != claim.WroteStepDown
+		e.routine = e.level != severity.Fatal && (ofNewTablet || s.Causes.Calm(e.cluster, f.At))
+	} else {
+		e.routine = f.Misleading || s.isRoutine(&e)
+	}
+	return e
+}
+
+// measure weighs a line by the duration that it states. Any busy machine has delays of less than a second.
+func (e *entry) measure(length int64) {
+	e.rank, e.gravity = max(0, length), kinds[e.kind].gravity
+	if 0 < length && length < threshold.TooLate && e.kind != claim.WroteTimeout {
+		e.gravity = Context
+	}
+}
+
+func (s *Set) memberRole(f *timeline.Fact) string {
+	switch {
+	case f.Statement.Role == trace.Learner:
+		return "learner"
+	case s.Evidence.Node(f.Node).Profile.LogsChangesOnce:
+		return "voter"
+	}
+	return "member"
+}
+
+// describeFailedCall keeps the calls that failed for a stated reason, such as a bad certificate, apart from those that
+// only got no answer. The given map caches the reason for each template.
+func (s *Set) describeFailedCall(e *entry, f *timeline.Fact, reasons map[*warning.Group]string) {
+	if f.Peer == roster.None {
+		e.subject = f.Statement.PeerAddress
+	}
+	reason, known := reasons[e.template]
+	if !known {
+		reason = text.Likeness(s.Evidence.StatedReason(f))
+		if e.template != nil && e.template.Reason == text.ReasonCertificate {
+			reason = "certificate"
+		}
+		reasons[e.template] = reason
+	}
+	if reason != "" {
+		e.kind, e.gravity, e.subject = claim.WrotePeerError, Failure, e.subject+reason
+	}
+	// Calls fail while their peer starts. If that is no incident, it is the first start or planned work.
+	peerStarts := f.Peer != roster.None && s.Evidence.Started(f.Peer, f.At-threshold.ClusterRestart, f.At+threshold.ClusterRestart)
+	if peerStarts && len(s.Incidents[e.cluster]) == 0 {
+		e.gravity = Context
+	}
+	switch f.Statement.Reason {
+	case text.NoReason:
+	case text.ReasonConnectionEnded, text.ReasonNotConnected:
+		e.rank = 1
+	default: // A refusal or a timeout tells a dead process from a lost packet.
+		e.rank = 2
+	}
+}
+
+func (o *Observation) note(f *timeline.Fact, subject string) {
+	const mostRequests = 20
+	st := f.Statement
+	o.subject, o.address = subject, st.PeerAddress
+	if len(o.peers) < threshold.MaxVoters {
+		o.peers = with(o.peers, f.Peer)
+	}
+	o.longest, o.requests = max(o.longest, st.Length), o.requests+max(1, int(st.Count))
+	o.peerless = o.peerless || st.Peer == "" || st.Group == ""
+	o.pre += numeric.Bit(st.Pre)
+	switch st.Reason {
+	case text.ReasonConnectionEnded:
+		o.ended++
+	case text.ReasonConnectTimeout, text.ReasonReplyTimeout, text.ReasonReadTimeout, text.ReasonSilentProcess:
+		o.unanswered, o.unreached = o.unanswered+1, true
+	default:
+		o.unreached = o.unreached || o.Kind == claim.WroteUnreached && wording.Symptom(st.Text)
+	}
+	if ofTablet(f) {
+		if o.tablets == nil {
+			o.tablets = map[string]bool{}
+		}
+		o.tablets[st.Group] = true
+	} else if !st.Pre && st.Term > 0 {
+		o.firstTerm, o.lastTerm = min(cmp.Or(o.firstTerm, st.Term), st.Term), max(o.lastTerm, st.Term)
+	}
+	isOneRequest := f.Kind == text.Slow && st.Count == 0 && st.Length >= threshold.TooLate
+	if isOneRequest && len(o.Requests) < mostRequests {
+		o.Requests = append(o.Requests, f)
+	}
+}
+
+// repeats sums up the slow requests that were only counted, because they were like an earlier statement.
+type repeats struct {
+	count   int
+	until   int64
+	slowest text.CountedRequest
+}
+
+func (s *Set) countedRequests() map[logfile.Ref]*repeats {
+	all := map[logfile.Ref]*repeats{}
+	for i, l := range s.Evidence.Roster.Logs {
+		for _, c := range l.Sink.Counted {
+			like := logfile.Ref{Log: int32(i), Line: int32(l.Statements[c.Like].Line)}
+			r := all[like]
+			if r == nil {
+				r = &repeats{slowest: c}
+				all[like] = r
+			}
+			r.count, r.until = r.count+1, max(r.until, c.After)
+			if c.Length > r.slowest.Length {
+				r.slowest = c
+			}
+		}
+	}
+	return all
+}
+
+func (s *Set) addCounted(o *Observation, e entry, like *timeline.Fact, r *repeats) {
+	if r == nil {
+		return
+	}
+	e.To, e.count, e.line.Line = like.At.Add(r.until), r.count, r.slowest.Line
+	e.measure(r.slowest.Length)
+	s.add(e)
+	o.longest, o.requests = max(o.longest, r.slowest.Length), o.requests+r.count
+	if o.Quoted == e.line {
+		o.QuotedAt = like.At.Add(r.slowest.After)
+	}
+}
+
+// RequestName says what kind of requests o.Requests are.
+func (o *Observation) RequestName() string {
+	if o.Kind == claim.WroteSlowRead {
+		return "read"
+	}
+	return cmp.Or(o.subject, "request")
+}
+
+// UntoldCount returns the number of an observation's lines, or 0 if its sentence already implies that.
+func (o *Observation) UntoldCount() int {
+	countsRequests := o.Kind == claim.WroteSlowRequest || o.Kind == claim.WroteTimeout
+	countsTablets := o.Gravity == Turn && o.Count == len(o.tablets)
+	if o.Count <= max(1, len(o.Writers), len(o.peers)) || countsRequests || countsTablets {
+		return 0
+	}
+	return o.Count
+}
+
+// Says returns the observation as a claim, which cites the quoted line first.
+func (o *Observation) Says() claim.Claim {
+	others := slices.DeleteFunc(slices.Clone(o.Lines), func(line logfile.Ref) bool { return line == o.Quoted })
+	says := claim.New(o.Kind).Of(o.Writers...).By(o.Quoted).By(others...)
+	if o.Kind == claim.None {
+		return says.As(claim.WroteOther).
+			With("fatal", claim.Flag(o.Level == severity.Fatal)).
+			With("isError", claim.Flag(o.Level == severity.Error)).
+			With("warning", claim.Flag(o.Level == severity.Warning))
+	}
+	if o.firstTerm < o.lastTerm {
+		says = says.With("firstTerm", claim.Number(o.firstTerm)).With("lastTerm", claim.Number(o.lastTerm))
+	} else if o.lastTerm > 0 {
+		says = says.With("term", claim.Number(o.lastTerm))
+	}
+	return says.With("peers", o.peers).
+		With("subject", claim.Quote(o.subject)).
+		With("address", claim.Quote(o.address)).
+		With("tablets", claim.Counted(len(o.tablets))).
+		With("longest", claim.Exactly(o.longest)).
+		With("several", claim.Flag(o.Count > 1)).
+		With("requests", claim.Counted(o.requests)).
+		With("onlyPre", claim.Flag(o.pre == o.Count)).
+		With("missed", claim.Flag(!o.peerless)).
+		With("unreached", claim.Flag(o.unreached)).
+		With("ended", claim.Flag(o.ended == o.Count)).
+		With("unanswered", claim.Flag(o.unanswered == o.Count))
+}

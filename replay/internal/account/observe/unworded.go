@@ -1,0 +1,200 @@
+package observe
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/warning"
+	"tabletop/replay/internal/read/ksck"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/severity"
+	"tabletop/replay/internal/read/wording"
+	"tabletop/replay/text"
+)
+
+// This file observes the lines that no dialect understands.
+
+func (s *Set) addUnworded() {
+	var all []entry
+	for _, g := range s.Evidence.Warnings.Groups {
+		all = append(all, s.warnings(g)...)
+	}
+	for i, l := range s.Evidence.Roster.Logs {
+		all = append(all, s.outsideRecords(int32(i), l)...)
+		if l.Dialect != nil && s.isExcerpt {
+			all = append(all, s.belowWarnings(i)...)
+		}
+		s.addUnknownFormat(int32(i), l)
+	}
+	slices.SortStableFunc(all, func(a, b entry) int { return cmp.Compare(a.From, b.From) })
+	for _, e := range all {
+		s.add(e)
+	}
+}
+
+func levelOf(g *warning.Group) severity.Level {
+	if g.Error {
+		return severity.Error
+	}
+	return severity.Warning
+}
+
+// unworded returns an entry without a time for a message. It is weighed by its level and its words.
+func (s *Set) unworded(line logfile.Ref, n roster.NodeIndex, level severity.Level, message string) entry {
+	e := entry{line: line, count: 1, level: level, source: source{writer: n}, topic: topic{subject: message}}
+	if n != roster.None {
+		e.cluster = s.Evidence.Node(n).Cluster
+	}
+	switch failed := wording.Failure(message); {
+	case level == severity.Fatal:
+		e.gravity = Fatal
+	case wording.Routine(message):
+		e.gravity = Routine
+	case level == severity.Error && !wording.Symptom(message):
+		e.gravity = Failure
+	case level == severity.Error:
+		e.gravity = Symptom
+	case level == severity.Warning && failed && !wording.Symptom(message):
+		e.gravity = Doubt
+	case level == severity.Warning || failed:
+		e.gravity = Context
+	default:
+		e.gravity = Detail
+	}
+	return e
+}
+
+// warnings returns an entry for each burst of a warning that was not observed by what it states.
+func (s *Set) warnings(g *warning.Group) (all []entry) {
+	e := s.unworded(g.Refs[0], g.Node, levelOf(g), g.Template)
+	switch g.Reason {
+	case text.NoReason, text.ReasonCallerGone, text.ReasonDisarmed:
+	case text.ReasonWriteAborted:
+		e.gravity = Symptom
+	default:
+		e.gravity = Cause
+	}
+	// Slow requests that were only counted have no statements of their own.
+	mayBeCounted := kinds[s.KindAt(g.Refs[0])].measured && len(s.Evidence.Roster.Logs[g.Refs[0].Log].Sink.Counted) > 0
+	for _, b := range g.Bursts {
+		isWorded := g.Node != roster.None && (mayBeCounted || s.KindAt(b.First) != claim.None)
+		isFatal := func(l text.GraveLine) bool { return l.Line == int(b.First.Line) }
+		if isWorded || slices.ContainsFunc(s.Evidence.Roster.Logs[b.First.Log].Sink.Grave, isFatal) {
+			continue
+		}
+		e.Span, e.count, e.line = b.Span, b.Count, b.First
+		e.routine = s.isRoutine(&e)
+		all = append(all, e)
+	}
+	return all
+}
+
+// outsideRecords returns the fatal lines of a log, and the errors that were printed between its records.
+func (s *Set) outsideRecords(number int32, l *logfile.Log) (all []entry) {
+	fatal := ""
+	for _, g := range l.Sink.Grave {
+		line, level := logfile.Ref{Log: number, Line: int32(g.Line)}, severity.Error
+		_, message := l.Quote(g.Line)
+		said := text.Likeness(wording.PanicValue(message))
+		// Go's runtime prints a logged panic again, and glog follows a fatal line with "*** SIGABRT".
+		repeatsFatal := fatal != "" && (wording.Aborted(message) || strings.Contains(fatal, said))
+		if g.Fatal {
+			level, fatal = severity.Fatal, text.Likeness(message)
+		}
+		if repeatsFatal || s.KindAt(line) != claim.None && s.Evidence.Writer(line) != roster.None {
+			continue
+		}
+		e := s.unworded(line, s.Lines.Writer(line), level, said)
+		if g.At != 0 {
+			e.Span = corrected.Span{From: corrected.Time(l.Stamp(g.At)), To: corrected.Time(l.Stamp(max(g.At, g.Until)))}
+		}
+		if g.At != 0 && e.writer != roster.None {
+			e.Span = s.Evidence.Span(e.writer, text.Gap{From: int64(e.From), To: int64(e.To)})
+		}
+		// Another program may have printed this into the node's log.
+		e.count, e.writer = g.Count, roster.None
+		all = append(all, e)
+	}
+	return all
+}
+
+// belowWarnings returns the lines of an excerpt that may matter although their level is low.
+func (s *Set) belowWarnings(log int) []entry {
+	var all []entry
+	lastIsKept := false
+	for page := range s.Evidence.Roster.Logs[log].Sink.Marks {
+		for _, l := range s.Lines.Pages(log).Read(page) {
+			st := s.Evidence.Roster.Logs[log].StatementAt(int(l.Ref.Line))
+			isOfRaft := st != nil && st.Kind != text.Note && st.Kind != text.Phase
+			isObserved := s.KindAt(l.Ref) != claim.None || s.ofFaults[l.Ref] != nil
+			lastIsKept = severity.Of([]byte(l.Text)) <= severity.Info && !isOfRaft && !isObserved
+			if !lastIsKept {
+				continue
+			}
+			n, known := s.Evidence.Roster.Index[l.Node]
+			if !known {
+				n = roster.None
+			}
+			e := s.unworded(l.Ref, n, severity.Info, text.Template(logfile.Message(l.Text)))
+			e.From = corrected.Time(l.At + s.Lines.YearShift)
+			e.To = e.From
+			e.routine = s.isRoutine(&e)
+			all = append(all, e)
+		}
+	}
+	last := ""
+	if lastIsKept {
+		last = all[len(all)-1].subject
+	}
+	return outstanding(all, last)
+}
+
+// outstanding drops the harmless messages of a log, except for the most repeated one and the last.
+func outstanding(all []entry, last string) []entry {
+	counts, mostRepeated := map[string]int{"": 1}, ""
+	for _, e := range all {
+		counts[e.subject] += e.count
+		if counts[e.subject] > counts[mostRepeated] {
+			mostRepeated = e.subject
+		}
+	}
+	return slices.DeleteFunc(all, func(e entry) bool { return e.gravity <= Detail && e.subject != last && e.subject != mostRepeated })
+}
+
+// addUnknownFormat observes a file that no dialect reads. If there are known logs too, only its fatal lines count, and
+// none in a document such as a manifest.
+func (s *Set) addUnknownFormat(number int32, l *logfile.Log) {
+	const mostMessages, longestMessage = 1000, 200
+	onlyFatal := len(s.Evidence.Roster.Nodes) > 0
+	if onlyFatal && l.IsDocument() {
+		return
+	}
+	var all []entry
+	places, last := map[string]int{}, ""
+	for i, raw := range l.UnknownLines() {
+		level := severity.Of(raw)
+		if level != severity.Fatal && (onlyFatal || l.IsKsck && ksck.IsHeading(raw)) {
+			continue
+		}
+		if level == severity.Unknown && !wording.Alarming(raw) {
+			continue
+		}
+		last = text.Likeness(string(raw[:min(len(raw), longestMessage)]))
+		if place, seen := places[last]; seen {
+			all[place].count++
+		} else if len(all) < mostMessages*max(1, int(level)) { // Harmless messages must not crowd out the errors.
+			places[last] = len(all)
+			all = append(all, s.unworded(logfile.Ref{Log: number, Line: int32(i)}, roster.None, level, last))
+		}
+	}
+	for _, e := range outstanding(all, last) {
+		if logfile.OtherProgram(l, s.Evidence.Roster.Logs) != "" {
+			e.gravity = Doubt
+		}
+		s.add(e)
+	}
+}

@@ -1,0 +1,66 @@
+package words
+
+import "tabletop/replay/internal/infer/claim"
+
+const peerOrAddress = "[{peers}][{!peers}{address}][{!peers}{!address}a peer]"
+
+// observationSentences say what nodes logged. Each names the writers, and claims no more than their lines do.
+var observationSentences = map[claim.Kind]string{
+	claim.WroteStart:           "{nodes} started",
+	claim.WroteReady:           "{nodes} began to accept clients",
+	claim.WroteStop:            "{nodes} logged its shutdown",
+	claim.WroteSignal:          "{nodes} received {subject}",
+	claim.WroteDeath:           "{nodes} logged a fatal error",
+	claim.WroteNewIdentity:     "{nodes} created {nodes:a new ID for itself|new IDs for themselves}",
+	claim.WroteSeal:            "{nodes} {nodes:was|were} sealed",
+	claim.WroteDefragmentation: "{nodes} began to defragment its database",
+
+	claim.WroteCampaign: "{nodes} [{missed}missed the {peers:leader|leaders} {peers}, and ]asked for {onlyPre:pre-votes|votes}[ in {tablets:tablet}]" +
+		"[ for term {term}][ for terms {firstTerm} to {lastTerm}]",
+	claim.WroteElection:    "{nodes} became {nodes:leader|the leaders}[ of {tablets:tablet}][ in term {term}]",
+	claim.WroteLeader:      "{nodes} named {peers} as the leader[ of term {term}]",
+	claim.WroteStepDown:    "{nodes} stepped down as {nodes:leader|leaders}[ of {tablets:tablet}]",
+	claim.WroteResignation: "{nodes} stepped down as leader, because no majority answered it",
+	claim.WroteHandover:    "{nodes} {nodes:was|were} told by {peers} to take over as leader",
+	claim.WroteNewerTerm:   "{nodes} learned of a newer term[ from {peers}]",
+	claim.WroteOlderTerm:   "{nodes} did not accept {several:messages|a message} that {peers} sent in an earlier term",
+	claim.WroteVoteDenied:  "{nodes} did not vote for {peers}",
+	claim.WroteStillLed:    "{nodes} did not vote for {peers}, as {nodes:it|they} still had a leader",
+	claim.WroteNoLeader:    "{nodes} knew of no leader",
+	claim.WroteLeaderLost:  "{nodes} lost {nodes:its|their} leader",
+
+	claim.WroteUnreached: "{nodes} [{ended}lost {several:connections|a connection} to][{unanswered}got no answer in time from]" +
+		"[{unreached}{!unanswered}could not reach]" +
+		"[{!ended}{!unreached}logged {several:failed calls or connections|a failed call or connection} to] " + peerOrAddress,
+	claim.WrotePeerError: "{nodes} logged {several:errors in calls|an error in a call} to " + peerOrAddress,
+	claim.WrotePeerDown:  "{nodes} marked {peers} as down",
+	claim.WrotePeerLeft:  "{nodes} logged that {peers} was leaving or shutting down",
+	claim.WroteContact:   "{nodes} saw {peers} as up",
+
+	claim.WroteSlowDisk:      "{nodes} logged {several:slow disk operations|a slow disk operation}[, {several:of up to|of} {longest}]",
+	claim.WroteCollection:    "{nodes} logged {several:garbage collections|a garbage collection}[, {several:of up to|of} {longest}]",
+	claim.WroteDelay:         "{nodes} logged {several:delays|a delay} in its own work[, {several:of up to|of} {longest}]",
+	claim.WroteLateHeartbeat: "{nodes} sent {several:heartbeats|a heartbeat} late[, {several:by up to|by} {longest}]",
+	claim.WroteSlowRequest:   "{nodes} logged {requests} slow [{subject} ]{requests:request|requests}[, {requests:of|of up to} {longest}]",
+	claim.WroteTimeout:       "{nodes} logged that {requests} [{subject} ]{requests:request|requests} timed out",
+	claim.WroteSlowRead:      "{nodes} waited too long for {several:reads|a read} to be confirmed",
+	claim.WroteDrops:         "{nodes} dropped {requests:message}",
+	claim.WroteQuota:         "{nodes} logged that the database had reached its quota",
+	claim.WroteNotJoined:     "{nodes} could not announce {nodes:itself|themselves} to the cluster",
+
+	claim.WroteMember:    "{nodes} recorded {peers} as a {subject}",
+	claim.WrotePromotion: "{nodes} recorded that a learner had been given a vote",
+	claim.WroteRemoval:   "{nodes} recorded the removal of {peers}",
+	claim.WroteForcing:   "{nodes} {nodes:was|were} forced into a new configuration[ of {tablets:tablet}]",
+
+	claim.WroteCatalog:      "{nodes} finished loading the catalog",
+	claim.WroteFullReport:   "{nodes} sent {peers} a full tablet report",
+	claim.WroteRegistration: "{nodes} registered the tablet {peers:server|servers} {peers}",
+	claim.WroteCopy:         "{nodes} began to copy {tablets:tablet}[ from {peers}]",
+	claim.WroteNoSpare:      "{nodes} found no server for a new replica[ of {tablets:tablet}]",
+	claim.WroteLogCollected: "{nodes} no longer had the log entries that {peers} needed",
+
+	claim.WroteOther: "[{nodes} logged][{!nodes}the logs have] " +
+		"[{fatal}a fatal error][{isError}an error][{warning}a warning][{!fatal}{!isError}{!warning}this message]",
+	claim.WroteLine: "[{repeated}{when:from}, ][{!repeated}{when} ]{what}[ ({lines:line})][: {text}]",
+}

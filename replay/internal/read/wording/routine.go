@@ -1,0 +1,23 @@
+package wording
+
+// routine lists, in lower case, parts of the warnings that healthy clusters write long after their start.
+var routine = []string{
+	// Kudu writes these for a new tablet or table, and when a client closes its connection.
+	"clean time has not been advanced",
+	"must be running to vote",
+	"tablet not found",
+	"is not enough to re-replicate",
+	"recv error from unknown peer",
+	"cluster id entry not found",
+	"instance metadata",
+	// hashicorp/raft writes these when a follower catches up, and before the line that starts a campaign.
+	"failed to get previous log",
+	" reached, starting election",
+	" reached, restarting election",
+	// etcd writes these when it replaces a connection.
+	"closed tcp streaming connection",
+	"closed an existing tcp streaming connection",
+}
+
+// Routine reports whether a warning is one that healthy clusters write too.
+func Routine(message string) bool { return saysAny(message, routine) }

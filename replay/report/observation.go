@@ -1,0 +1,87 @@
+package report
+
+import (
+	"slices"
+	"time"
+
+	"tabletop/engine/trace"
+)
+
+// Observation is one kind of log message about one peer or subject. It claims no more than its lines do.
+type Observation struct {
+	Cluster int      `json:"cluster"`
+	Nodes   []string `json:"nodes"` // Nodes holds the ids of the writers, as far as they are known.
+	// From and To are the times of the first and the last line. They are empty if the lines' dates cannot be read.
+	From  string `json:"from"`
+	To    string `json:"to"`
+	Count int    `json:"count"`
+	// Text says in our words what was logged. It is empty for a message that no dialect knows.
+	Text string `json:"text"`
+	// Label is a sentence to show above the quotation, even if Text is empty. It names the writers and counts the lines.
+	Label string `json:"label"`
+	// Quote is a part of the record at Refs[0], in which "…" stands for what is left out. Stamp is that record's time of
+	// day as it is written. The other references are the first lines of each writer and message.
+	Quote string    `json:"quote"`
+	Stamp string    `json:"stamp"`
+	Refs  []Ref     `json:"refs"`
+	Level LineLevel `json:"level,omitempty"` // Level is empty for lines below the level of a warning.
+	// WaitedUS is set for requests that timed out. It says how long before From the first of them had begun.
+	WaitedUS trace.Time `json:"waited_us,omitempty"`
+	// Routine is true for lines that healthy clusters write too.
+	Routine bool `json:"routine,omitempty"`
+	// Key is true for the few observations that the brief of a cluster without incidents shows.
+	Key bool `json:"key,omitempty"`
+}
+
+// KeyObservations returns the observations that the accounts of clusters without incidents show.
+func (r *Report) KeyObservations() []Observation {
+	return slices.DeleteFunc(slices.Clone(r.Observations), func(o Observation) bool { return !o.Key })
+}
+
+// ofSteps lays out the steps and grave lines of an account like observations. A trace has no others if it comes from a
+// simulation or from an earlier release.
+func ofSteps(steps []Step, lines []GraveLine) (all []Observation) {
+	for _, s := range steps {
+		o := Observation{From: s.At, To: s.At, Label: s.Text, Refs: s.Refs}
+		if s.Quote != nil {
+			o.Quote, o.Stamp, o.Refs = s.Quote.Text, s.Quote.Stamp, []Ref{s.Quote.Ref}
+		}
+		all = append(all, o)
+	}
+	for _, l := range lines {
+		all = append(all, Observation{Label: "The logs have an error.", Quote: l.Text, Stamp: l.Stamp, Refs: []Ref{l.Ref}})
+	}
+	return all
+}
+
+// When returns the time of an observation in whole seconds, such as "10:00:12 to :44".
+func (a Account) When(o Observation) string {
+	from, to := a.Clock(o.From), a.Clock(o.To)
+	seconds := len(from) - len(":05")
+	switch {
+	case from == "":
+		return o.Stamp[:min(len(o.Stamp), len(time.TimeOnly))]
+	case to == from || to == "":
+		return from
+	case from[:seconds] == to[:seconds]:
+		return from + " to " + to[seconds:]
+	}
+	return from + " to " + to
+}
+
+// Heading returns the title for an account's observations.
+func (a Account) Heading() string {
+	if len(a.Observations) > 0 && a.Observations[0].Count == 0 {
+		return "Timeline"
+	}
+	return "What the nodes logged"
+}
+
+func timesOf(observations []Observation) (all []*string) {
+	for i := range observations {
+		if o := &observations[i]; o.From != "" {
+			all = append(all, &o.From, &o.To)
+		}
+	}
+	return all
+}
