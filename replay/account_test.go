@@ -92,13 +92,14 @@ func TestEachStepQuotesItsLine(t *testing.T) {
 	r := caseInput(t, "slow-disk/leader-loses-its-place").report(t)
 	var quotes []report.Quote
 	for _, s := range r.Incidents[r.MainIncident(0)].Timeline() {
-		isCauseOrElection := s.Kind == report.StepCause || strings.Contains(s.Text, "is elected")
+		isCauseOrElection := s.Kind == report.StepCause || strings.Contains(s.Text, "became leader")
 		if s.Quote != nil && isCauseOrElection {
 			quotes = append(quotes, *s.Quote)
 		}
 	}
 	assert.Equal(t, []report.Quote{
-		{Ref: report.Ref{File: "m1.log", Line: 9}, Stamp: "10:02:40.300000", Text: "slow fdatasync took=1.7s expected-duration=1s"},
+		{Ref: report.Ref{File: "m1.log", Line: 9}, Stamp: "10:02:40.300000",
+			Text: `slow fdatasync … "took":"1.7s","expected-duration":"1s"`},
 		{Ref: report.Ref{File: "m2.log", Line: 10}, Stamp: "10:02:40.340000", Text: "b2b2b2b2b2b2b2b2 became leader at term 5"},
 	}, quotes)
 }

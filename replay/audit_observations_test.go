@@ -63,7 +63,7 @@ func (a *audit) unchangedQuote(o report.Observation) {
 	}
 	for piece := range strings.SplitSeq(o.Quote, "…") {
 		var found bool
-		_, rest, found = strings.Cut(rest, strings.TrimSpace(piece))
+		_, rest, found = strings.Cut(rest, terminalLayout.ReplaceAllString(piece, ""))
 		if !found || o.Quote == "" {
 			a.wrong("observed quote: %q is not in %v", piece, o.Refs[0])
 			return
@@ -71,7 +71,8 @@ func (a *audit) unchangedQuote(o report.Observation) {
 	}
 }
 
-var terminalLayout = regexp.MustCompile("\x1b\\[[\\d;]*[mK]|\n")
+// terminalLayout matches colours and white space. A terminal may have wrapped a line anywhere.
+var terminalLayout = regexp.MustCompile("\x1b\\[[\\d;]*[mK]|\\s")
 
 // writers checks that each writer has a cited file, and that no cited file belongs to another node.
 func (a *audit) writers(o report.Observation) {
@@ -109,12 +110,16 @@ func (a *audit) recount(o report.Observation) {
 	for _, node := range o.Nodes {
 		for _, l := range a.lines[node] {
 			earliest, latest := l.at-slack/10, l.at+l.resolution+slack/10
-			if latest < from || earliest > to || !messages[messageOf(l.text)] {
+			if latest < from || earliest > to {
+				continue
+			}
+			if !messages[messageOf(l.text)] && !strings.Contains(l.text, o.Quote[:min(len(o.Quote), 16)]) {
 				continue
 			}
 			found++
 			hasFirst, hasLast = hasFirst || earliest <= from, hasLast || to <= latest
-			if from <= l.at && l.at <= to && strings.HasSuffix(l.text, o.Quote) && o.Text == "" {
+			isRepetition := strings.HasSuffix(l.text, o.Quote) && !strings.HasSuffix(l.text, "panic: "+o.Quote)
+			if from <= l.at && l.at <= to && isRepetition && o.Text == "" {
 				quotedAgain[l.text] = true
 			}
 		}

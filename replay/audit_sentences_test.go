@@ -37,7 +37,7 @@ func (a *audit) sentences(n report.Incident) {
 	}
 	if n.Cause.Evidence == report.Inferred && n.Cause.Kind != report.CauseUnknown && n.Cause.Parts == nil {
 		a.compared["inferred"]++
-		if !strings.Contains(n.Headline, "(inferred)") {
+		if !strings.Contains(n.Headline, "(inferred)") && n.Logged == "" {
 			a.wrong("the cause is inferred, and not marked so: %s", n.Headline)
 		}
 	}

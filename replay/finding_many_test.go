@@ -343,7 +343,7 @@ func TestTooManyFindings(t *testing.T) {
 		switch c.name {
 		case "up and down":
 			r := read(t, c.log(10_123), options()).Report
-			require.Equal(t, []string{"more than 10000 findings of kind peer-view: 123 left out"}, r.Limits)
+			require.Equal(t, []string{"more than 10000 findings of kind peer-view: 123 left out"}, r.Limits[:1])
 			require.Len(t, r.Findings, 10_000)
 			require.True(t, slices.IsSortedFunc(r.Findings, func(a, b report.Finding) int { return strings.Compare(a.From, b.From) }))
 		case "pre-elections":

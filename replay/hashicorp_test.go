@@ -52,7 +52,7 @@ func TestTheFormsOfHashicorpsLogs(t *testing.T) {
 
 			r := read(t, []captured{{"a.log", []byte(form.Replace(sentences + lost))}}, options()).Report
 			require.Len(t, r.Incidents, 1)
-			assert.Contains(t, r.Incidents[0].Headline, "no leader from 10:05:02")
+			assert.Contains(t, r.Incidents[0].Harm, "no leader from 10:05:02")
 		})
 	}
 }
@@ -83,7 +83,7 @@ func TestAPeerThatWasLostLongBeforeTheLogIsNamed(t *testing.T) {
 	for s := range 5 {
 		log = fmt.Appendf(log, "2018/03/01 10:01:4%d [DEBUG] raft: Failed to contact 192.0.2.2:4647 in 90h0m%d.5s\n", s, s)
 	}
-	assert.Regexp(t, `^By 10:01:05 .* contact between a and 192.0.2.2 was lost`,
+	assert.Regexp(t, `a got no answer in time from 192.0.2.2`,
 		read(t, []captured{{"a.log", log}}, options()).Report.Summary[0])
 }
 

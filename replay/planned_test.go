@@ -34,7 +34,7 @@ func TestAPlannedOperationExplainsTheHarmThatBeginsInIt(t *testing.T) {
 		t.Run(words, func(t *testing.T) {
 			harmless := soundReport(t, oneFile(leads+operation))
 			assert.Empty(t, harmless.Incidents)
-			assertSays(t, summaryOf(harmless), []string{"too incomplete to rule out an incident", "Planned work: at 12:01:40", words})
+			assertSays(t, summaryOf(harmless), []string{"logged no error in these lines", "Planned work: at 12:01:40", words})
 
 			harmful := soundReport(t, oneFile(leads+operation+slow(102*s)))
 			assert.Regexp(t, `^\[maintenance stated \w+\]$`, fmt.Sprint(casefile.Causes(&harmful)))
@@ -58,7 +58,7 @@ func TestAMemberThatStopsAsItIsRemovedWasMeantTo(t *testing.T) {
 	}
 	planned := soundReport(t, learnsOfItsRemovalAt(100*s+5))
 	assert.Empty(t, planned.Incidents)
-	assert.Contains(t, summaryOf(planned), "too incomplete to rule out an incident", "the logs lack their start")
+	assert.Contains(t, summaryOf(planned), "permanently removed")
 	assert.Contains(t, planned.AtEnd[0].State, "B has been removed from the cluster")
 
 	muchLater := soundReport(t, learnsOfItsRemovalAt(900*s))

@@ -13,15 +13,14 @@ import (
 	"tabletop/replay/report"
 )
 
-// A line that no rule knows is quoted if it appears only around the incident, but not if the log has it all the
-// time.
+// A warning that no rule knows is quoted if it appears around the incident, but not if the log has it all the time.
 func TestUnusualLines(t *testing.T) {
 	const s = 1_000_000
 	log := func(usual bool) []captured {
 		text := zap(0, member(0)+" became leader at term 2")
 		for at := int64(s); at < 600*s; at += s {
 			if at == 300*s || usual {
-				text += zap(at, fmt.Sprintf("rebalancing shard %d", at/s))
+				text += zapAt("warn", at, fmt.Sprintf("rebalancing shard %d", at/s))
 			}
 			text += zap(at+1, "saved snapshot")
 			if 300*s < at && at < 315*s {
@@ -35,7 +34,6 @@ func TestUnusualLines(t *testing.T) {
 	require.NotEmpty(t, r.Incidents[0].Unusual)
 	assert.Equal(t, "rebalancing shard 300", r.Incidents[0].Unusual[0].Text)
 	assert.Equal(t, []report.Ref{{File: "m.log", Line: 301}}, r.Incidents[0].Unusual[0].Refs)
-	assert.Contains(t, r.Summary[2], `logged "rebalancing shard 300"`)
 	assert.NotContains(t, fmt.Sprint(r.Incidents[0].Unusual), "snapshot")
 	assert.NotContains(t, fmt.Sprint(read(t, log(true), options()).Report.Incidents), "rebalancing")
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -11,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/replay/formats"
+	"tabletop/replay/report"
 )
 
 // kubernetesLog is a log of another program that uses glog and etcd's client. It is longer than the sample from which
@@ -54,8 +56,8 @@ func TestAStartThatFailsUnderTheKuduToolIsRead(t *testing.T) {
 	}
 }
 
-// The same silence without the mark is taken for a pause, which shows that the mark is what prevents it.
-func TestOnlyAMarkOfOmissionKeepsASilenceFromBeingAPause(t *testing.T) {
+// The same silence without the mark counts as covered, which shows that the mark is what makes it unknown.
+func TestOnlyAMarkOfOmissionMakesASilenceUnknown(t *testing.T) {
 	for mark, isMark := range map[string]bool{
 		"[...]": true, "...": true, "…": true, "<snip>": true, "[... 120 lines omitted ...]": true,
 		"--": true, "--- 8< ---": true, "-- cut --": true, "# skipped some lines": true,
@@ -67,7 +69,12 @@ func TestOnlyAMarkOfOmissionKeepsASilenceFromBeingAPause(t *testing.T) {
 			logs[i].data = bytes.ReplaceAll(logs[i].data, []byte("term=21"), []byte("term=9"))
 			logs[i].data = bytes.ReplaceAll(logs[i].data, []byte("[...]"), []byte(mark))
 		}
-		assert.Equal(t, !isMark, strings.Contains(summaryOf(reportOf(t, logs)), "paused"), "%q", mark)
+		r := reportOf(t, logs)
+		hasHole := func(n report.NodeStates) bool {
+			return slices.ContainsFunc(n.Intervals[1:], func(i report.StateInterval) bool { return i.State == report.StateUnknown && !i.Open })
+		}
+		assert.Equal(t, isMark, slices.ContainsFunc(r.States[0].Nodes, hasHole), "%q", mark)
+		assert.Empty(t, r.Pauses, "silence alone shows no pause")
 	}
 }
 

@@ -22,7 +22,6 @@ import (
 // printedQuotes match each format in which the terminal or a ticket prints a quote with its file and line.
 var printedQuotes = map[string]*regexp.Regexp{
 	"timeline": regexp.MustCompile(`(?m)^      (?P<file>\S+):(?P<line>\d+): (?P<text>.*)`),
-	"summary":  regexp.MustCompile(`that no finding explains.*?: (?P<text>.*) \((?P<file>\S+):(?P<line>\d+)`),
 	"warning":  regexp.MustCompile(`, (?:once|the first time): (?P<text>.*)\n +(?P<file>\S+):(?P<line>\d+)`),
 	"ticket":   regexp.MustCompile(`\((?P<file>\S+):(?P<line>\d+)[^()\n]*\)\n  > (?P<text>.*)`),
 }
@@ -45,10 +44,10 @@ func terminalAndTickets(t *testing.T, dir string) (printed, folder string) {
 
 var timeOfDay = regexp.MustCompile(`\d\d:\d\d:\d\d`)
 
-// recordAt returns a log line with its continuation lines, such as a Java stack trace or the rest of a wrapped record.
+// recordAt returns a log line with its continuation lines, such as a stack trace or the timed steps of a Kudu trace.
 func recordAt(lines []string, number int) string {
 	end := number
-	for end < len(lines) && !timeOfDay.MatchString(lines[end]) {
+	for end < len(lines) && (!timeOfDay.MatchString(lines[end]) || strings.Contains(lines[end], "us) ")) {
 		end++
 	}
 	return strings.Join(lines[number-1:end], "\n")

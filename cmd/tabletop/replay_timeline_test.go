@@ -24,8 +24,8 @@ func printedBy(t *testing.T, args ...string) (out, complaints string) {
 
 func TestTheTerminalShowsTheDecidingLines(t *testing.T) {
 	out, _ := printedBy(t, "replay", capturetest.CaseLogs(t, "slow-disk/leader-loses-its-place"))
-	assert.Contains(t, out, "Timeline of the main incident")
-	assert.Contains(t, out, "m1.log:9: 10:02:40.300000 slow fdatasync took=1.7s")
+	assert.Contains(t, out, "What the nodes logged")
+	assert.Contains(t, out, `│ slow fdatasync … "took":"1.7s"`)
 }
 
 func TestATicketShowsItsLinesAndItsLimits(t *testing.T) {
@@ -35,7 +35,7 @@ func TestATicketShowsItsLinesAndItsLimits(t *testing.T) {
 		return out
 	}
 	main := ticket("slow-disk/leader-loses-its-place")
-	assert.Contains(t, main, "> 10:02:40.340000 b2b2b2b2b2b2b2b2 became leader at term 5")
+	assert.Contains(t, main, "> 10:02:40.340000 … b2b2b2b2b2b2b2b2 became leader at term 5")
 	assert.Contains(t, main, "| elections | 1 |")
 	assert.NotContains(t, main, "Only part of the incident")
 	assert.Contains(t, ticket("slow-disk/leader-loses-its-place", "--incident", "1"), "Only part of the incident is compared")

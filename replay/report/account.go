@@ -158,7 +158,8 @@ func (r *Report) accountOf(cluster, index int) Account {
 	}
 	hasNodes := slices.ContainsFunc(r.Nodes, func(n Node) bool { return n.Cluster == cluster })
 	for _, end := range r.AtEnd {
-		if end.Cluster == cluster && hasNodes && !end.Unknown {
+		// After an incident, the reader needs to know even that the logs show no recovery.
+		if end.Cluster == cluster && hasNodes && (index >= 0 || !end.Unknown) {
 			a.Parts = append(a.Parts, Part{Kind: PartEnd, Label: "At the end", Text: cmp.Or(end.State, end.Text)})
 		}
 		if end.Cluster == cluster {

@@ -43,7 +43,7 @@ func TestAPostMortemKeepsTheResultOfItsOwnIncident(t *testing.T) {
 	}))
 	require.NoError(t, colleague.WritePostMortem(&savedAgain, nil))
 	for _, page := range []string{saved.String(), savedAgain.String()} {
-		assert.True(t, strings.Contains(page, "<b>a &lt;b&gt;lease&lt;/b&gt;</b>"), "the cure is there, as text")
+		assert.True(t, strings.Contains(page, "<td>a &lt;b&gt;lease&lt;/b&gt;</td>"), "the cure is there, as text")
 		assert.False(t, strings.Contains(page, "of another incident"))
 	}
 }

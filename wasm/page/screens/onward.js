@@ -47,7 +47,7 @@ function buttons(context) {
   const { state, view, act, finds } = context;
   switch (state.screen) {
     case "cure":
-      return [wholeRun(context)];
+      return [...summary(context), wholeRun(context)];
     case "card":
       return [];
     case "results":
@@ -62,7 +62,17 @@ function buttons(context) {
   if (state.challenge && view.learn && view.onward.next) return [link(courseLink(view.onward.next), "Skip", false)];
   if (view.decision && !view.decision.open) return [otherWay(view.decision, act)];
   const back = () => act({ type: "screen", screen: "changes" });
-  return view.trying ? [button("Changes", back, { class: "big", title: "Back to the choice of changes" })] : [];
+  if (view.trying) return [button("Changes", back, { class: "big", title: "Back to the choice of changes" })];
+  return summary(context);
+}
+
+/**
+ * Returns the button that leads from a simulated incident back to its report.
+ * @param {Context} context
+ */
+function summary({ state, view, rehearsal }) {
+  if (!state.rehearsal || state.live || !view.learn) return [];
+  return [button("Summary", () => rehearsal.backToLogs(), { class: "big", title: "Back to the incident screen" })];
 }
 
 /**

@@ -17,6 +17,9 @@ const (
 	MaxWidth = 100
 )
 
+// screenHeight is how many lines a brief should take at most.
+const screenHeight = 46
+
 // Options choose the incident to print, and describe the terminal.
 type Options struct {
 	Width    int
@@ -36,6 +39,7 @@ type writer struct {
 	cite      report.Citer
 	cluster   int
 	account   report.Account
+	compact   bool // This is set if the brief would not fit on a screen otherwise.
 }
 
 // Text returns the brief of a report. It is empty if no file could be read and no file has a warning or an error.
@@ -53,6 +57,10 @@ func Text(r *report.Report, headlines []report.Headline, o Options) string {
 		w.withoutIncident()
 	default:
 		w.withIncident()
+		if len(w.lines) > screenHeight {
+			w.lines, w.compact = nil, true
+			w.withIncident()
+		}
 	}
 	w.gap()
 	return strings.Join(w.lines, "\n")
@@ -91,26 +99,33 @@ func (w *writer) unread() {
 	for _, text := range w.about(report.TopicFinding) {
 		w.add(row{text: text, style: strong})
 	}
-	w.gap()
-	w.observations("Tabletop found no cluster in these files. These lines stand out:")
+	w.observations("Tabletop found no cluster in these files. These lines stand out:", w.account.Observations)
+	w.otherFatalErrors()
 	w.advice()
 }
 
 func (w *writer) withoutIncident() {
 	w.title()
-	w.gap()
-	for i, text := range w.about(report.TopicOverview, report.TopicLogged, report.TopicQuiet, report.TopicFinding, report.TopicNothing) {
+	told := w.about(report.TopicOverview, report.TopicLogged, report.TopicQuiet, report.TopicFinding, report.TopicNothing)
+	if len(told) == 0 {
+		told = w.about("")
+	}
+	for i, text := range told {
 		if i == 0 {
 			w.add(row{text: text, style: strong})
 		} else {
 			w.labelled("  Also", text)
 		}
 	}
-	if len(w.about(report.TopicQuiet)) == 0 {
+	isHealthy := len(w.about(report.TopicQuiet)) > 0
+	if !isHealthy {
 		w.parts()
 	}
-	w.gap()
-	w.observations(w.account.Heading())
+	warns := func(o report.Observation) bool { return o.Level != "" }
+	if !isHealthy || slices.ContainsFunc(w.account.Observations, warns) {
+		w.observations(w.account.Heading(), w.account.Observations)
+	}
+	w.otherFatalErrors()
 	w.advice()
 	w.closing()
 }
@@ -122,7 +137,8 @@ func (w *writer) withIncident() {
 	w.gap()
 	w.chart()
 	w.gap()
-	w.observations(w.account.Heading())
+	w.observations(w.account.Heading(), w.account.Observations)
+	w.otherFatalErrors()
 	w.others()
 	w.gap()
 	w.labelled("Known as:", w.account.KnownAs)

@@ -37,7 +37,7 @@ func stepsWithin(t *testing.T, most claim.Conditions) map[report.NextStep]bool {
 // before you add it here.
 var harmless = regexp.MustCompile(`(#(ksck|disk_full_recovery|directory_configuration|memory_limits|ntp|` +
 	`req_hole_punching|disk_issues|_changing_the_master_hostnames|space-quota|defragmentation|snapshot-backup|` +
-	`snapshotting-the-keyspace|majority-failure|network-partition|disks)|` +
+	`snapshotting-the-keyspace|majority-failure|network-partition|disks|member)|` +
 	`/(troubleshooting|repair|reading_logs)\.html|/seal|raft\.github\.io/)$`)
 
 func riskySteps(t *testing.T, most claim.Conditions) (all []report.NextStep) {

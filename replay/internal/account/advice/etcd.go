@@ -108,7 +108,7 @@ const restoreEarlierData = " If writes are missing, you can restore a stopped me
 var etcdPlans = map[claim.Kind]*plan{
 	claim.NeedsMemberPort: {
 		look: "Run `ss -ltnp` on that host to see which process listens on the port in the error.",
-		remedies: always(page{address: "https://etcd.io/docs/v3.5/op-guide/configuration/"},
+		remedies: always(page{address: "https://etcd.io/docs/v3.5/op-guide/configuration/#member"},
 			"It may be an earlier etcd, which still serves. Delete nothing."),
 	},
 	claim.LinkFailed: {
@@ -118,9 +118,8 @@ var etcdPlans = map[claim.Kind]*plan{
 				"Stop no member meanwhile."),
 	},
 	claim.Crashed: {
-		look: "Run `dmesg -T` on the host of each member that ended, and look for the OOM killer.",
-		remedies: always(page{address: "https://etcd.io/docs/v3.5/op-guide/failures/"},
-			"Also read its standard error and its service's journal. Delete nothing."),
+		look:     "Run `dmesg -T` on the host of each member that ended, and look for the OOM killer.",
+		remedies: always(majorityFailure, "Also read its standard error and its service's journal. Delete nothing."),
 	},
 	claim.NoSpace:            afterNoSpace,
 	claim.NoSpaceEndUnlogged: afterNoSpace,

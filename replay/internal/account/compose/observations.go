@@ -22,7 +22,7 @@ import (
 )
 
 // mostObservations limits a report's list, apart from those that incidents show. Each is read from its file again.
-const mostObservations = 500
+const mostObservations = 300
 
 var lineLevels = map[severity.Level]report.LineLevel{
 	severity.Warning: report.LevelWarning,

@@ -48,6 +48,8 @@ func (n *Incident) Observe(all *observe.Set) {
 		least = observe.Failure // A logged failure says more than a fault of unknown cause does.
 	case n.diagnosed:
 		return
+	case len(n.Changes) > 2:
+		least = observe.Failure // One step of one election says less than the number of elections does.
 	}
 	during := slices.DeleteFunc(slices.Clone(n.Observed), func(o *observe.Observation) bool {
 		// A message that was already repeating belongs to an earlier incident, unless this incident cites one like it.

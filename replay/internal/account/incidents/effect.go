@@ -260,9 +260,6 @@ func Matters(f *analyze.Finding) bool {
 	return !f.Routine && !f.Doubtful && !asInAnyHandover && check.Rank(f.Kind, false) <= check.RankBeside
 }
 
-// Slight reports whether a finding is only a few slow disk syncs, which any busy machine has.
-func Slight(f *analyze.Finding) bool { return f.Kind == check.SlowDisk && !Alarming(f) }
-
 // Repeats reports whether a finding adds nothing to what the incident already says.
 func (n *Incident) Repeats(f *analyze.Finding) bool {
 	switch {

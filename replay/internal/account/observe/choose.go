@@ -74,7 +74,7 @@ func (s *Set) OfIncident(cluster int, during corrected.Span, faults []*cause.Fau
 		case isNew && o.From <= until && o.Gravity == Turn && (o.tablets == nil || o.Kind == claim.WroteCopy):
 			// Without these, the reader could not follow how the incident began and ended.
 			all = append(all, candidate{o, Failure})
-			if o.Kind == claim.WroteElection {
+			if o.Kind == claim.WroteElection && (o.During(during) || lastElection == nil) {
 				lastElection = []candidate{{o, Fatal}}
 			}
 		case isNew && o.From <= until && o.During(during) && (o.Gravity > Detail || s.isExcerpt):
@@ -85,21 +85,35 @@ func (s *Set) OfIncident(cluster int, during corrected.Span, faults []*cause.Fau
 			all = append(all, candidate{o, o.Gravity - 1})
 		}
 	}
-	all = append(all, lastElection...)
+	all = slices.Concat(all, lastElection, commonestWarning(all))
 	for _, o := range s.outsideIncidents(cluster) {
 		all = append(all, candidate{o, o.Gravity - 2})
 	}
 	return s.choose(all)
 }
 
+// commonestWarning gives a warning that fills the logs a place in the brief, however mild it is.
+func commonestWarning(all []candidate) (found []candidate) {
+	most := 100
+	for _, c := range all {
+		if c.Level >= severity.Warning && c.Count > most {
+			found, most = []candidate{{c.Observation, Failure}}, c.Count
+		}
+	}
+	return found
+}
+
 // endOfAftermath returns the time of the last line that may belong to an incident, and not to the next one.
 func (s *Set) endOfAftermath(cluster int, during corrected.Span) corrected.Time {
 	all := s.Incidents[cluster]
-	next := sort.Search(len(all), func(i int) bool { return all[i].From > during.To })
+	next := sort.Search(len(all), func(i int) bool { return all[i].From > during.From })
+	for next < len(all) && all[next].To <= during.To {
+		next++
+	}
 	if next == len(all) {
 		return during.To + threshold.RejoinTime
 	}
-	return min(during.To+threshold.RejoinTime, all[next].From-1)
+	return min(during.To+threshold.RejoinTime, max(during.To, all[next].From-1))
 }
 
 // outsideIncidents returns the gravest lines of a cluster that no other incident would show, and its fatal lines.

@@ -25,7 +25,6 @@ import (
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/severity"
 	"tabletop/replay/internal/threshold"
-	"tabletop/replay/text"
 )
 
 // Observation is a run of log lines that say the same thing.
@@ -40,7 +39,7 @@ type Observation struct {
 	// Quoted is the line that best shows the observation, and QuotedAt is its time.
 	Quoted   logfile.Ref
 	QuotedAt corrected.Time
-	// Lines has the first line of each writer and message template.
+	// Lines has the first few lines, and the first of each writer and message template.
 	Lines []logfile.Ref
 	// Requests has the first few requests that took a second or more.
 	Requests evidence.Series
@@ -58,9 +57,8 @@ type source struct {
 	writer   roster.NodeIndex
 	template *warning.Group
 	// These tell the messages below the level of a warning apart, which have no template.
-	opening string
-	reason  text.Reason
-	pre     bool
+	statement string
+	pre       bool
 }
 
 // Input holds the results of the earlier stages of an import.
@@ -184,18 +182,29 @@ func (s *Set) add(e entry) *Observation {
 		return nil
 	}
 	_, statesFault := s.ofFaults[e.line]
+	// A count covers all lines between its first and its last, so it includes those that would be routine alone.
+	serious := e.topic
+	serious.routine = false
+	if o := s.open[serious]; o != nil && e.routine && e.From <= o.To {
+		e.topic = serious
+	}
 	o := s.open[e.topic]
-	if o == nil || s.hasEnded(o, e.From) {
+	// The figures of an earlier slow spell would be taken for those of this fault.
+	beginsSpell := o != nil && statesFault && kinds[e.kind].measured && e.From.Sub(o.To) > threshold.CauseEstimate
+	if o == nil || beginsSpell || s.hasEnded(o, e.From) {
 		o = &Observation{Span: e.Span, Cluster: e.cluster, Kind: e.kind, topic: e.topic, quoteRank: -1}
 		s.open[e.topic], s.All = o, append(s.All, o)
 	}
 	o.longestGap = max(o.longestGap, e.From.Sub(o.To))
-	o.To, o.Count, o.Level = max(o.To, e.To), o.Count+e.count, max(o.Level, e.level)
+	o.From, o.To = min(cmp.Or(o.From, e.From), e.From), max(o.To, e.To)
+	o.Count, o.Level = o.Count+e.count, max(o.Level, e.level)
 	if !e.routine || statesFault {
 		o.Gravity = max(o.Gravity, e.gravity)
 	}
 	o.Writers = with(o.Writers, e.writer)
-	if len(o.sources) < threshold.MaxRefs && !slices.Contains(o.sources, e.source) {
+	const firstFew = 4
+	isNew := len(o.sources) < firstFew || !slices.Contains(o.sources, e.source)
+	if isNew && len(o.sources) < threshold.MaxRefs {
 		o.sources, o.Lines = append(o.sources, e.source), append(o.Lines, e.line)
 	}
 	if statesFault {

@@ -138,6 +138,9 @@ func ofTablet(f *timeline.Fact) bool {
 // timeOf returns the time of a line. A timestamp in whole seconds stands for any time in that second. If an incident
 // begins in it, the line is placed after that start, so that no effect is listed before its cause.
 func (s *Set) timeOf(f *timeline.Fact) corrected.Time {
+	if f.Kind == text.Start && s.Lines != nil { // Inference moves a start back to the first line of its process.
+		return s.Evidence.Corrected(f.Node, f.Statement.At)
+	}
 	if f.Blur() == 0 {
 		return f.At
 	}
@@ -159,7 +162,7 @@ func (s *Set) entryOf(f *timeline.Fact, k claim.Kind) entry {
 	if e.template != nil {
 		e.level = levelOf(e.template)
 	} else {
-		e.opening, e.reason, e.pre = st.Text[:min(len(st.Text), 3)], st.Reason, st.Pre
+		e.statement, e.pre = st.Text[:min(len(st.Text), 12)], st.Pre
 	}
 	switch {
 	case how.by == peer:

@@ -125,13 +125,17 @@ func (s *Set) outsideRecords(number int32, l *logfile.Log) (all []entry) {
 // belowWarnings returns the lines of an excerpt that may matter although their level is low.
 func (s *Set) belowWarnings(log int) []entry {
 	var all []entry
-	lastIsKept := false
+	lastIsKept, understood := false, map[string]bool{}
 	for page := range s.Evidence.Roster.Logs[log].Sink.Marks {
 		for _, l := range s.Lines.Pages(log).Read(page) {
 			st := s.Evidence.Roster.Logs[log].StatementAt(int(l.Ref.Line))
 			isOfRaft := st != nil && st.Kind != text.Note && st.Kind != text.Phase
 			isObserved := s.KindAt(l.Ref) != claim.None || s.ofFaults[l.Ref] != nil
-			lastIsKept = severity.Of([]byte(l.Text)) <= severity.Info && !isOfRaft && !isObserved
+			warns := severity.Of([]byte(l.Text)) > severity.Info
+			template := text.Template(logfile.Message(l.Text))
+			// A line that only repeats a statement makes none, so its template is remembered.
+			understood[template] = understood[template] || isOfRaft || isObserved
+			lastIsKept = !warns && !understood[template]
 			if !lastIsKept {
 				continue
 			}
@@ -139,7 +143,7 @@ func (s *Set) belowWarnings(log int) []entry {
 			if !known {
 				n = roster.None
 			}
-			e := s.unworded(l.Ref, n, severity.Info, text.Template(logfile.Message(l.Text)))
+			e := s.unworded(l.Ref, n, severity.Info, template)
 			e.From = corrected.Time(l.At + s.Lines.YearShift)
 			e.To = e.From
 			e.routine = s.isRoutine(&e)

@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/read/roster"
 )
 
 // marked joins the phrases, and puts asterisks around the highlighted ones.
@@ -34,24 +33,6 @@ func TestAnExcerptKeepsWhatLiesNearItsDecidingWords(t *testing.T) {
 		"begins " + filler + "the reason":         "begins " + kept + "… " + kept + "the reason",
 	} {
 		assert.Equal(t, want, marked(Excerpt(message)))
-	}
-}
-
-func TestIDsAndAddressesBecomeNames(t *testing.T) {
-	names := NamesOf([]roster.Node{
-		{ID: "8af40ebf283c3ac4", Name: "m1", Address: "10.0.0.1:2380"},
-		{ID: "1", Name: "t1", Address: "10.0.0.7:7050"},
-		{ID: "2", Name: "t2", Address: "10.0.0.7:7051"},
-		{ID: "35f6591e20d4716", Name: "other", Cluster: 1},
-	}, 0)
-	for message, want := range map[string]string{
-		"peer 8af40ebf283c3ac4 (10.0.0.1:2380).":          "peer m1.",
-		"/10.0.0.1:50176 to http://10.0.0.1:2380/version": "m1:50176 to http://m1/version",
-		"10.0.0.7:7051, 10.0.0.7 and 10.0.0.11":           "t2, 10.0.0.7 and 10.0.0.11",
-		"serf: EventMemberLeave: m1 10.0.0.1":             "serf: EventMemberLeave: m1 10.0.0.1",
-		"term 1 of 35f6591e20d4716":                       "term 1 of 35f6591e20d4716",
-	} {
-		assert.Equal(t, want, names.In(message))
 	}
 }
 

@@ -11,7 +11,6 @@ import (
 	"tabletop/replay/internal/infer/support"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
-	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
@@ -203,8 +202,7 @@ func (c *cluster) lastingOutages() claim.Claims {
 // absent anyway.
 func (c *cluster) failingLinks() claim.Claims {
 	for _, f := range slices.Backward(c.faults) {
-		holds := f.Span().Open && c.end.Sub(f.To()) < threshold.CauseEstimate
-		if f.Kind == claim.LinkFailed && holds && !slices.ContainsFunc(f.Nodes, c.isMissing) {
+		if c.stillFails(&f) && !slices.ContainsFunc(f.Nodes, c.isMissing) {
 			return claim.Claims{f.As(claim.EndLinkFails).With("oneLink", claim.Flag(len(f.Links) == 1))}
 		}
 	}

@@ -148,12 +148,19 @@ func (c *cluster) markAfter(f *cause.Fault, n roster.NodeIndex, known Interval) 
 	case f.Cause == report.CausePartition && !f.Injected && partitionLasts():
 		// The partition continues. Later lines in the node's own log prove no recovery, since an isolated node still
 		// logs.
+	case c.stillFails(f):
 	case c.showsLifeAfter(f, n), !mayLast(f):
 		return
 	case !c.lasts(f, n):
 		known = Interval{Span: known.Span, State: report.StateUnknown, mayBeBack: true}
 	}
 	c.add(n, known)
+}
+
+// stillFails reports whether a link was never seen to work again, and a node complained of it until the logs end.
+func (c *cluster) stillFails(f *cause.Fault) bool {
+	const betweenComplaints = 6_000_000
+	return f.Kind == claim.LinkFailed && f.Span().Open && c.end.Sub(f.To()) < betweenComplaints
 }
 
 func mayLast(f *cause.Fault) bool {

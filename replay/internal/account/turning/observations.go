@@ -49,12 +49,16 @@ func (s *search) addObservations() {
 		}
 		isOfItsTime := s.incident.From-threshold.CauseEstimate <= o.QuotedAt && o.QuotedAt <= s.horizon
 		belongs := o.During(s.incident.Span) || o.Gravity == observe.Turn
-		addsLittle := o != s.incident.Logged && o.Gravity < observe.Turn && (o.Kind == claim.None || o.QuotedAt < s.began.At)
-		if addsLittle || !isOfItsTime || !belongs || slices.ContainsFunc(s.points, isShown) {
+		ofNextFault := o.QuotedAt > s.nextFault && (o.Kind != claim.WroteStepDown || !s.incident.Cause.Shares(o.Writers))
+		if s.addsLittle(o) || ofNextFault {
+			continue
+		}
+		if !isOfItsTime || !belongs || slices.ContainsFunc(s.points, isShown) {
 			continue
 		}
 		p := Point{Place: s.placeOfLine(o.Quoted, o.QuotedAt), Phase: cmp.Or(phases[o.Kind], trace.PhaseNoticed)}
 		p.Says = o.Says().With("lines", claim.If(o.Count > 1, claim.Counted(o.Count))).With("until", claim.At(o.To))
+		p.Says = p.Says.With("deposed", s.deposedBy(o))
 		p.Subjects, p.priority = s.subjects(o.Writers...), useful
 		if p.Phase == trace.PhaseElection || p.Phase == trace.PhaseHarm || o.Gravity == observe.Turn {
 			p.priority = important
@@ -67,6 +71,30 @@ func (s *search) addObservations() {
 		}
 		s.add(p)
 	}
+}
+
+// addsLittle reports whether a stop for an observation would show nothing new in the picture.
+func (s *search) addsLittle(o *observe.Observation) bool {
+	if o == s.incident.Logged || o.Gravity == observe.Turn || o.Gravity >= observe.Failure {
+		return false
+	}
+	switch o.Kind {
+	case claim.None, claim.WroteNewerTerm, claim.WroteVoteDenied, claim.WroteLeaderLost:
+		return true
+	case claim.WroteContact:
+		return s.cluster.group != 0 // With Raft, the last stop shows who follows the leader again.
+	}
+	repeatsKind := slices.ContainsFunc(s.points, func(p Point) bool { return p.Says.Kind == o.Kind })
+	return repeatsKind || o.Gravity < observe.Turn && o.QuotedAt < s.began.At
+}
+
+// deposedBy returns the node that still believed that it led when an observed election was won, or nil.
+func (s *search) deposedBy(o *observe.Observation) claim.Value {
+	two := s.incident.TwoLeaders
+	if two.Kind != claim.TwoLeaders || !slices.Equal(o.Writers, two.Nodes[1:]) {
+		return nil
+	}
+	return claim.If(two.Span().Overlaps(o.From-threshold.PromptRead, o.To+threshold.PromptRead), two.Nodes[:1])
 }
 
 // addOutage adds a point for the start of the incident's longest time without a majority.

@@ -32,7 +32,7 @@ func writer(names ...string) *Writer {
 
 func TestEachKindHasOnePattern(t *testing.T) {
 	assert.Equal(t, int(claim.Kinds)-1, len(causeSentences)+len(findingSentences)+len(summarySentences)+len(tableSentences)+
-		len(stopSentences))
+		len(stopSentences)+len(observationSentences))
 	for k := claim.None + 1; k < claim.Kinds; k++ {
 		p := pattern(k)
 		require.NotEmpty(t, p, "kind %d", k)
@@ -109,7 +109,7 @@ func TestNamesAreAsShortAsTellsThemApart(t *testing.T) {
 
 // If other stages formatted numbers, one of them would sooner or later omit an "about" or an "at least".
 func TestNoOtherStageFormatsAFigure(t *testing.T) {
-	for stage := range strings.FieldsSeq("claim evidence pause cause leadership analyze incidents unusual summary verify") {
+	for stage := range strings.FieldsSeq("claim evidence pause cause leadership analyze incidents observe summary verify") {
 		files, err := filepath.Glob(filepath.Join("..", "..", "*", stage, "*.go"))
 		require.NoError(t, err)
 		require.NotEmpty(t, files, stage)

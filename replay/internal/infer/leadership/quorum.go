@@ -501,12 +501,6 @@ func (g *Group) omitted(s draftGap) bool {
 	return len(s.nodes) > 0 && g.r.AnyOmits(s.nodes[0], during)
 }
 
-// logsAt reports whether a node's log has lines before and after the given time, with no sign of missing lines there.
-func (g *Group) logsAt(n roster.NodeIndex, at corrected.Time) bool {
-	c := g.r.Coverage(n)
-	return c.Level >= coverage.Warnings && c.Lines.From <= at && at <= c.Lines.To && !g.inHole(n, at)
-}
-
 func (g *Group) inHole(n roster.NodeIndex, at corrected.Time) bool {
 	_, found := g.r.Coverage(n).Hole(corrected.Span{From: at, To: at})
 	return found

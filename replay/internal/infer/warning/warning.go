@@ -206,19 +206,6 @@ func (s *Set) LastError(n roster.NodeIndex, last corrected.Time) (logfile.Ref, b
 	return logfile.Ref{}, false
 }
 
-// LatestError returns the first line of a node's last burst of errors that ended within an interval, or false if there
-// is none.
-func (s *Set) LatestError(n roster.NodeIndex, within corrected.Span) (line logfile.Ref, found bool) {
-	for _, g := range s.errors[n] {
-		for _, b := range g.Bursts {
-			if within.From <= b.To && b.To <= within.To {
-				line, found, within.From = b.First, true, b.To
-			}
-		}
-	}
-	return line, found
-}
-
 // Explain records that a finding or a pause cites a warning. All warnings of the same group during the given interval
 // then count as explained.
 func (s *Set) Explain(line logfile.Ref, during corrected.Span) {
