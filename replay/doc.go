@@ -24,6 +24,8 @@
 //     timestamp. Most lines make no statement.
 //   - A fact (timeline.Fact) is a statement that has been assigned to a node, and placed on the timeline of all logs.
 //     Inference adds facts that have no line, such as a crash.
+//   - An observation (observe.Observation) is a run of lines that say the same thing, with their writers, count and
+//     times. Observations are the body of a report, and rest on no inference.
 //   - A claim (claim.Claim) is a sentence of the report before it has words: a kind, nodes, times, figures, and the
 //     lines that support it. It records whether it is stated or inferred, and how exact each figure is.
 //   - A fault (cause.Fault) is a claim that something went wrong with a node or a link, such as a crash or a slow disk.
@@ -72,11 +74,14 @@
 // about the input, such as caveats, are worded where they are found. So are Report.Accidents and the stops of a trace
 // without a report, which have no claims to start from.
 //
+// Package support decides whether the logs carry an inferred cause or a statement about a whole cluster. If they do
+// not, the gravest observation becomes the headline.
+//
 // A next step starts as a claim.Situation: a problem, and the conditions that package states finds when the logs end.
 // Package advice gives the first remedy whose preconditions are among them.
 //
-// Report.Account collects the sentences and the chart of one incident. The terminal, the page, the ticket and the
-// post-mortem only lay it out.
+// Report.Account collects the sentences, the chart and the observations of one incident. The terminal, the page, the
+// ticket and the post-mortem only lay it out.
 //
 // replay/audit_test.go checks reports against the raw lines without using any stage.
 package replay

@@ -3,6 +3,7 @@ package brief
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -96,7 +97,23 @@ func (w *writer) title() {
 	if w.Until != nil {
 		text += ", told up to " + w.clock(report.Stamp(*w.Until), time.TimeOnly)
 	}
-	w.add(row{text: text, style: faint})
+	w.add(row{text: text + w.corrections(), style: faint})
+}
+
+// corrections names the nodes whose times were moved by so much that a reader would not find them in the files.
+func (w *writer) corrections() string {
+	const noticeableUS = 5e6
+	var moved []string
+	for _, n := range w.nodes() {
+		if n.OffsetUS != nil && math.Abs(*n.OffsetUS) >= noticeableUS {
+			offset := time.Duration(math.Abs(*n.OffsetUS)) * time.Microsecond
+			moved = append(moved, fmt.Sprintf("%s by about %s", n.Name, offset.Round(time.Second)))
+		}
+	}
+	if len(moved) == 0 {
+		return ""
+	}
+	return ". Clocks were corrected: " + strings.Join(moved, ", ")
 }
 
 func (w *writer) windowIsEmpty() bool {

@@ -284,7 +284,7 @@ func describeClock(n report.Node) string {
 	case n.BoundUS != nil && *n.OffsetUS == 0 && *n.BoundUS == 0:
 		return "the reference"
 	case n.BoundUS == nil:
-		return "about " + formatOffset(*n.OffsetUS) + ": messages went one way only"
+		return "about " + formatOffset(*n.OffsetUS) + ": the logs show messages in only one direction"
 	}
 	text := formatOffset(*n.OffsetUS) + " ± " + trace.Duration(trace.Time(*n.BoundUS))
 	if math.Abs(*n.DriftPPM) >= 0.05 { // A smaller drift would be printed as 0.0.

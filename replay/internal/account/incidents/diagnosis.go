@@ -48,7 +48,7 @@ func (n *Incident) Observe(all *observe.Set) {
 		least = observe.Failure // A logged failure says more than a fault of unknown cause does.
 	case n.diagnosed:
 		return
-	case len(n.Changes) > 2:
+	case n.Cause.Kind == claim.Unrecognised && len(n.Changes) > 2:
 		least = observe.Failure // One step of one election says less than the number of elections does.
 	}
 	during := slices.DeleteFunc(slices.Clone(n.Observed), func(o *observe.Observation) bool {
@@ -61,5 +61,9 @@ func (n *Incident) Observe(all *observe.Set) {
 	if n.Logged != nil {
 		n.Headline = n.Headline.With("what", all.Headline(n.Logged))
 		n.Title = all.Headline(n.Logged).With("when", nil)
+	}
+	// The resignation would otherwise be told again as the nearest cause.
+	if n.Logged != nil && n.Logged.Kind == claim.WroteResignation && n.Cause.Kind == claim.Unrecognised {
+		n.Because = claim.New(claim.Unrecognised).With("logsMissing", claim.Flag(n.Missing.Kind != claim.None))
 	}
 }

@@ -26,7 +26,9 @@ const (
 // matters most comes first.
 func ByGravity(a, b *Observation) int {
 	startsLast := numeric.Bit(a.Kind == claim.WroteStart) - numeric.Bit(b.Kind == claim.WroteStart)
-	return cmp.Or(int(b.Gravity-a.Gravity), startsLast, len(b.Writers)-len(a.Writers), b.Count-a.Count)
+	isKnownWarning := func(o *Observation) bool { return o.Kind != claim.None && o.Level >= severity.Warning }
+	wordedFirst := numeric.Bit(isKnownWarning(b)) - numeric.Bit(isKnownWarning(a))
+	return cmp.Or(int(b.Gravity-a.Gravity), startsLast, len(b.Writers)-len(a.Writers), wordedFirst, b.Count-a.Count)
 }
 
 // Gravest returns the observation that matters most, or nil if none has at least the given gravity.
@@ -69,16 +71,21 @@ func (s *Set) OfIncident(cluster int, during corrected.Span, faults []*cause.Fau
 		if o.From > until && !s.isExcerpt {
 			break
 		}
-		switch isNew := o.From >= during.From-threshold.CauseEstimate; {
+		switch isNew := during.From-threshold.CauseEstimate <= o.From && o.From <= until; {
 		case o.Cluster != cluster:
-		case isNew && o.From <= until && o.Gravity == Turn && (o.tablets == nil || o.Kind == claim.WroteCopy):
+		case isNew && o.Gravity == Turn && (o.tablets == nil || o.Kind == claim.WroteCopy):
 			// Without these, the reader could not follow how the incident began and ended.
 			all = append(all, candidate{o, Failure})
 			if o.Kind == claim.WroteElection && (o.During(during) || lastElection == nil) {
 				lastElection = []candidate{{o, Fatal}}
 			}
-		case isNew && o.From <= until && o.During(during) && (o.Gravity > Detail || s.isExcerpt):
+		case isNew && s.isExcerpt && o.During(during) && o.Level >= severity.Warning:
+			// A warning of a starting process may say why the incident goes on.
+			all = append(all, candidate{o, max(o.Gravity, Doubt)})
+		case isNew && o.During(during) && (o.Gravity > Detail || s.isExcerpt):
 			all = append(all, candidate{o, o.Gravity})
+		case s.isExcerpt && o.Kind == claim.WroteLeader:
+			all = append(all, candidate{o, Detail})
 		case s.isExcerpt:
 			all = append(all, candidate{o, o.Gravity - 1})
 		case o.During(during) && o.Gravity >= Symptom:
@@ -94,7 +101,7 @@ func (s *Set) OfIncident(cluster int, during corrected.Span, faults []*cause.Fau
 
 // commonestWarning gives a warning that fills the logs a place in the brief, however mild it is.
 func commonestWarning(all []candidate) (found []candidate) {
-	most := 100
+	most := 1000
 	for _, c := range all {
 		if c.Level >= severity.Warning && c.Count > most {
 			found, most = []candidate{{c.Observation, Failure}}, c.Count

@@ -37,6 +37,7 @@ type details struct {
 
 func (s *Set) addStatements() {
 	leads := make([]bool, len(s.Evidence.Roster.Nodes))
+	roleIsKnown := make([]bool, len(leads))
 	lastLine := slices.Repeat([]logfile.Ref{logfile.NoLine}, len(leads))
 	counted, reasons := s.countedRequests(), map[*warning.Group]string{}
 	for i := range s.Evidence.Facts {
@@ -49,9 +50,13 @@ func (s *Set) addStatements() {
 		if leads[f.Node] && f.Kind == text.RoleIs && f.Statement.Role == trace.Follower && !ofTablet(f) {
 			k = claim.WroteStepDown
 		}
+		// If its election is not in the log, only "changed leader from" shows that the writer had led.
+		if !roleIsKnown[f.Node] && k == claim.WroteLeader && slices.Contains(f.Statement.No, s.Evidence.Node(f.Node).ID) {
+			k = claim.WroteStepDown
+		}
 		changesRole := k == claim.WroteElection || k == claim.WroteStepDown || k == claim.WroteResignation
 		if k == claim.WroteStart || changesRole && !ofTablet(f) {
-			leads[f.Node] = k == claim.WroteElection
+			leads[f.Node], roleIsKnown[f.Node] = k == claim.WroteElection, true
 		}
 		if f.Ref.Log >= 0 && f.Ref == lastLine[f.Node] || !s.isObserved(f, k) {
 			continue

@@ -8,10 +8,13 @@ import (
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/infer/leadership"
 	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
+	"tabletop/replay/text"
 )
 
 // Outage is an interval in which some clients could not be served. For outages of tablets and requests, the embedded
@@ -29,6 +32,7 @@ type Outage struct {
 func (c *cluster) findOutages() {
 	c.addGaps()
 	c.addMembers()
+	c.addOtherViews()
 	c.addStated()
 	c.addTablets()
 	c.extendToSilence()
@@ -55,6 +59,30 @@ func (c *cluster) addGaps() {
 					what := cmp.Or(kindsOfGaps[gap.Kind], report.OutageNoLeaderKnown)
 					c.Outages = append(c.Outages, Outage{Claim: gap.Claim, What: what, Gap: gap})
 				}
+			}
+		}
+	}
+}
+
+var missesLeader = evidence.Where(func(f *timeline.Fact) bool {
+	return f.Says(text.Stands) || f.Statement.Reason == text.ReasonNoLeader
+})
+
+// addOtherViews completes an outage that is known only from the view of some members. Any other member that logged
+// the lack of a leader meanwhile gets an outage from its first such line to its last.
+func (c *cluster) addOtherViews() {
+	for _, o := range c.Outages {
+		if o.What != report.OutageNoLeaderKnown || c.ofKudu() {
+			continue
+		}
+		for _, n := range c.Members {
+			lines := c.Evidence.Stated(n, missesLeader).From(o.From())
+			if !o.Span().Open {
+				lines = lines.Until(o.To())
+			}
+			if len(lines) > 0 && !slices.Contains(o.Nodes, n) {
+				view := claim.Claim{}.Of(n).During(lines.First().At, lines.Last().At).By(lines.First().Ref)
+				c.Outages = append(c.Outages, Outage{Claim: view, What: o.What})
 			}
 		}
 	}

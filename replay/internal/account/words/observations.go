@@ -40,7 +40,7 @@ var observationSentences = map[claim.Kind]string{
 
 	claim.WroteSlowDisk:      "{nodes} logged {several:slow disk operations|a slow disk operation}[, {several:of up to|of} {longest}]",
 	claim.WroteCollection:    "{nodes} logged {several:garbage collections|a garbage collection}[, {several:of up to|of} {longest}]",
-	claim.WroteDelay:         "{nodes} logged {several:delays|a delay} in its own work[, {several:of up to|of} {longest}]",
+	claim.WroteDelay:         "{nodes} logged that it was delayed[ {several:by up to|by} {longest}]",
 	claim.WroteLateHeartbeat: "{nodes} sent {several:heartbeats|a heartbeat} late[, {several:by up to|by} {longest}]",
 	claim.WroteSlowRequest:   "{nodes} logged {requests} slow [{subject} ]{requests:request|requests}[, {requests:of|of up to} {longest}]",
 	claim.WroteTimeout:       "{nodes} logged that {requests} [{subject} ]{requests:request|requests} timed out",

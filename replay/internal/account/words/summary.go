@@ -104,7 +104,7 @@ var summarySentences = map[claim.Kind]string{
 		"[{writes:write}[ and {messages:other message}]]" +
 		"[{!writes}{messages:message}]" +
 		"[{inAll} in all]",
-	claim.Elected: "{node} was elected[ {to}], and these logs do not show who led before",
+	claim.Elected: "{node} was elected[ {to}]",
 	claim.Tally:   "[{once}{cause}][{spans} {cause:plural}][ of {nodes}]",
 	claim.OneOf: "[{title}[ {from}]: ]" +
 		"[{!title}{from} ]" +

@@ -16,7 +16,7 @@
 // A statement that something did not happen, or went on without a break, has a stricter rule. It needs the log of
 // every node that it is about, without a gap, from the start of that node's process. Examples are "no incident",
 // "remained leader" and "until the end". These kinds of statement are listed in claim/denial.go. Where a log falls
-// short, replay says what the lines do show and when each node was last seen.
+// short, replay says what the lines do show.
 //
 // A cluster is called healthy only if every member has a full log, none lost its leader or refused a message of an
 // older term, and a history shows that its clients got answers.
