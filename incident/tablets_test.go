@@ -60,7 +60,7 @@ func TestKuduIsOfferedOnlyTheCuresThatBearOnTheCause(t *testing.T) {
 		"kudu-cures/no-spare":         {remedy.MoreReplicas: Helps, remedy.SpareServer: Helps},
 		"kudu-cures/three-die":        {remedy.MoreReplicas: Worse},
 		"kudu-cures/stop-while-one-hangs": {remedy.MoreReplicas: HelpsPartly, remedy.NoSingleReplicas: HelpsPartly,
-			remedy.WaitForKsck: HelpsPartly},
+			remedy.WaitForKsck: HelpsPartly, remedy.ReplicasAndKsck: Helps},
 		"kudu-operations/master-wiped-kill":  {remedy.MoreMasters: Helps, remedy.ReplaceMaster: Helps},
 		"kudu-operations/followers-down":     {remedy.MoreMasters: Helps},
 		"kudu-operations/only-master-killed": {remedy.MoreMasters: Helps},

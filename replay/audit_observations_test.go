@@ -125,7 +125,8 @@ func (a *audit) recount(o report.Observation) {
 		}
 	}
 	a.compared["observed count"]++
-	if !hasFirst || !hasLast || found < o.Count || o.Count < len(quotedAgain) && !o.Routine {
+	countsTooFew := o.Count < len(quotedAgain) && !o.Routine
+	if !hasFirst || !hasLast || found < o.Count || countsTooFew {
 		a.wrong("observed count: %d to %d lines (first %t, last %t) for %d from %v to %v: %s %v",
 			len(quotedAgain), found, hasFirst, hasLast, o.Count, from, to, o.Label, o.Refs[0])
 	}

@@ -34,6 +34,7 @@ type shown struct {
 	dim, inbox   bool
 	omit         query.Omitted
 	names        *query.Names
+	waiting      *[]trace.WaitingRequest
 	// drawn is the event that the stop's picture shows. The player may halt some events later, because each stop needs
 	// an event of its own (see StopEvents). moved is the number of those events.
 	drawn, moved trace.EventID
@@ -41,11 +42,15 @@ type shown struct {
 
 // Focus returns what the stop's picture shows and emphasizes. The first of its nodes is Stop.Node.
 func (s Stop) Focus() query.Focus {
-	return query.Focus{
+	f := query.Focus{
 		Diagram: s.shown.diagram, Tablet: s.shown.tablet, ValuesStyle: s.shown.style, View: s.shown.view, CloseUp: s.shown.closeUp,
 		Nodes: s.shown.nodes[:s.shown.count], Subjects: s.shown.subjects[:s.shown.subjectCount],
 		Dim: s.shown.dim, Inbox: s.shown.inbox, Omit: s.shown.omit, Names: s.shown.names, Moved: s.shown.moved,
 	}
+	if s.shown.waiting != nil {
+		f.Waiting = *s.shown.waiting
+	}
+	return f
 }
 
 // Lanes reports whether the stop is about timing, so that even the Learn layout shows the lanes of events.
@@ -63,6 +68,9 @@ func (s *Stop) setFocus(f query.Focus, lanes bool) {
 	s.shown = shown{
 		diagram: f.Diagram, tablet: f.Tablet, style: f.ValuesStyle, view: f.View, closeUp: f.CloseUp,
 		drawn: s.Event, lanes: lanes, dim: f.Dim, inbox: f.Inbox, omit: f.Omit, names: f.Names,
+	}
+	if len(f.Waiting) > 0 {
+		s.shown.waiting = new(f.Waiting)
 	}
 	s.shown.count = copy(s.shown.nodes[:], f.Nodes)
 	s.Node = s.shown.nodes[0]

@@ -111,3 +111,12 @@ func TestTheTraceOfAnEarlierReleaseIsStillWatched(t *testing.T) {
 	}
 	assert.Positive(t, watched)
 }
+
+func TestAPictureShowsTheRequestsThatWait(t *testing.T) {
+	pictureAt := func(stop string) string {
+		_, picture, _ := call("export", "../../scenes/recorded/example-lost-tablets", "--to", "svg", "--at", stop, "--out", "-")
+		return picture
+	}
+	assert.NotContains(t, pictureAt("1"), "waiting")
+	assert.Contains(t, pictureAt("6"), "× Write waiting")
+}

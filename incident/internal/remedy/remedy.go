@@ -32,6 +32,7 @@ const (
 	SpareServer        = "spare-server"
 	EarlierReplacement = "earlier-replacement"
 	WaitForKsck        = "wait-for-ksck"
+	ReplicasAndKsck    = "replicas-and-ksck"
 )
 
 // Change describes one difference from the recorded cluster, such as a setting or more members.
@@ -86,7 +87,8 @@ func Of(incident *recorded.Incident) []Change {
 	}
 	if in.HasTablets() && !in.allServersStop() {
 		candidates = append(candidates,
-			in.moreReplicas, in.noSingleReplicas, in.spareServer, in.earlierReplacement, in.waitForKsck)
+			in.moreReplicas, in.noSingleReplicas, in.spareServer, in.earlierReplacement, in.waitForKsck,
+			in.replicasAndKsck)
 	}
 	if in.HasTablets() && in.allServersStop() {
 		candidates = append(candidates, in.replicasForOtherFaults)

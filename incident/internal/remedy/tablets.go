@@ -23,7 +23,8 @@ func ReplicasIn(variant string, table recorded.PlacedTable) int {
 	wasUnavailable := slices.ContainsFunc(table.Tablets, func(t recorded.PlacedTablet) bool {
 		return t.Worst == query.Unavailable
 	})
-	raises := variant == MoreReplicas || variant == NoSingleReplicas && table.Replicas == 1
+	raisesSingle := variant == NoSingleReplicas || variant == ReplicasAndKsck
+	raises := variant == MoreReplicas || raisesSingle && table.Replicas == 1
 	if raised := table.Replicas + 1 + table.Replicas%2; raises && wasUnavailable && raised <= mostVoters {
 		return raised
 	}
@@ -295,4 +296,16 @@ func (in catalogue) waitForKsck() (Change, bool) {
 		v.Cost = "the maintenance cannot begin in the recorded time, as the cluster does not become healthy"
 	}
 	return v, found
+}
+
+// replicasAndKsck makes two changes together, because each of them protects only some of the tablets.
+func (in catalogue) replicasAndKsck() (Change, bool) {
+	replicas, hasSingle := in.noSingleReplicas()
+	v, hasStop := in.waitForKsck()
+	v.ID = ReplicasAndKsck
+	v.Title = replicas.Title + ", and " + v.Title
+	v.Text = replicas.Text + " " + v.Text
+	v.Cost = v.Cost + "; " + replicas.Cost
+	v.Settings, v.MoreServers, v.ByChance = replicas.Settings, replicas.MoreServers, replicas.ByChance
+	return v, hasSingle && hasStop
 }

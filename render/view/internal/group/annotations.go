@@ -46,26 +46,16 @@ func raftAnnotations(n *viewmodel.Node) []annotation.Annotation {
 	return all
 }
 
-// waitingRequests returns a chip for the requests that a node holds, with the time for which the oldest has waited.
+// waitingRequests returns a label for the requests that a node holds, with the time for which the oldest has waited.
 func waitingRequests(n *viewmodel.Node) []annotation.Annotation {
-	var oldest trace.WaitingRequest
-	counts := map[string]int{}
-	for _, r := range n.Frame.Focus.Waiting {
-		if n.Frame.Trace().Lookup(r.Node) != n.ID {
-			continue
-		}
-		counts[r.Name]++
-		if r.Waited >= oldest.Waited {
-			oldest = r
-		}
-	}
-	if len(counts) == 0 {
+	oldest, count := n.HeldRequests()
+	if count == 0 {
 		return nil
 	}
-	what := strconv.Itoa(counts[oldest.Name]) + " × " + oldest.Name
-	chip := strong(what + " waiting, " + paint.Elapsed(oldest.Waited))
-	chip.Chip, chip.Alarm, chip.Shorter = true, true, []string{what + " waiting", what}
-	return []annotation.Annotation{chip}
+	what := strconv.Itoa(count) + " × " + oldest.Name
+	held := annotation.Plain(draw.SansSemi, draw.AlarmGlyph, what+" waiting, "+paint.Elapsed(oldest.Waited))
+	held.Shorter = []string{what + " waiting", strconv.Itoa(count) + " waiting"}
+	return []annotation.Annotation{held}
 }
 
 // processAnnotation says that a node is not started, or how long it has been paused, down or cut off. It returns nil

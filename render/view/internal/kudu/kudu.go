@@ -85,6 +85,7 @@ func (k *Picture) Paint() {
 		k.drawBesideMaster(m)
 	}
 	k.annotateServers()
+	k.drawHeldRequests()
 	k.drawCopies()
 	highlight.DrawChips(k.Frame, k.Board)
 	// A label at rest takes its place before the unread messages do, while one that moves passes over them.

@@ -220,3 +220,18 @@ func (n *Node) MissesLeader() bool {
 	leaderWorks := leader != nil && leader.Runs() && leader.Leads()
 	return !leaderWorks || n.Frame.Severed(n.ID, id) || isOverdue
 }
+
+// HeldRequests returns the oldest request that a recorded node has not yet answered, and how many of its kind wait.
+func (n *Node) HeldRequests() (oldest trace.WaitingRequest, count int) {
+	counts := map[string]int{}
+	for _, r := range n.Frame.Focus.Waiting {
+		if n.Frame.Trace().Lookup(r.Node) != n.ID {
+			continue
+		}
+		counts[r.Name]++
+		if r.Waited >= oldest.Waited {
+			oldest = r
+		}
+	}
+	return oldest, counts[oldest.Name]
+}

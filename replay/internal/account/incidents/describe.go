@@ -51,7 +51,8 @@ func (c *cluster) standInForCause(n *Incident) {
 	for _, i := range n.Findings {
 		f := &c.Findings[i]
 		coveredByTabletHarm := n.Harm != nil && OfOneTablet(f)
-		if n.Wrong > 0 || !Alarming(f) || coveredByTabletHarm || repeatsGap(n, f) || !c.carriesTwoLeaders(f) {
+		isTold := n.Wrong > 0 || coveredByTabletHarm
+		if isTold || !Alarming(f) || repeatsGap(n, f) || !c.carriesTwoLeaders(f) {
 			continue
 		}
 		if n.Told < 0 || Weight(f.Kind) < Weight(c.Findings[n.Told].Kind) {
@@ -191,7 +192,8 @@ func (c *cluster) remainedLeader(n *Incident) (all claim.Claims) {
 func (c *cluster) twoLeaders(n *Incident) claim.Claim {
 	for _, i := range n.Findings {
 		f := &c.Findings[i]
-		if f.Kind != check.DualLeader || OfOneTablet(f) || !Matters(f) || len(f.Claim.Nodes) != 2 || !c.carriesTwoLeaders(f) {
+		ofTwoLeaders := f.Kind == check.DualLeader && len(f.Claim.Nodes) == 2
+		if !ofTwoLeaders || OfOneTablet(f) || !Matters(f) || !c.carriesTwoLeaders(f) {
 			continue
 		}
 		at := f.Claim.From() + startSlack

@@ -185,8 +185,11 @@ func (s *Set) add(e entry) *Observation {
 	// A count covers all lines between its first and its last, so it includes those that would be routine alone.
 	serious := e.topic
 	serious.routine = false
-	if o := s.open[serious]; o != nil && e.routine && e.From <= o.To {
-		e.topic = serious
+	if o := s.open[serious]; o != nil && e.routine {
+		goesOn := e.kind == claim.None && e.From <= o.To+threshold.TooLate
+		if e.From <= o.To || goesOn {
+			e.topic = serious
+		}
 	}
 	o := s.open[e.topic]
 	// The figures of an earlier slow spell would be taken for those of this fault.

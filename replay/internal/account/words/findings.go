@@ -57,7 +57,7 @@ var findingSentences = map[claim.Kind]string{
 	claim.CutOffCampaigning: were + " cut off from the others{group} for {length}. " +
 		"{nodes:It|They} campaigned {count:times}, and nobody answered{nodes:| from the other side}" +
 		"[. {leaders} led meanwhile]",
-	claim.Storm: "{nodes} campaigned {count:times}{nodes:| between them} within {within}[ for leader{group}][ ({terms})] " +
+	claim.Storm: "{nodes} campaigned {count:times} within {within}[ for leader{group}][ ({terms})] " +
 		"{nobodyWon:and nobody won|without winning}" +
 		"[. {winner} won term {wonTerm}]" +
 		"[. {leader}]",
