@@ -56,11 +56,7 @@ func Text(r *report.Report, headlines []report.Headline, o Options) string {
 	case w.account.Number == 0:
 		w.withoutIncident()
 	default:
-		w.withIncident()
-		if len(w.lines) > screenHeight {
-			w.lines, w.compact = nil, true
-			w.withIncident()
-		}
+		w.fitIncident()
 	}
 	w.gap()
 	return strings.Join(w.lines, "\n")
@@ -128,6 +124,22 @@ func (w *writer) withoutIncident() {
 	w.otherFatalErrors()
 	w.advice()
 	w.closing()
+}
+
+// fitIncident writes the brief of an incident, and shortens it if it is taller than a screen.
+func (w *writer) fitIncident() {
+	w.withIncident()
+	for len(w.lines) > screenHeight {
+		if w.compact {
+			spare := dispensable(w.account.Observations)
+			if spare < 0 {
+				return
+			}
+			w.account.Observations = slices.Delete(slices.Clone(w.account.Observations), spare, spare+1)
+		}
+		w.lines, w.compact = nil, true
+		w.withIncident()
+	}
 }
 
 func (w *writer) withIncident() {

@@ -86,3 +86,23 @@ func (w *writer) otherFatalErrors() {
 		w.add(row{text: "This leaves out " + trace.Counted(more, "fatal line") + "."})
 	}
 }
+
+// dispensable returns the index of an observation that a crowded brief can do without, or -1. That is a routine one,
+// or else a message without words of ours, if the list has a graver line or says enough without it.
+func dispensable(all []report.Observation) int {
+	const enoughWorded = 7
+	worded, hasFatal := 0, false
+	for i, o := range all {
+		if o.Routine {
+			return i
+		}
+		if o.Text != "" {
+			worded++
+		}
+		hasFatal = hasFatal || o.Level == report.LevelFatal
+	}
+	return slices.IndexFunc(all, func(o report.Observation) bool {
+		addsLittle := hasFatal || worded >= enoughWorded && o.Level != report.LevelError
+		return o.Text == "" && o.Level != report.LevelFatal && addsLittle
+	})
+}

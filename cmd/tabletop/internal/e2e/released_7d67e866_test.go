@@ -17,7 +17,9 @@ func TestAReleasedPostMortemKeepsItsRehearsal(t *testing.T) {
 
 	status, savedAgain, stderr := call(t, "export", file, "--to", "handout", "--out", "-")
 	require.Equal(t, exitOK, status, stderr)
-	assert.Equal(t, want, cures.FindString(savedAgain))
+	// That release wrote a list where there is now a table, so only the texts are compared.
+	texts := func(section string) []string { return regexp.MustCompile(`(: )?<[^>]*>`).Split(section, -1) }
+	assert.Subset(t, texts(cures.FindString(savedAgain)), texts(want))
 }
 
 func TestAReleasedPostMortemWithARehearsalKeepsItsStops(t *testing.T) {

@@ -30,7 +30,13 @@ func (g *Picture) drawWalls() {
 	for _, b := range borders {
 		g.openWall(b)
 	}
-	if len(borders) > 0 && g.Frame.FaultsInferred() {
+	// A member that is cut off from all others has its own label, which says that this is inferred.
+	isCutOff := func(id trace.NodeID) bool {
+		n := g.Frame.Node(id)
+		_, cut := n.CutOff()
+		return cut && n.Started && n.Process == trace.Running
+	}
+	if len(borders) > 0 && g.Frame.FaultsInferred() && !slices.ContainsFunc(g.Plan.Members, isCutOff) {
 		g.labelInferred(borders[0])
 	}
 	for _, target := range g.CutOff {

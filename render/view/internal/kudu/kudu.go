@@ -85,7 +85,6 @@ func (k *Picture) Paint() {
 		k.drawBesideMaster(m)
 	}
 	k.annotateServers()
-	k.drawHeldRequests()
 	k.drawCopies()
 	highlight.DrawChips(k.Frame, k.Board)
 	// A label at rest takes its place before the unread messages do, while one that moves passes over them.
@@ -105,6 +104,7 @@ func (k *Picture) Paint() {
 	k.labelWalls()
 	k.registerInboxes()
 	flows.DrawLabels(k.Board)
+	k.drawHeldRequests()
 }
 
 // registerInboxes tells the canvas what to highlight when a stop points at a node's inbox and the inbox is not drawn as

@@ -6,30 +6,42 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/subject"
 )
 
-// drawHeldRequests draws the requests that wait at each recorded master or tablet server.
+// drawHeldRequests draws the requests that wait at each recorded master or tablet server, as a chip at its edge.
 func (k *Picture) drawHeldRequests() {
+	const gap = 4
 	for _, m := range k.World.Masters {
 		box := k.Layout.Master(m.ID).Box
-		k.drawRequestsAt(m.ID, draw.Point{X: box.Max.X, Y: box.Min.Y + paint.ChipHeight/2})
+		k.drawRequestsAt(m.ID, func(width float32) draw.Point {
+			if k.Layout.Upright {
+				return draw.Point{X: paint.Centre(box).X - width/2, Y: box.Max.Y + gap}
+			}
+			return draw.Point{X: box.Max.X + gap, Y: box.Min.Y}
+		})
 	}
 	for _, server := range k.Layout.Servers {
-		k.drawRequestsAt(server.Node, draw.Point{X: server.Box.Min.X, Y: paint.Centre(server.Box).Y})
+		k.drawRequestsAt(server.Node, func(width float32) draw.Point {
+			return draw.Point{X: server.Box.Min.X - gap - width, Y: paint.Centre(server.Box).Y - paint.ChipHeight/2}
+		})
 	}
 }
 
-// drawRequestsAt draws a node's waiting requests as a chip, with a line to the given point on the node's edge.
-func (k *Picture) drawRequestsAt(node trace.NodeID, edge draw.Point) {
+// drawRequestsAt draws the longest wording that has room. The function corner places a chip of some width.
+func (k *Picture) drawRequestsAt(node trace.NodeID, corner func(width float32) draw.Point) {
 	oldest, count := k.Frame.Node(node).HeldRequests()
 	if count == 0 {
 		return
 	}
-	text := strconv.Itoa(count) + " × " + oldest.Name + " waiting, " + paint.Elapsed(oldest.Waited)
-	words := []paint.Word{paint.Say(draw.SansSemi, draw.Text, text)}
-	size := draw.Point{X: paint.ChipWidth(words), Y: paint.ChipHeight}
-	box := subject.Beside(k.pen, draw.Box(edge.X-8, edge.Y-1, 16, 2), size)
-	k.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Alarm), Width: paint.StrokeChip}, edge, paint.Centre(box))
-	k.pen.Chip(box.Min.X, box.Min.Y, words, true)
+	number := strconv.Itoa(count)
+	whole := number + " × " + oldest.Name + " waiting, " + paint.Elapsed(oldest.Waited)
+	for _, text := range []string{whole, number + " waiting"} {
+		words := []paint.Word{paint.Say(draw.SansSemi, draw.Text, text)}
+		width := paint.ChipWidth(words)
+		at := corner(width)
+		if k.pen.Free(draw.Box(at.X, at.Y, width, paint.ChipHeight)) {
+			k.pen.Chip(at.X, at.Y, words, true)
+			return
+		}
+	}
 }

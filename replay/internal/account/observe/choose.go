@@ -11,6 +11,7 @@ import (
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/read/severity"
 	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/internal/read/wording"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/text"
 )
@@ -79,7 +80,7 @@ func (s *Set) OfIncident(cluster int, during corrected.Span, faults []*cause.Fau
 			if o.Kind == claim.WroteElection && (o.During(during) || lastElection == nil) {
 				lastElection = []candidate{{o, Fatal}}
 			}
-		case isNew && s.isExcerpt && o.During(during) && o.Level >= severity.Warning:
+		case isNew && s.isExcerpt && o.During(during) && o.isUnusualWarning():
 			// A warning of a starting process may say why the incident goes on.
 			all = append(all, candidate{o, max(o.Gravity, Doubt)})
 		case isNew && o.During(during) && (o.Gravity > Detail || s.isExcerpt):
@@ -97,6 +98,10 @@ func (s *Set) OfIncident(cluster int, during corrected.Span, faults []*cause.Fau
 		all = append(all, candidate{o, o.Gravity - 2})
 	}
 	return s.choose(all)
+}
+
+func (o *Observation) isUnusualWarning() bool {
+	return o.Level >= severity.Warning && !wording.Routine(o.topic.subject)
 }
 
 // commonestWarning gives a warning that fills the logs a place in the brief, however mild it is.

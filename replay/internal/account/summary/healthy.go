@@ -49,9 +49,10 @@ func (c *cluster) quiet() bool {
 		return false
 	}
 	leader := c.lastLeader()
+	isTrace := c.Observations.Lines == nil
 	warns := func(o *observe.Observation) bool { return o.Level >= severity.Warning && o.Gravity >= observe.Context }
 	switch {
-	case leader == nil && slices.ContainsFunc(c.observed, warns):
+	case leader == nil && (isTrace || slices.ContainsFunc(c.observed, warns)):
 	case c.lostLeader(leader):
 	case c.Linearizable != nil && !*c.Linearizable:
 	case slices.ContainsFunc(c.calls, func(o incidents.Call) bool { return !o.Answered }):
