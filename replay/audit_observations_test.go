@@ -100,8 +100,12 @@ func (a *audit) recount(o report.Observation) {
 	if len(o.Nodes) == 0 || slices.ContainsFunc(o.Nodes, func(node string) bool { return a.lines[node] == nil }) {
 		return
 	}
+	// The audit has no lines of a file that is not one node's own, such as the log of Kudu's tool.
+	isShared := func(f report.File) bool {
+		return len(f.Nodes) != 1 && slices.ContainsFunc(o.Refs, func(ref report.Ref) bool { return ref.File == f.Path })
+	}
 	messages := a.messagesOf(o)
-	if len(messages) == 0 {
+	if len(messages) == 0 || slices.ContainsFunc(a.Files, isShared) {
 		return
 	}
 	from, to := clockOf(o.From), clockOf(o.To)
