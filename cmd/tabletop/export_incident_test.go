@@ -50,18 +50,18 @@ func (h handout) captions(t *testing.T) (all []string) {
 
 func TestExportsFollowTheStopsOfAnIncident(t *testing.T) {
 	captions := slowDiskHandout().captions(t)
-	require.Len(t, captions, 10)
-	assert.Equal(t, "m1 became leader in term 3.", captions[4])
+	require.Len(t, captions, 7)
+	assert.Equal(t, "m1 is elected leader in term 3.", captions[3])
 	assert.Contains(t, handoutCaptions(t, slowDisk, "--incident", "1")[1], "its heartbeats are late")
 
-	_, picture, _ := call("export", slowDisk, "--to", "svg", "--at", "5", "--out", "-")
-	assert.Contains(t, picture, captions[4])
+	_, picture, _ := call("export", slowDisk, "--to", "svg", "--at", "4", "--out", "-")
+	assert.Contains(t, picture, captions[3])
 	assert.Contains(t, picture, "became leader at term 3")
 
 	_, file, _ := call("export", slowDisk, "--to", "sheet", "--out", "-")
 	sheet, err := png.DecodeConfig(strings.NewReader(file))
 	require.NoError(t, err)
-	assert.Equal(t, 5, sheet.Height/slide.Height, "two stops a row")
+	assert.Equal(t, 4, sheet.Height/slide.Height, "two stops a row")
 
 	_, file, _ = call("export", slowDisk, "--to", "gif", "--out", "-")
 	film, err := gif.DecodeAll(strings.NewReader(file))
@@ -118,5 +118,5 @@ func TestAPictureShowsTheRequestsThatWait(t *testing.T) {
 		return picture
 	}
 	assert.NotContains(t, pictureAt("1"), "waiting")
-	assert.Contains(t, pictureAt("6"), "× Write waiting")
+	assert.Contains(t, pictureAt("5"), "× Write waiting")
 }

@@ -31,13 +31,13 @@ func TestALastStopSaysNoMoreThanTheLogsShow(t *testing.T) {
 func TestTabletsHaveRecoveredOnlyWhenTheyHaveLeaders(t *testing.T) {
 	m := read(t, filesBelow(t, recorded+"example-lost-tablets")...)
 	stops := play(m, m.Report.MainIncident(0)).Header.Lesson.Stops
-	assert.Equal(t, "Each tablet has a majority again, but 9 have no leader yet.", stops[len(stops)-4].Caption)
+	assert.Equal(t, "Each tablet has a majority again, but 9 have no leader yet.", stops[len(stops)-2].Caption)
 	assert.Equal(t, "14:57:32.906692", stops[len(stops)-1].Lines()[0].Stamp)
 }
 
 func TestAWrongAnswerFollowsTheWriteThatItIgnores(t *testing.T) {
 	m := read(t, filesBelow(t, recorded+"kudu-3266-recorded")...)
-	assert.Regexp(t, `(?s)“create table-3” is acknowledged.*asks “open table-3”, while m1 and m2 both believe.*stepped down.*wrong answer`,
+	assert.Regexp(t, `(?s)“create table-3” is acknowledged.*asks “open table-3”, while m1 and m2 both believe.*steps down.*wrong answer`,
 		strings.Join(captionsOf(play(m, m.Report.MainIncident(0))), "\n"))
 }
 

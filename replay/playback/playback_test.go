@@ -30,8 +30,8 @@ func TestTheTicketPlaysBothFailuresFromThePauseToTheStepDown(t *testing.T) {
 		m := read(t, fileOf("pasted text", text))
 		require.Len(t, m.Report.Incidents, 2)
 		for i, table := range []string{"table-0", "table-1"} {
-			assert.Regexp(t, `(?s)^Before the incident, \w leads.* is paused for about .* missed the leader .* wakes .* still believes .*`+
-				table+` does not exist.* stepped down as leader`, strings.Join(captionsOf(play(m, i)), "\n"))
+			assert.Regexp(t, `(?s)^Before the incident, \w leads.* is paused for about .* times out waiting .* still believes .* wakes .*`+
+				table+` does not exist.* steps down as leader`, strings.Join(captionsOf(play(m, i)), "\n"))
 			assert.Equal(t, "kudu-3266", m.Report.Incidents[i].Scene)
 		}
 	}
@@ -43,12 +43,11 @@ func TestAPausedLeaderIsToldUpToItsRecovery(t *testing.T) {
 	assert.Equal(t, []string{
 		"Before the incident, m1 leads term 3, followed by m2 and m3.",
 		"The leader m1 is paused for about 6.3 s (inferred).",
-		"m3 asked for votes for term 4.",
-		"m3 became leader in term 4, while m1 still believed that it led.",
+		"m3 times out waiting for the leader m1, and asks for votes for term 4.",
+		"m3 is elected leader in term 4, while m1 still believes that it leads term 3.",
 		"A client's “put k-m1 = 59” at m1 times out after 2 s.",
-		"m2 and m3 could not reach m1.",
 		"m1 wakes (inferred) and still believes that it leads term 3, but m3 leads term 4.",
-		"m1 stepped down as leader.",
+		"m1 steps down as leader of term 3.",
 		"After the incident, m3 leads term 4, followed by m1 and m2.",
 	}, captionsOf(played))
 
@@ -57,8 +56,7 @@ func TestAPausedLeaderIsToldUpToItsRecovery(t *testing.T) {
 	require.Len(t, silence, 2)
 	assert.Equal(t, []any{trace.BeforeSilence, trace.AfterSilence, "m1", 1},
 		[]any{silence[0].Side, silence[1].Side, silence[1].Writer, silence[1].Line - silence[0].Line})
-	assert.Equal(t, []trace.Phrase{{Text: "84f6e37d896118ce "}, {Text: "became leader at term 4", Deciding: true}},
-		stops[3].Lines()[0].Excerpt)
+	assert.Equal(t, []trace.Phrase{{Text: "m3 "}, {Text: "became leader at term 4", Deciding: true}}, stops[3].Lines()[0].Excerpt)
 
 	// The campaign and the election have the same timestamp, because this log has only whole seconds.
 	candidate, cursor := played.Lookup(stops[2].Turn.Subjects[0].Node), played.Cursor()

@@ -94,7 +94,7 @@ func TestIncidentScreenOnAPhone(t *testing.T) {
 	p.drop(healthy...)
 	p.until(`document.querySelector("#incident h1")?.checkVisibility()`)
 	p.inSight("#incident h1")
-	p.holds(`!document.querySelector("#incident :is(.evidence, .helps, .also)")`)
+	p.holds(`!document.querySelector("#incident :is(:not(.turns) > .evidence, .helps, .also)")`)
 	files, err := filepath.Glob(ring + "/*")
 	require.NoError(t, err)
 	p.drop(files...)
@@ -120,9 +120,9 @@ func TestUnusualLinesAreOnTheIncidentScreen(t *testing.T) {
 	for _, files := range [][]string{logs, {saved}} {
 		p := learner(t, "#scene=kudu-3266", 1280, 720)
 		p.drop(files...)
-		p.sees("#incident h1", "No cause was recognised")
-		p.sees(".evidence dl", "starting repack")
-		p.inSight(".evidence dd > code")
+		p.sees("#incident h1", "m1 logged 3 slow requests")
+		p.sees(".evidence dl", "No cause was recognised")
+		p.sees(".turns dl", "starting repack")
 		p.accessible()
 		p.quiet()
 	}

@@ -54,10 +54,10 @@ func TestLogsShowALostMajorityOnlyOnceItIsLost(t *testing.T) {
 	l := recording(t, "../../../../replay/capturetest/_recorded/trials/kudu-operations/master-wiped-kill")
 	m := l.model()
 	assert.NotRegexp(t, "vote|No leader|empty", stageWords(l.toStop(m, 1)))
-	restarted := stageWords(l.toStop(m, 4))
+	restarted := stageWords(l.toStop(m, 3))
 	assert.Regexp(t, `has no vote\|m1\|empty`, restarted)
 	assert.NotContains(t, restarted, "No leader")
-	assert.Regexp(t, `its disk was lost.*votes for itself.*no answer.*No leader: 1 vote, 2 needed`, stageWords(l.toStop(m, len(l.Story.Stops))))
+	assert.Regexp(t, `its disk was lost.*votes for itself.*no answer.*No leader: 1 vote, 2 needed`, stageWords(l.toStop(m, 8)))
 }
 
 func TestAClientShowsTheLocationsThatItKeeps(t *testing.T) {

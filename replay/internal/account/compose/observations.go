@@ -35,6 +35,9 @@ func (m *Composer) observe(all []*incidents.Incident, window corrected.Span) *ob
 	in.Incidents = map[int][]corrected.Span{}
 	for _, n := range all {
 		in.Incidents[n.Cluster] = append(in.Incidents[n.Cluster], n.Span)
+		if n.Cause.Kind == claim.Unrecognised {
+			in.Unexplained = append(in.Unexplained, n.From)
+		}
 	}
 	return observe.Find(in)
 }

@@ -20,6 +20,7 @@ var stepSubjects = map[query.Diagram]report.StepSubject{
 // steps describes the key moments of an incident: first the cause, then the effects on the cluster, and then the effects
 // on clients. It quotes log lines only on request, because that means reading the files again.
 func (m *Composer) steps(n *report.Incident, points []turning.Point, quoted bool) (all []report.Step) {
+	key := turning.Key(points)
 	for i, p := range points {
 		if p.Phase == trace.PhaseBefore { // This point only shows the cluster before the incident.
 			continue
@@ -31,7 +32,7 @@ func (m *Composer) steps(n *report.Incident, points []turning.Point, quoted bool
 			Nodes: m.IDs(p.Says.Nodes),
 			Refs:  m.citeFirst(p.Says.Lines),
 			Stop:  i + 1,
-			Key:   p.Phase != trace.PhaseEnd && !turning.Minor(points, i),
+			Key:   slices.Contains(key, i),
 			About: stepSubjects[p.Diagram],
 		}
 		if quoted && p.Quotable {

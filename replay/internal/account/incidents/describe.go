@@ -29,6 +29,7 @@ func (c *cluster) describe(n *Incident) {
 		n.SoftState = claim.New(claim.SoftState).With("parts", parts).
 			During(parts[0].From(), parts[0].From()).By(parts[0].Lines...)
 	}
+	n.TabletEvents = c.tabletEvents(n)
 	n.MasterEvents = nonZero(c.blockedTableChange(n), c.forced(n), c.withoutServers(n))
 
 	harms, faults := c.harms(n), c.chainOf(n)

@@ -278,3 +278,6 @@ func (n *Incident) Repeats(f *analyze.Finding) bool {
 	}
 	return false
 }
+
+// Slight reports whether a finding is only a few slow disk syncs, which any busy machine has.
+func Slight(f *analyze.Finding) bool { return f.Kind == check.SlowDisk && !Alarming(f) }

@@ -60,8 +60,8 @@ type Incident struct {
 	// Outages are the intervals in which writes were refused or a member served no requests. Other outages are in Gaps,
 	// Harm and Failed.
 	Outages []states.Outage
-	// MasterEvents are what happened to Kudu's catalog.
-	MasterEvents claim.Claims
+	// TabletEvents and MasterEvents are what happened to Kudu's tables and to its catalog.
+	TabletEvents, MasterEvents claim.Claims
 
 	Harm *tables.Harm // Harm is the damage to Kudu's tablets, or nil if no tablet was affected.
 	// Recovery says how the affected tablets recovered. SoftState says how Kudu's masters rebuilt their in-memory

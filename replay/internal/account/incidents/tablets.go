@@ -316,6 +316,15 @@ func (c *cluster) noSpare(n *Incident) claim.Claim {
 	return claim.New(claim.NoSpareServer).Of(f.Node).During(f.At, f.At).By(f.Ref)
 }
 
+// tabletEvents lists the harm to an incident's tablets, and the steps that Kudu took to repair it.
+func (c *cluster) tabletEvents(n *Incident) claim.Claims {
+	if n.Harm == nil {
+		return nil
+	}
+	copied := c.countCopies(n)
+	return nonZero(c.tabletHarm(n), c.elections(n), n.Harm.Dropped(), c.logCollected(n), copied, c.noSpare(n))
+}
+
 // OfOneTablet reports whether a finding is about the elections of a single tablet. One fault can cause hundreds of such
 // findings, so an incident sums them up in one sentence.
 func OfOneTablet(f *analyze.Finding) bool {

@@ -68,6 +68,8 @@ type Input struct {
 	Window   corrected.Span // Window is the time that the user asked about.
 	// Incidents has the times of each cluster's incidents, in order of their starts.
 	Incidents map[int][]corrected.Span
+	// Unexplained has the starts of the incidents whose cause is unknown.
+	Unexplained []corrected.Time
 	// Lines is nil if the input was a trace.
 	Lines *loglines.Reader
 }

@@ -27,6 +27,8 @@ func (s *Set) addUnworded() {
 		all = append(all, s.outsideRecords(int32(i), l)...)
 		if l.Dialect != nil && s.isExcerpt {
 			all = append(all, s.belowWarnings(i)...)
+		} else if l.Dialect != nil {
+			all = append(all, s.atOnsets(i)...)
 		}
 		s.addUnknownFormat(int32(i), l)
 	}

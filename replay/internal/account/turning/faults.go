@@ -289,7 +289,11 @@ func (s *search) end(f *cause.Fault) Point {
 	case len(runs) > 0:
 		p = s.runsAgain(slices.Max(runs), says)
 	case f.Kind == claim.StillForming:
-		p.Says = says.With("planned", claim.Flag(true))
+		elected := s.leaderAfter(p.After, anyLeader)
+		p.Says = says.As(claim.NowOver).With("planned", claim.Flag(true))
+		if elected != roster.None {
+			p.Says = says.As(claim.NowElected).Of(elected).With("elected", claim.Flag(true)).By(s.linesOfCluster(elected, f.To())...)
+		}
 	case f.Kind == claim.OnlyOneComplained:
 		p.Says = says.As(claim.NowLastSign).By(f.Lines[len(f.Lines)-1])
 	case f.IsOfNetwork():

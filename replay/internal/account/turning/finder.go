@@ -27,6 +27,7 @@ type clusterEvents struct {
 	group   trace.GroupID // group is the cluster's main Raft group, or 0 for a system without Raft.
 	// These events start, stop or pause a process, or change a node's role or leader in the main Raft group.
 	changes     []trace.EventID
+	lost        []trace.EventID // lost has the events in which a tablet's replica loses an election.
 	first, last trace.EventID
 }
 
@@ -56,6 +57,10 @@ func NewFinder(in Input) *Finder {
 func (c *clusterEvents) take(t *trace.Trace, id trace.EventID) {
 	c.last = id
 	isMain := func(g trace.GroupID) bool { return g != 0 && check.OfGroup(t.Group(g)) == "" }
+	e := &t.Events[id]
+	if e.Kind == trace.ElectionLost && !isMain(e.Group) {
+		c.lost = append(c.lost, id)
+	}
 	matters := func(change trace.Change) bool {
 		ofRole := change.Field == trace.FieldRole || change.Field == trace.FieldLeader
 		if ofRole && isMain(change.Group) {

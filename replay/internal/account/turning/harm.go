@@ -141,3 +141,44 @@ func (s *search) addFailedCall(call incidents.Call) {
 	}
 	s.add(p)
 }
+
+// coveredKinds lists the kinds of findings that the points about elections and peers already show.
+var coveredKinds = []string{
+	check.DualLeader, check.StaleLeader, check.ElectionStorm, check.BurntTerm, check.LeaderDeposed, check.PeerView,
+	check.LostQuorum,
+}
+
+// addFindings adds a point for the first finding of each kind that no other point shows.
+func (s *search) addFindings() {
+	n := s.incident
+	seen := map[string]bool{}
+	for _, i := range n.Findings {
+		f := &s.Findings[i]
+		covered := seen[f.Kind] || n.Repeats(f) || check.Contradicts(f.Kind) || slices.Contains(coveredKinds, f.Kind)
+		leaderSteppedDown := f.Claim.Kind == claim.SteppedDownForTerm && !incidents.OfOneTablet(f)
+		decides := i == n.Told || leaderSteppedDown
+		addsLittle := covered || !incidents.Matters(f) || incidents.OfOneTablet(f) || incidents.Slight(f)
+		if !decides && addsLittle {
+			continue
+		}
+		seen[f.Kind] = true
+		p := Point{Place: s.placeAt(f.Claim.From()), Phase: trace.PhaseHarm, Says: incidents.Gist(f), priority: useful}
+		// The finding's own sentence lists every type of dropped message, which is too long for a caption.
+		// Only the first report gets a point, so that point gives the incident's total.
+		if f.Claim.Kind == claim.ReportedDrops {
+			p.Says = incidents.Dropped(n.Drops).By(f.Claim.Lines...).With("inAll", claim.Flag(len(n.Drops) > 1))
+		}
+		if fact := s.factOf(f.Claim.Lines); fact != nil && f.Claim.Span().Overlaps(fact.At, fact.At) {
+			p.Place = s.placeOfLine(fact.Ref, fact.At)
+		}
+		if f.Kind == check.SlowRequests && f.Grave {
+			p.priority = important
+		}
+		if decides {
+			p.priority = essential
+		}
+		if p.At <= s.horizon {
+			s.add(p)
+		}
+	}
+}

@@ -46,15 +46,87 @@ func (t tablets) claim() claim.Claim {
 		With("underReplicated", claim.Count{N: t.UnderReplicated, Bound: bound})
 }
 
-// addWorstMoment adds a point for the time when the most tablets were unhealthy. No line states that, so none is shown.
-func (s *search) addWorstMoment() {
-	if s.incident.Harm == nil {
+// addTablets adds points for the harm to tablets and for their repair. addEnd describes their final state.
+func (s *search) addTablets() {
+	for _, says := range s.incident.TabletEvents {
+		switch says.Kind {
+		case claim.TabletsSuffered:
+			s.addFirstOutage(says)
+			s.addWorstMoment(says)
+		case claim.TabletsElected:
+			first := claim.If(says.ShownAt.Sub(says.From()) >= threshold.TooLate, says.Span().From)
+			says = says.As(claim.NowTabletsElected).With("first", first)
+			s.addStep(says, trace.PhaseElection, query.TabletsDiagram, important)
+		case claim.ReplicasCopied:
+			count, _ := says.Value("count").(claim.Count)
+			says = says.As(claim.NowCopies).With("several", claim.Flag(count.N > 1))
+			s.addStep(says, trace.PhaseRebuilt, query.TabletsDiagram, important)
+		case claim.NoSpareServer, claim.TableDropped, claim.LogCollected:
+			s.addStep(says, trace.PhaseRebuilt, query.TabletsDiagram, important)
+		}
+	}
+}
+
+// addFirstOutage adds a point for tablets that became unavailable long before the incident's worst moment. Without it,
+// a reader would blame a later fault for their outage.
+func (s *search) addFirstOutage(suffered claim.Claim) {
+	began, found := s.incident.Harm.OutageBegan()
+	// When all nodes stop, the trace learns of most tablets' outages only at the restart, so its count would be too low.
+	allStopped := s.incident.Faults[0].Whole != nil
+	if !found || allStopped || suffered.ShownAt.Sub(began) < 2*threshold.CauseEstimate {
 		return
 	}
-	place := last(s.began, s.placeAt(s.incident.Harm.Suffered(claim.About).ShownAt))
-	if worst := s.tabletsAt(place); worst.Health() != query.Healthy {
-		s.add(Point{Place: place, Phase: trace.PhaseHarm, Says: worst.claim(), priority: essential})
+	place := last(s.began, s.placeAt(began+threshold.PromptRead))
+	if now := s.tabletsAt(place); now.Unavailable > 0 {
+		says := now.claim().By(s.Refs[s.Tables.LastChange(place.After)]).By(s.incident.Cause.Lines...)
+		s.add(Point{Place: place, Phase: trace.PhaseHarm, Says: says, priority: important})
 	}
+}
+
+// addWorstMoment adds a point for the time when the most tablets were unhealthy. If possible, it shows an election that
+// an unavailable tablet lost.
+func (s *search) addWorstMoment(suffered claim.Claim) {
+	place := last(s.began, s.placeAt(suffered.ShownAt))
+	worst := s.tabletsAt(place)
+	if worst.Health() == query.Healthy {
+		return
+	}
+	if e, ok := s.lostElection(place, worst); ok {
+		says := s.ofEvent(claim.NowTabletCampaignFails, e).Of(nodeIndex(s.Trace.Events[e].Node)).
+			With("tablets", worst.claim().With("underReplicated", nil)).
+			With("onlyTablet", claim.Flag(worst.Unavailable == 1))
+		s.add(Point{Place: s.placeOf(e), Phase: trace.PhaseHarm, Says: says, priority: essential})
+		return
+	}
+	fault := s.incident.Cause
+	says := worst.claim().By(s.Refs[s.Tables.LastChange(place.After)])
+	if call := s.firstReport(failedCallsOfTablets, place, s.placeAt(s.incident.To)); call != nil {
+		if missed := s.placeOfLine(call.Ref, call.At); s.tabletsAt(missed) == worst {
+			place, says = missed, worst.claim().By(call.Ref)
+		}
+	}
+	s.add(Point{Place: place, Phase: trace.PhaseHarm, Says: says.By(fault.Lines...),
+		Subjects: s.subjects(fault.Had()...), priority: essential})
+}
+
+// lostElection finds a failed election that illustrates the incident's worst moment. It returns the first election that
+// an unavailable tablet lost at or after the given position. The search ends once the number of unavailable tablets
+// differs from worst.Unavailable, because the worst moment is then over.
+func (s *search) lostElection(from Place, worst tablets) (trace.EventID, bool) {
+	for e := range s.within(s.cluster.lost, from.At, s.incident.To) {
+		if worst.Unavailable == 0 || s.tabletsAt(s.placeOf(e)).Unavailable != worst.Unavailable {
+			break
+		}
+		group := s.Trace.Events[e].Group
+		i := slices.IndexFunc(s.Tables.All, func(t *query.TabletHistory) bool { return t.Group == group })
+		if i < 0 {
+			continue
+		}
+		if status, _ := s.Tables.All[i].At(e); status.Health == query.Unavailable {
+			return e, true
+		}
+	}
+	return trace.NoEvent, false
 }
 
 // recovery returns the position from which every tablet is healthy again, and whether the logs show such a recovery.

@@ -1,6 +1,8 @@
 // Package turning finds an incident's turning points: the few moments at which playback pauses and shows a caption. It
-// infers nothing. The points are the incident's observations, together with what no line shows: the cluster before and
-// after, the starts and ends of its faults, and its worst moment. This package finds their positions in the trace.
+// infers nothing. The incident's claims say what happened, and this package finds the position in the trace at which
+// the picture of the cluster shows it.
+//
+// Talks and page links refer to these points by number, so a change must not add, drop or reorder any.
 package turning
 
 import (
@@ -45,6 +47,27 @@ type Point struct {
 	Unproven bool
 
 	priority priority
+	// endsOutage is true for the point that shows the end of the incident's worst outage.
+	endsOutage bool
+}
+
+// Key returns the indexes of up to seven points that best describe an incident, for the short report. The end of an outage
+// is always among them. Otherwise the opening and closing states are left out.
+func Key(points []Point) (places []int) {
+	const most = 7
+	for i, p := range points {
+		dispensableEnd := p.Says.Kind == claim.NowOver && len(points) > most
+		saysLittle := p.Says.Kind == claim.NowAsks || dispensableEnd
+		isState := p.Phase == trace.PhaseBefore || p.Phase == trace.PhaseEnd
+		if !p.endsOutage && !isState && p.priority < optional && !saysLittle {
+			places = append(places, i)
+		}
+	}
+	slices.SortStableFunc(places, func(a, b int) int { return cmp.Compare(points[a].priority, points[b].priority) })
+	if end := slices.IndexFunc(points, func(p Point) bool { return p.endsOutage }); end >= 0 {
+		places = slices.Insert(places, 0, end)
+	}
+	return places[:min(len(places), most)]
 }
 
 // Minor reports whether points[i] adds little to the previous point: it is routine, it only shows a peer noticing that
@@ -56,7 +79,7 @@ func Minor(points []Point, i int) bool {
 	}
 	routineRebuild := p.priority == useful && p.Phase == trace.PhaseRebuilt
 	routine := p.priority == optional || routineRebuild
-	noticesFault := p.Says.Kind == claim.WroteUnreached && points[i-1].Phase == trace.PhaseFault
+	noticesFault := p.Says.Kind == claim.NowUnreached && points[i-1].Phase == trace.PhaseFault
 	return routine || noticesFault || p.After == points[i-1].After
 }
 
@@ -135,16 +158,36 @@ func (f *Finder) Points(n *incidents.Incident) []Point {
 	s.nextFault = s.findNextFault()
 
 	s.addFaults()
-	s.addWorstMoment()
+	s.addGaps()
+	s.addCampaigns()
+	s.addNoticing()
+	s.addElections()
+	s.addStepDowns()
+	s.addTablets()
 	s.addLeaderlessTablets()
 	s.addClients()
+	s.addFindings()
 	s.addRebuilding()
-	s.addObservations()
-	s.addOutage()
 	s.keepMostImportant(MaxPoints - 2)
 	s.addEnd()
+	s.markEndOfOutage()
 	s.addBefore()
 	return s.points
+}
+
+// markEndOfOutage marks the incident's last point as the end of its outage, unless an election already shows that end,
+// or the outage has none.
+func (s *search) markEndOfOutage() {
+	n := s.incident
+	if len(s.points) == 0 || slices.ContainsFunc(s.points, func(p Point) bool { return p.endsOutage }) {
+		return
+	}
+	_, tabletsRecovered := s.recovery()
+	gap := s.longestOutage()
+	leaderReturned := gap != nil && !gap.Span().Open && n.Harm == nil
+	if end := &s.points[len(s.points)-1]; end.Phase == trace.PhaseEnd {
+		end.endsOutage = tabletsRecovered || leaderReturned
+	}
 }
 
 // onlyOfServers reports whether the incident's main fault hit only tablet servers, in a cluster with known tablets.
@@ -229,6 +272,11 @@ func (s *search) isQuotable(p Point) bool {
 	}
 	fact := s.factOf(p.Says.Lines)
 	if fact != nil && fact.Kind == text.Start {
+		return false
+	}
+	// No line states the health of tablets. The last line before a change may be about another tablet altogether, so
+	// a change of role is not quoted for it.
+	if p.Says.Kind == claim.NowTablets && fact != nil && (fact.Kind == text.StepsDown || fact.Kind == text.RoleIs) {
 		return false
 	}
 	longBefore := p.Phase != trace.PhaseFault && s.citesOldLine(p)

@@ -17,8 +17,7 @@ var observationSentences = map[claim.Kind]string{
 
 	claim.WroteCampaign: "{nodes} [{missed}missed the {peers:leader|leaders} {peers}, and ]asked for {onlyPre:pre-votes|votes}[ in {tablets:tablet}]" +
 		"[ for term {term}][ for terms {firstTerm} to {lastTerm}]",
-	claim.WroteElection: "{nodes} became {nodes:leader|the leaders}[ of {tablets:tablet}][ in term {term}]" +
-		"[, while {deposed} still believed that it led]",
+	claim.WroteElection:    "{nodes} became {nodes:leader|the leaders}[ of {tablets:tablet}][ in term {term}]",
 	claim.WroteLeader:      "{nodes} named {peers} as the leader[ of term {term}]",
 	claim.WroteStepDown:    "{nodes} stepped down as {nodes:leader|leaders}[ of {tablets:tablet}]",
 	claim.WroteResignation: "{nodes} stepped down as leader, because no majority answered it",

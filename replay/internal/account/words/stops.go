@@ -50,9 +50,24 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowSplit:      "the network separates {nodes} from {otherSide}" + firstOfSeveral,
 	claim.NowLinkFailed: "{links} {oneLink:fails|fail}" + firstOfSeveral,
 
-	claim.NowTabletsUnled: "each tablet has a majority again, but {count} {count:has|have} no leader yet",
-	claim.NowLeaderless:   "the cluster has no leader[{closed} for {length}][{open}, and the logs show none later]",
-	claim.NowNoMajority:   "{node} still leads, but has no majority and can commit nothing",
+	claim.NowUnreached:  "{node} cannot reach {peer}",
+	claim.NowMarkedDown: "{node} marks {peer} as down[{runsAgain}, although it runs again by now]",
+	claim.NowCampaigns: "{node} [times out waiting for the leader {peer}, and ]asks for " +
+		"{pre:pre-votes|votes}[{!pre} for term {term}]",
+	claim.NowCampaignsInVain:     "{node} has started {count:election} so far, and won none",
+	claim.NowTabletCampaignFails: "{tablets}. {onlyTablet:|For example, }{node} fails to get a majority in an election",
+	claim.NowTabletsElected:      "{count:tablet} {count:has|have} elected {count:a new leader|new leaders}[, the first {first}]",
+	claim.NowTabletsUnled:        "each tablet has a majority again, but {count} {count:has|have} no leader yet",
+	claim.NowElected: "{node} {elected:is elected leader|is seen to lead}[ in term {term}]" +
+		"[, while {peer} still believes that it leads[ term {oldTerm}]" +
+		"[{clocksUnknown}. That overlap may be only a difference between their clocks]]",
+	claim.NowHandedOver: "{peer} has handed over to {node}, which leads[ term {term}]",
+	claim.NowLeaderless: "the cluster has no leader[{closed} for {length}][{open}, and the logs show none later]" +
+		"[: {candidate} campaigns in vain]",
+	claim.NowNoMajority: "{node} still leads, but has no majority and can commit nothing",
+	claim.NowCopies:     "Kudu copies {count:replica}[{several} in all] to {nodes}[, beginning {wait} after the fault]",
+	claim.NowRefused:    "{node} refuses {peer}, which still writes to it as leader of term {term}",
+	claim.NowStepsDown:  "{node} steps down as leader[ of term {term}][, {delay} after it woke]",
 
 	claim.NowAcknowledged:  "a client's “{operation}” is acknowledged",
 	claim.NowAsks:          "a client asks “{operation}”, while {leaders} both believe that they lead",
@@ -72,6 +87,7 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowLastSlowSync: "{node} logs the last sign of a slow {ofDisk:disk|disk or machine} in this incident",
 	claim.NowLastSign:     "this is the last sign of the fault at {nodes} in this incident",
 	claim.NowOver:         "{planned:the operation|the fault} at {nodes} is over",
+	claim.NowMarkedUp:     "{node} marks {peer} as up again",
 }
 
 const whatSilenceShows = "A process that stands still writes no line. That shows as silence, and in what others write."
@@ -93,9 +109,11 @@ var stopNotes = map[claim.Kind]string{
 
 	claim.NowTablets: "[{unavailable:An unavailable tablet has|Unavailable tablets have}{anyUnavailable} " +
 		"no running majority.][{!anyUnavailable}An under-replicated tablet lacks a replica, but has a majority.]",
+	claim.NowTabletCampaignFails: "An unavailable tablet has no running majority. The line is of one such tablet.",
 
-	claim.WroteCampaign:    "[{onlyPre}A pre-vote asks whether it would win. No term changes yet.]",
+	claim.NowCampaigns:     "[{pre}A pre-vote asks whether it would win. No term changes yet.]",
 	claim.NowLeaderless:    "[{why}.]",
+	claim.NowStepsDown:     "[{why}.]",
 	claim.NowWakesAsLeader: "A pause leaves memory as it was, so {node} knows nothing of the election.",
 	claim.NowStarts: "[{!wiped}The new process lacks all that the old one had only in memory.]" +
 		"[{wiped}It has lost all its data, and the others do not know its new UUID.]",
@@ -113,12 +131,11 @@ var stopNotes = map[claim.Kind]string{
 
 // stopLabels are drawn beside the node that a caption is about, for events that have no symbol in the picture.
 var stopLabels = map[claim.Kind]string{
-	claim.WroteUnreached:     "[cannot reach {peers}]",
-	claim.WrotePeerDown:      "sees {peers} as down",
-	claim.WroteContact:       "reaches {peers}",
-	claim.WroteOlderTerm:     "refuses {peers}",
-	claim.WroteStillLed:      "refuses {peers}",
-	claim.NowLeaderless:      "no majority",
+	claim.NowUnreached:       "cannot reach {peer}",
+	claim.NowMarkedDown:      "sees {peer} as down",
+	claim.NowMarkedUp:        "sees {peer} as up",
+	claim.NowRefused:         "refuses {peer}",
+	claim.NowCampaignsInVain: "{count:campaign}",
 	claim.CatalogLoaded:      "catalog loaded",
 	claim.NowStopping:        "stopping",
 	claim.NowSilent:          "does not answer",
@@ -129,12 +146,13 @@ var stopLabels = map[claim.Kind]string{
 	claim.NoSpaceEndUnlogged: "database full",
 	claim.Defragmented:       "defragments",
 
-	claim.ChangeCompleted:   "{verb} of {table} done",
-	claim.NowNoMajority:     "no majority",
-	claim.LedWithoutServers: "knows no server",
-	claim.LacksServers:      "knows no server",
-	claim.LacksVote:         "has no vote",
-	claim.NowStarts:         "[{wiped}empty disk]",
+	claim.ChangeCompleted:        "{verb} of {table} done",
+	claim.NowNoMajority:          "no majority",
+	claim.LedWithoutServers:      "knows no server",
+	claim.LacksServers:           "knows no server",
+	claim.LacksVote:              "has no vote",
+	claim.NowStarts:              "[{wiped}empty disk]",
+	claim.NowTabletCampaignFails: "cannot win an election",
 }
 
 // Caption writes the sentence that the page shows when it pauses an incident. If the log line is shown too, the
@@ -150,7 +168,7 @@ func (w *Writer) Caption(c claim.Claim, showsLine bool) string {
 
 // Note writes the explanation below a caption. It returns the empty string if there is none.
 func (w *Writer) Note(c claim.Claim) string {
-	text, _ := w.fill(stopNotes[c.Kind]+"[ The logs have {lines} such lines, the last {until}.]", &c)
+	text, _ := w.fill(stopNotes[c.Kind], &c)
 	if text == "" {
 		return ""
 	}

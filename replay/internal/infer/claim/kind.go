@@ -404,6 +404,18 @@ const (
 	NowAfterLastSign
 	NowFaultUnended
 	NowTabletsUnled
+	NowTabletsElected
+	NowUnreached
+	NowMarkedDown
+	NowMarkedUp
+	NowCampaigns
+	NowCampaignsInVain
+	NowTabletCampaignFails
+	NowElected
+	NowHandedOver
+	NowCopies
+	NowRefused
+	NowStepsDown
 	NowAcknowledged
 	NowAsks
 	NowLeads

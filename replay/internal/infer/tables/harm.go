@@ -149,6 +149,16 @@ func (h *Harm) Unavailability() (us int64) {
 // Began returns when the first tablet became unhealthy.
 func (h *Harm) Began() corrected.Time { return h.unhealthy[0].From }
 
+// OutageBegan returns when the first tablet became unavailable, or false if none did.
+func (h *Harm) OutageBegan() (corrected.Time, bool) {
+	for _, s := range h.unhealthy {
+		if s.Health == query.Unavailable {
+			return s.From, true
+		}
+	}
+	return 0, false
+}
+
 // Bound returns claim.Lower if the cluster may have tablets that no log mentions, so that counts of affected tablets
 // are only lower bounds.
 func (h *Harm) Bound() claim.Bound { return h.total().Bound }
