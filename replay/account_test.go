@@ -96,7 +96,7 @@ func TestEachStepQuotesItsLine(t *testing.T) {
 	r := caseInput(t, "slow-disk/leader-loses-its-place").report(t)
 	var quotes []report.Quote
 	for _, s := range r.Incidents[r.MainIncident(0)].Timeline() {
-		isCauseOrElection := s.Kind == report.StepCause || strings.Contains(s.Text, "became leader")
+		isCauseOrElection := s.Kind == report.StepCause || strings.Contains(s.Text, "is elected")
 		if s.Quote != nil && isCauseOrElection {
 			quotes = append(quotes, *s.Quote)
 		}

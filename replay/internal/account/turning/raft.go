@@ -227,6 +227,11 @@ func (s *search) addElection(change leadership.Change, priority priority) {
 	was := s.stateAfter(place.After, old)
 	if change.HandedOver {
 		says = says.As(claim.NowHandedOver).Of(leader, old)
+		// A line with only whole seconds can seem to precede the signal that caused the handover.
+		const second, millisecond = 1_000_000, 1000
+		if place.At%second < millisecond && s.began.At.Sub(place.At) < second {
+			place = last(place, s.began)
+		}
 	} else if old != leader && was.has(trace.Leader) && s.hadTwoLeaders(place.At) {
 		_, known := s.Evidence.Apart(old, place.At, leader, place.At)
 		says = says.Of(leader, old).
