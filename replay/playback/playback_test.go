@@ -56,7 +56,7 @@ func TestAPausedLeaderIsToldUpToItsRecovery(t *testing.T) {
 	require.Len(t, silence, 2)
 	assert.Equal(t, []any{trace.BeforeSilence, trace.AfterSilence, "m1", 1},
 		[]any{silence[0].Side, silence[1].Side, silence[1].Writer, silence[1].Line - silence[0].Line})
-	assert.Equal(t, []trace.Phrase{{Text: "m3 "}, {Text: "became leader at term 4", Deciding: true}}, stops[3].Lines()[0].Excerpt)
+	assert.Equal(t, []trace.Phrase{{Text: "84f6e37d896118ce "}, {Text: "became leader at term 4", Deciding: true}}, stops[3].Lines()[0].Excerpt)
 
 	// The campaign and the election have the same timestamp, because this log has only whole seconds.
 	candidate, cursor := played.Lookup(stops[2].Turn.Subjects[0].Node), played.Cursor()
