@@ -207,10 +207,6 @@ func (n *Incident) parts() (all []Part) {
 		Kind: PartCause, Label: "Cause", Text: cmp.Or(n.Because, n.Headline),
 		Refs: n.Cause.Refs, Quotes: n.Quotes, Error: n.Error, ErrorRefs: n.ErrorRefs,
 	}
-	quotesError := func(o Observation) bool { return len(o.Refs) > 0 && slices.Contains(n.ErrorRefs, o.Refs[0]) }
-	if slices.ContainsFunc(n.Observations, quotesError) {
-		cause.Error, cause.ErrorRefs = "", nil
-	}
 	if n.Logged != "" && (n.Cause.Kind != CauseUnknown || len(n.Cause.Candidates) > 0) {
 		cause.Label = "Unconfirmed"
 	}

@@ -33,7 +33,7 @@ type Observation struct {
 	Key bool `json:"key,omitempty"`
 }
 
-// KeyObservations returns the observations that the accounts of clusters without incidents show.
+// KeyObservations returns the observations to show for clusters that had no incident. An incident has its own list.
 func (r *Report) KeyObservations() []Observation {
 	return slices.DeleteFunc(slices.Clone(r.Observations), func(o Observation) bool { return !o.Key })
 }

@@ -174,7 +174,11 @@ func (w *writer) parts() {
 			told.aside = w.cite.Lines(part.Refs[:min(1, len(part.Refs))])
 		}
 		w.add(told)
-		if part.Error != "" {
+		quotesError := func(o report.Observation) bool {
+			isPrintedWhole := o.Level == report.LevelFatal || o.Level == report.LevelError
+			return isPrintedWhole && strings.Contains(o.Quote, part.Error)
+		}
+		if part.Error != "" && !slices.ContainsFunc(w.account.Observations, quotesError) {
 			// Cite two lines, because the quoted error may be in the line before the one that shows the failure.
 			cited := w.cite.Lines(part.ErrorRefs[:min(2, len(part.ErrorRefs))])
 			indent := strings.Repeat(" ", max(2, len(told.label)))

@@ -87,8 +87,9 @@ func (w *writer) otherFatalErrors() {
 	}
 }
 
-// dispensable returns the index of an observation that a crowded brief can do without, or -1. That is a routine one,
-// or else a message without words of ours, if the list has a graver line or says enough without it.
+// dispensable returns the index of an observation to drop from a brief that is too tall, or -1 if all must stay.
+// Routine observations go first. An unrecognised message goes only if a fatal error is shown, or if it is no error and
+// nearly all the other observations are recognised.
 func dispensable(all []report.Observation) int {
 	const enoughWorded = 7
 	worded, hasFatal := 0, false

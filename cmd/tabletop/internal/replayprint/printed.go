@@ -22,7 +22,8 @@ func (p *printed) has(text string) bool {
 var citedAtEnd = regexp.MustCompile(` \([^()]*(?::\d|://)[^()]*\)\.?$`)
 
 // preface matches what a sentence of the summary has before the words that the brief has too.
-var preface = regexp.MustCompile(`^(?:Usual next step:|The error was:|When the logs end[^,]*,|(?:At|By|From) [\d: -]+(?:UTC|\(UTC assumed\))?,?)`)
+var preface = regexp.MustCompile(`^(?:Usual next step:|The error was:|When the logs end[^,]*,|` +
+	`(?:At|By|From) [\d: -]+(?:UTC|\(UTC assumed\))?,?)`)
 
 // news returns the sentences of a line of the summary that have not been printed yet.
 func (p *printed) news(line string) string {

@@ -62,7 +62,7 @@ func (n *Incident) Observe(all *observe.Set) {
 		n.Headline = n.Headline.With("what", all.Headline(n.Logged))
 		n.Title = all.Headline(n.Logged).With("when", nil)
 	}
-	// The resignation would otherwise be told again as the nearest cause.
+	// The headline already says that the leader stepped down, so the cause must not repeat it.
 	if n.Logged != nil && n.Logged.Kind == claim.WroteResignation && n.Cause.Kind == claim.Unrecognised {
 		n.Because = claim.New(claim.Unrecognised).With("logsMissing", claim.Flag(n.Missing.Kind != claim.None))
 	}

@@ -204,9 +204,8 @@ func (n *Incident) Verify(k *verify.Checker) {
 }
 
 // Advice returns the situation on which to advise the operator after an incident, given how its cluster's logs end. If
-// neither the incident nor the end leaves a problem, a fault of Kudu's network is still worth looking into. So is a
-// server that did not answer for a while, since it may have been cut off. So are a slow disk, a failing link and
-// crashes that cost a majority, and writes that Cassandra dropped.
+// no problem remains, it still advises on faults that may return: a network fault, a server that did not answer, a
+// slow disk, crashes that cost a majority, and writes that Cassandra dropped.
 func (n *Incident) Advice(end *states.End, nodes []roster.Node) claim.Situation {
 	situation := end.Assess(n.Situation())
 	if situation.Advice != 0 || end.Situation().Advice != 0 {

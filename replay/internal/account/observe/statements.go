@@ -9,7 +9,6 @@ import (
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/warning"
-	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/severity"
@@ -269,7 +268,9 @@ func (o *Observation) note(f *timeline.Fact, subject string) {
 	}
 	o.longest, o.requests = max(o.longest, st.Length), o.requests+max(1, int(st.Count))
 	o.peerless = o.peerless || st.Peer == "" || st.Group == ""
-	o.pre += numeric.Bit(st.Pre)
+	if st.Pre {
+		o.pre++
+	}
 	switch st.Reason {
 	case text.ReasonConnectionEnded:
 		o.ended++

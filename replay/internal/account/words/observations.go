@@ -15,7 +15,8 @@ var observationSentences = map[claim.Kind]string{
 	claim.WroteSeal:            "{nodes} {nodes:was|were} sealed",
 	claim.WroteDefragmentation: "{nodes} began to defragment its database",
 
-	claim.WroteCampaign: "{nodes} [{missed}missed the {peers:leader|leaders} {peers}, and ]asked for {onlyPre:pre-votes|votes}[ in {tablets:tablet}]" +
+	claim.WroteCampaign: "{nodes} [{missed}missed the {peers:leader|leaders} {peers}, and ]" +
+		"asked for {onlyPre:pre-votes|votes}[ in {tablets:tablet}]" +
 		"[ for term {term}][ for terms {firstTerm} to {lastTerm}]",
 	claim.WroteElection:    "{nodes} became {nodes:leader|the leaders}[ of {tablets:tablet}][ in term {term}]",
 	claim.WroteLeader:      "{nodes} named {peers} as the leader[ of term {term}]",

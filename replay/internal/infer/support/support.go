@@ -16,7 +16,6 @@ import (
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/coverage"
 	"tabletop/replay/internal/infer/evidence"
-	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
@@ -74,7 +73,9 @@ func (j Judge) halfAreKnown(voters claim.Nodes, at corrected.Time) bool {
 		lines := j.Coverage(v).Lines
 		_, inHole := j.Coverage(v).Hole(corrected.Span{From: at, To: at})
 		wrote := j.logs(v, at) && lines.From <= at && at <= lines.To && !inHole
-		known += numeric.Bit(wrote || j.Down(v, at))
+		if wrote || j.Down(v, at) {
+			known++
+		}
 	}
 	return 2*known >= len(voters)
 }
