@@ -110,6 +110,9 @@ func table() map[string]row {
 	for _, step := range rehearsalSteps() {
 		rows[step] = row{10, nil}
 	}
+	for part := range kuduLevels() {
+		rows[part] = rows["engine/kudu"]
+	}
 	for _, step := range viewSteps() {
 		rows[step] = row{7, nil}
 	}
@@ -156,6 +159,21 @@ func viewSteps() (all []string) {
 		all = append(all, "render/view/internal/"+name)
 	}
 	return append(all, "render/view")
+}
+
+// kuduProcessLevel is the level of the master, the tablet server and the client, so none of them may import another.
+const kuduProcessLevel = 3
+
+// kuduLevels orders the packages of the Kudu engine, which share a layer. Each may import only those of a lower level.
+func kuduLevels() map[string]int {
+	return map[string]int{
+		"engine/kudu/internal/wire":    1,
+		"engine/kudu/internal/node":    2,
+		"engine/kudu/internal/master":  kuduProcessLevel,
+		"engine/kudu/internal/tserver": kuduProcessLevel,
+		"engine/kudu/internal/client":  kuduProcessLevel,
+		"engine/kudu":                  4,
+	}
 }
 
 const module = "tabletop"
@@ -259,6 +277,10 @@ func TestImportsPointDownwards(t *testing.T) {
 				if slices.Index(rehearsalSteps(), to) > slices.Index(rehearsalSteps(), from) {
 					found = append(found, fmt.Sprintf("%s imports %s, a later step of a rehearsal", from, to))
 				}
+			case kuduLevels()[from] > 0 && kuduLevels()[to] > 0:
+				if kuduLevels()[to] >= kuduLevels()[from] {
+					found = append(found, fmt.Sprintf("%s imports %s, which is not below it in the Kudu engine", from, to))
+				}
 			case from == "engine/trace/vocab" && (to == "engine/trace/fault" || to == "engine/trace/label"):
 				// These three share a layer, and vocab's released functions call the other two.
 			case from == "scenes" && (to == "scenes/internal/stopsubject" || to == "scenes/internal/scriptwriter"):
@@ -355,6 +377,25 @@ func TestClocksAndGoroutines(t *testing.T) {
 		})
 		return found
 	})
+}
+
+func TestKudusProcessesReachTheTraceOnlyThroughTheirRecorders(t *testing.T) {
+	var found []string
+	for _, p := range list(t) {
+		if kuduLevels()[p.own()] != kuduProcessLevel {
+			continue
+		}
+		p.GoFiles = slices.DeleteFunc(p.GoFiles, func(name string) bool { return strings.HasPrefix(name, "recorder") })
+		eachFile(p, &found, func(set *token.FileSet, f *ast.File) {
+			for n := range ast.Preorder(f) {
+				selector, isSelector := n.(*ast.SelectorExpr)
+				if isSelector && slices.Contains([]string{"Trace", "Record", "ExplainReply"}, selector.Sel.Name) {
+					found = append(found, fmt.Sprintf("%s: move this into a method of the recorder", set.Position(n.Pos())))
+				}
+			}
+		})
+	}
+	report(t, found)
 }
 
 // eachFile parses a package's files, tests excepted.

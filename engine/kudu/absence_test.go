@@ -9,6 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/check"
+	"tabletop/engine/kudu/internal/client"
+	"tabletop/engine/kudu/internal/tserver"
 	"tabletop/engine/proc"
 	"tabletop/engine/sim"
 	"tabletop/engine/sweeptest"
@@ -44,8 +46,8 @@ func startAbsences(t *testing.T, seed uint64, copiesFromAnyLeader bool) *absence
 	a.until(4_000_000)
 	require.Equal(t, "OK", a.done("create-table", "t", "hash=6"))
 	plan := workloadPlan{tables: []string{"t"}, rest: 3_000_000}
-	require.NoError(t, a.startWorkload(a.clients[0], plan, order{within: 200_000}, trace.NoEvent))
-	threads := a.clients[0].workload.threads[1:]
+	require.NoError(t, a.startWorkload(a.clients[0], plan, client.Order{Within: 200_000}, trace.NoEvent))
+	threads := a.clients[0].Workload().(*workload).threads[1:]
 	a.step = func() {
 		for _, thread := range threads {
 			a.written[thread.operation] = writtenRow{tablet: thread.partition.Tablet, key: thread.lastKey}
@@ -64,7 +66,7 @@ func comeBack(p *proc.Process) {
 // also long enough for the server's replicas to be replaced.
 func (a *absences) play() {
 	const longAbsences, shortAbsences = 3, 3
-	master := a.masters[0].process
+	master := a.masters[0].Process
 	for range longAbsences {
 		absent := a.serverOtherThan(nil)
 		a.takeAway(absent)
@@ -77,17 +79,17 @@ func (a *absences) play() {
 			}
 			a.pass(3_000_000, 12_000_000)
 			comeBack(master)
-			comeBack(other.process)
+			comeBack(other.Process)
 			a.cutOff(other, false)
 		}
 		a.pass(1_000_000, 12_000_000)
 
 		// At first the server reaches only one other. Otherwise it would hear of a newer term before it could act.
-		comeBack(absent.process)
+		comeBack(absent.Process)
 		a.cutOff(absent, true)
 		other := a.serverOtherThan(absent)
-		a.network.Link(absent.id, other.id).Cut = false
-		a.network.Link(other.id, absent.id).Cut = false
+		a.network.Link(absent.ID, other.ID).Cut = false
+		a.network.Link(other.ID, absent.ID).Cut = false
 		if a.random.Below(4) > 0 {
 			master.Crash(trace.NoEvent)
 		}
@@ -103,7 +105,7 @@ func (a *absences) pass(least, most trace.Time) {
 	a.collectSomeLogs()
 }
 
-func (a *absences) serverOtherThan(excluded *TabletServer) *TabletServer {
+func (a *absences) serverOtherThan(excluded *tserver.TabletServer) *tserver.TabletServer {
 	for {
 		s := a.servers[a.random.Below(int64(len(a.servers)))]
 		if s != excluded {
@@ -112,32 +114,33 @@ func (a *absences) serverOtherThan(excluded *TabletServer) *TabletServer {
 	}
 }
 
-func (a *absences) takeAway(s *TabletServer) {
+func (a *absences) takeAway(s *tserver.TabletServer) {
 	switch a.random.Below(4) {
 	case 0:
-		s.process.Crash(trace.NoEvent)
+		s.Process.Crash(trace.NoEvent)
 	case 1:
-		s.process.Pause(trace.NoEvent)
+		s.Process.Pause(trace.NoEvent)
 	default:
 		a.cutOff(s, true)
 	}
 }
 
-func (a *absences) cutOff(s *TabletServer, cut bool) {
-	a.isolated[s.id] = cut
+func (a *absences) cutOff(s *tserver.TabletServer, cut bool) {
+	a.isolated[s.ID] = cut
 	for i := range trace.NodeID(len(a.masters) + len(a.servers)) {
 		other := i + 1
-		a.network.Link(s.id, other).Cut = cut || a.isolated[other]
-		a.network.Link(other, s.id).Cut = cut || a.isolated[other]
+		a.network.Link(s.ID, other).Cut = cut || a.isolated[other]
+		a.network.Link(other, s.ID).Cut = cut || a.isolated[other]
 	}
 }
 
 func (a *absences) collectSomeLogs() {
 	for _, s := range a.servers {
-		for _, r := range s.replicas {
-			isOpen := r != nil && r.raft != nil && s.process.State() == trace.Running
+		for _, d := range s.Disks() {
+			r := s.Replica(d.Tablet)
+			isOpen := r != nil && r.Raft() != nil && s.Process.State() == trace.Running
 			if isOpen && a.random.Below(8) == 0 {
-				r.collectLog()
+				r.CollectLog()
 			}
 		}
 	}
@@ -145,28 +148,28 @@ func (a *absences) collectSomeLogs() {
 
 // hasMajority reports whether most voters of a tablet's newest configuration run and have their data.
 func (a *absences) hasMajority(tablet string) bool {
-	var newest *tabletDisk
+	var newest *tserver.TabletDisk
 	var surviving []trace.NodeID
 	for _, s := range a.servers {
-		for _, d := range s.disks {
-			if d.tablet != tablet || d.tombstone {
+		for _, d := range s.Disks() {
+			if d.Tablet != tablet || d.Tombstone {
 				continue
 			}
-			if newest == nil || d.raft.Members().Index > newest.raft.Members().Index {
+			if newest == nil || d.Log.Members().Index > newest.Log.Members().Index {
 				newest = d
 			}
-			if s.process.State() == trace.Running {
-				surviving = append(surviving, s.id)
+			if s.Process.State() == trace.Running {
+				surviving = append(surviving, s.ID)
 			}
 		}
 	}
 	// A voter that needs entries which the leader has collected cannot store any further entry. The same is true in
 	// Kudu.
 	if leader := a.tabletLeader(tablet); leader != nil {
-		isBehind := func(id trace.NodeID) bool { return slices.Contains(leader.behind, leader.memberOn(id)) }
+		isBehind := func(id trace.NodeID) bool { return slices.Contains(leader.Behind(), leader.MemberOn(id)) }
 		surviving = slices.DeleteFunc(surviving, isBehind)
 	}
-	votes, voters := 0, newest.raft.Members().Voters
+	votes, voters := 0, newest.Log.Members().Voters
 	for _, voter := range voters {
 		if slices.Contains(surviving, voter.Node()) {
 			votes++
@@ -177,15 +180,15 @@ func (a *absences) hasMajority(tablet string) bool {
 
 func (a *absences) describe(tablet string) (text string) {
 	for _, s := range a.servers {
-		for _, d := range s.disks {
-			if d.tablet == tablet {
-				last, _ := d.raft.LastIndex()
+		for _, d := range s.Disks() {
+			if d.Tablet == tablet {
+				last, _ := d.Log.LastIndex()
 				text += fmt.Sprintf("\n%s (%s): tombstone %t, log %d.%d, applied %d, members %v",
-					s.name, s.process.State(), d.tombstone, d.raft.LastTerm(), last, d.raft.Applied(), d.raft.Members())
+					s.Name, s.Process.State(), d.Tombstone, d.Log.LastTerm(), last, d.Log.Applied(), d.Log.Members())
 			}
 		}
-		if r := s.byTablet[tablet]; r != nil && r.leading {
-			text += fmt.Sprintf(", reports %+v", r.report())
+		if r := s.Replica(tablet); r != nil && r.Leading() {
+			text += fmt.Sprintf(", reports %+v", r.Report())
 		}
 	}
 	return text
@@ -194,12 +197,12 @@ func (a *absences) describe(tablet string) (text string) {
 func (a *absences) requireRecovered(tablet string) {
 	leader := a.tabletLeader(tablet)
 	require.NotNil(a.t, leader, "no leader: %s", a.describe(tablet))
-	report := leader.report()
+	report := leader.Report()
 	require.Len(a.t, report.Consensus.Voters, 3, a.describe(tablet))
 	for _, voter := range report.Consensus.Voters {
-		r := a.serverNamed(voter).byTablet[tablet]
+		r := a.serverNamed(voter).Replica(tablet)
 		require.NotNil(a.t, r, a.describe(tablet))
-		require.Equal(a.t, leader.rows, r.rows, a.describe(tablet))
+		require.Equal(a.t, leader.Rows, r.Rows, a.describe(tablet))
 	}
 }
 
@@ -213,10 +216,10 @@ func TestLongAbsencesLoseNoRowAndEveryTabletWithAMajorityRecovers(t *testing.T) 
 
 			// First one server stays dead, and then it comes back too.
 			a.heal()
-			a.serverOtherThan(nil).process.Crash(trace.NoEvent)
+			a.serverOtherThan(nil).Process.Crash(trace.NoEvent)
 			for _, allRun := range []bool{false, true} {
 				a.until(a.k.Now() + 90_000_000)
-				for _, tablet := range a.masters[0].rows.Tablets {
+				for _, tablet := range a.masters[0].Disk().Rows.Tablets {
 					if allRun || a.hasMajority(tablet.ID) {
 						a.requireRecovered(tablet.ID)
 					}
@@ -231,7 +234,7 @@ func TestLongAbsencesLoseNoRowAndEveryTabletWithAMajorityRecovers(t *testing.T) 
 				if op.Verb == "write" && op.Result == "OK" {
 					acknowledged++
 					row := a.written[recorded.Events[op.Invoke].Index]
-					require.True(t, a.tabletLeader(row.tablet).rows[row.key], "%+v is lost", row)
+					require.True(t, a.tabletLeader(row.tablet).Rows[row.key], "%+v is lost", row)
 				}
 			}
 			require.Greater(t, acknowledged, 50)

@@ -2,6 +2,8 @@ package kudu
 
 import (
 	"tabletop/engine/catalog"
+	"tabletop/engine/kudu/internal/client"
+	"tabletop/engine/kudu/internal/wire"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
@@ -17,29 +19,31 @@ type catalogLoad struct {
 	kernel   *sim.Kernel
 	proc     sim.Proc
 	interval trace.Time
-	client   *Client
-	create   order
-	round    []order
+	client   *client.Client
+	create   client.Order
+	round    []client.Order
 	next     int // the index of the next operation in round; -1 until the table exists
 }
 
 func startCatalogLoad(k *sim.Kernel, s *System) {
-	must := func(read func(*arguments) (order, error), words ...string) order {
+	must := func(read func(*arguments) (client.Order, error), words ...string) client.Order {
 		what, err := read(&arguments{words: words, within: 5_000_000})
 		if err != nil {
 			panic("kudu: workload: " + err.Error())
 		}
-		what.routine = &vocab.Workload{}
+		what.Routine = &vocab.Workload{}
 		return what
 	}
-	open := func(a *arguments) (order, error) { return a.order("open "+a.words[0], openTable{a.words[0]}), nil }
+	open := func(a *arguments) (client.Order, error) {
+		return a.order("open "+a.words[0], wire.OpenTable{Name: a.words[0]}), nil
+	}
 	w := &catalogLoad{kernel: k, interval: s.options.Workload, next: -1, create: must(s.createOrder, "load-a")}
-	if body := w.create.body.(createTable); len(s.servers) < body.Replicas {
+	if body := w.create.Body.(wire.CreateTable); len(s.servers) < body.Replicas {
 		body.Replicas = 1
-		w.create.body = body
+		w.create.Body = body
 	}
 	if s.options.whole() {
-		w.round = []order{must(writeOrder, "load-a", "10"), must(scanOrder, "load-a")}
+		w.round = []client.Order{must(writeOrder, "load-a", "10"), must(scanOrder, "load-a")}
 	}
 	w.round = append(w.round, must(open, "load-a"), must(alterOrder, "load-a", "rename-to", "load-b"),
 		must(open, "load-b"), must(alterOrder, "load-b", "rename-to", "load-a"))
@@ -52,14 +56,14 @@ func startCatalogLoad(k *sim.Kernel, s *System) {
 // Handle begins the next operation, unless one is under way.
 func (w *catalogLoad) Handle(e sim.Event) {
 	w.kernel.Schedule(sim.Event{At: e.At + w.interval, Proc: w.proc})
-	if len(w.client.ops) > 0 {
+	if len(w.client.Pending()) > 0 {
 		return
 	}
-	if last := w.client.result; w.next < 0 && last != catalog.OK.String() && last != catalog.AlreadyPresent.String() {
-		w.client.begin(w.create, trace.NoEvent)
+	if last := w.client.LastResult(); w.next < 0 && last != catalog.OK.String() && last != catalog.AlreadyPresent.String() {
+		w.client.Begin(w.create, trace.NoEvent)
 		return
 	}
-	if next := max(w.next, 0); w.client.begin(w.round[next], trace.NoEvent) {
+	if next := max(w.next, 0); w.client.Begin(w.round[next], trace.NoEvent) {
 		w.next = (next + 1) % len(w.round)
 	}
 }

@@ -9,6 +9,61 @@
 //		Machine: proc.Idle(), Heartbeat: 500_000, UpdateTimeout: 2_000_000, PreVote: true})
 //	s.Start()
 //
+// This package builds the cluster and carries out the verbs of a script. Each kind of process has a package below
+// internal: master, tserver and client. None of the three imports another. They exchange the messages of package wire,
+// and package node gives each its process and its connections. File names below are relative to internal.
+//
+// # Hard and soft state
+//
+// A master's state is three values, all declared in master/state.go:
+//
+//   - Disk is the hard state: the Raft log and the rows of the sys catalog. It survives a crash.
+//   - processState has the Raft role, the registered tablet servers and the waiting requests. A crash replaces it.
+//   - leaderState, which is part of processState, has the catalog's image in memory, what reports have said about
+//     tablets, and the tasks. Loading the catalog replaces it.
+//
+// To add soft state, add a field to the value that lasts as long as it should. To show it on the page, add a method to
+// the package's recorder, which writes all cells, annotations and reasons. A tablet server has the same three levels in
+// tserver/state.go.
+//
+// # One CreateTable
+//
+//  1. The verb "create-table" calls Client.Begin (client/client.go). Client.find asks every master who leads, and the
+//     client sends wire.CreateTable to the first that says it does.
+//  2. Master.serve and Master.createTable (master/ddl.go) reserve the name and queue a write. Package catalog works out
+//     the rows of the table and of its tablets.
+//  3. catalogWriter.propose (master/writes.go) puts the write into the Raft log. Once a majority has stored it,
+//     Master.Apply adds the rows to each master's disk and to the leader's image. The leader answers, and the client
+//     begins to poll with wire.CreateDone.
+//  4. Master.background (master/background.go) chooses servers from the registry, and stores that choice in another
+//     write. Then taskRunner.start (master/tasks.go) orders each server to create its replica.
+//  5. TabletServer.create (tserver/tasks.go) does so, and the replicas elect a leader. Replica.Changed
+//     (tserver/replica.go) marks the tablet as dirty, so beat.report (tserver/beat.go) puts it into the next heartbeat.
+//  6. Master.report (master/servers.go) stores that the tablet is running. When all are, the client's next poll succeeds.
+//
+// # One failover
+//
+//  1. The leader crashes, and Master.Crash (master/master.go) drops its processState. Package raftnode elects another.
+//  2. The new leader commits an empty entry. When Master.Apply sees it, the disk has every earlier write, and
+//     Master.load (master/leadership.go) begins. The master still refuses clients.
+//  3. Master.loaded builds a new leaderState from the disk, and Master.Serves becomes true. Master.background takes up
+//     the creates that the old leader left unfinished.
+//  4. A tablet server learns from the answer to a heartbeat that this master now leads. Since Kudu 0.10, beat.answered
+//     (tserver/beat.go) then makes the next report a full one, from which Master.report rebuilds the soft state.
+//  5. The client's call to the old leader fails, and Client.failed (client/client.go) looks for the leader again.
+//
+// # The causes of two tickets
+//
+// In KUDU-3266, a client cannot open a table that it has just created. Master.Serves (master/leadership.go) looks only at
+// the master's own memory, and a pause keeps that memory. So a leader that was replaced while it was paused still passes
+// the check, and Master.answerOpen (master/ddl.go) answers from its old image. Client.answered (client/client.go) believes
+// the first master that claims to lead, without comparing terms. The example "kudu3266" runs this.
+//
+// In KUDU-1353, an alter never finishes after a failover. In Kudu 0.7, Master.tabletLeader (master/tasks.go) looks for the
+// tablet's leader in leaderState.replicas, which every leadership begins empty. A master that leads for the second time
+// still has the servers in its registry, marked as having reported. So Master.wantsFullReport (master/servers.go) asks for
+// nothing, and the servers report only what changes. The example "kudu1353" runs this.
+//
 // # Replicas
 //
 // A tablet's leader reports a replica as failed when it has not answered for "considered-failed". The master then has

@@ -92,7 +92,7 @@ func suffer(t *testing.T, b Behaviour, c change, o outage) (s *stress, unsettled
 // at rest, so that nothing is there by half.
 func (s *stress) lasting(c change) string {
 	var have []string
-	for _, t := range s.leader().image.Tables() {
+	for _, t := range s.leader().Image().Tables() {
 		have = append(have, t.Name)
 	}
 	without := map[string]string{"create": "t", "alter": "t", "delete": "t"}[c.name]

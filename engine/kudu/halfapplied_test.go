@@ -55,7 +55,7 @@ func leading(t *testing.T, c change) (all []moment) {
 		s.k.Step()
 		for ; seen < s.b.Len(); seen++ {
 			e := s.b.Events()[seen]
-			if e.Node != leader.id || e.Kind == trace.Arrive {
+			if e.Node != leader.ID || e.Kind == trace.Arrive {
 				continue
 			}
 			text := e.Kind.String() + " " + s.b.Text(e.Text)
@@ -63,7 +63,7 @@ func leading(t *testing.T, c change) (all []moment) {
 				text += fmt.Sprint(e.Index)
 			}
 			all = append(all, moment{seen + 1, master, text})
-			if e.Kind == trace.Answer && e.Peer == s.clients[0].id && s.b.Text(e.Text) == "not yet" {
+			if e.Kind == trace.Answer && e.Peer == s.clients[0].ID && s.b.Text(e.Text) == "not yet" {
 				return all
 			}
 		}
@@ -76,7 +76,7 @@ func leading(t *testing.T, c change) (all []moment) {
 // left tells how a change ended and what it has left behind.
 func (s *stress) left() string {
 	left := []string{"ends with " + s.last().Result}
-	rows := s.leader().rows
+	rows := s.leader().Disk().Rows
 	tables := map[string]catalog.TableState{}
 	for _, t := range rows.Tables {
 		tables[t.ID] = t.State
@@ -97,8 +97,8 @@ func (s *stress) left() string {
 	}
 	replicas := 0
 	for _, server := range s.servers {
-		for _, d := range server.disks {
-			if !live[d.tablet] {
+		for _, d := range server.Disks() {
+			if !live[d.Tablet] {
 				replicas++
 			}
 		}

@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/catalog"
+	"tabletop/engine/kudu/internal/client"
+	"tabletop/engine/kudu/internal/wire"
 	"tabletop/engine/proc"
 	"tabletop/engine/raftnode"
 	"tabletop/engine/trace"
@@ -20,7 +22,7 @@ func bigCluster(t testing.TB, b Behaviour) rig {
 	r := startRig(t, 5, servers(20, b))
 	r.until(4_000_000)
 	for i := range 10 {
-		r.clients[0].begin(order{body: createTable{CreateTable: catalog.CreateTable{Name: fmt.Sprint(i), Schema: keySchema,
+		r.clients[0].Begin(client.Order{Body: wire.CreateTable{CreateTable: catalog.CreateTable{Name: fmt.Sprint(i), Schema: keySchema,
 			Hash: 20, Replicas: 3}}}, trace.NoEvent)
 		r.until(r.k.Now() + 3_000_000)
 	}

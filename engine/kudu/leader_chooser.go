@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"tabletop/engine/kudu/internal/client"
 	"tabletop/engine/raftnode"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
@@ -32,7 +33,7 @@ const choicePollInterval = 20_000
 // choose makes a replica the leader of its tablet as soon as that is possible.
 func (c *leaderChooser) choose(name vocab.ReplicaName) error {
 	s := c.system
-	choice := &leaderChoice{name: name, deadline: s.kernel.Now() + operationTimeout}
+	choice := &leaderChoice{name: name, deadline: s.kernel.Now() + client.OperationTimeout}
 	if s.isBeingCreated(name.Tablet.Table) && s.serverNamed(name.Node) != nil {
 		c.begin(choice)
 		return nil
@@ -41,19 +42,19 @@ func (c *leaderChooser) choose(name vocab.ReplicaName) error {
 	if err != nil {
 		return err
 	}
-	if named.server.process.State() != trace.Running {
-		return fmt.Errorf("%s is not running", named.server.name)
+	if named.server.Process.State() != trace.Running {
+		return fmt.Errorf("%s is not running", named.server.Name)
 	}
 	leader := s.tabletLeader(named.tablet)
-	if leader != nil && !leader.raft.Members().Has(named.server.member(named.server.id)) {
-		return fmt.Errorf("%s has no replica of %s", named.server.name, name.Tablet)
+	if leader != nil && !leader.Raft().Members().Has(named.server.Member(named.server.ID)) {
+		return fmt.Errorf("%s has no replica of %s", named.server.Name, name.Tablet)
 	}
 	choice.name = named.name
 	if r, err := named.running(); err == nil {
-		choice.ledTerm = r.ledTerm
+		choice.ledTerm = r.LedTerm()
 		if leader == nil {
-			r.raft.Because(trace.NoEvent)
-			r.raft.Campaign()
+			r.Raft().Because(trace.NoEvent)
+			r.Raft().Campaign()
 		}
 	}
 	c.begin(choice)
@@ -94,16 +95,16 @@ func (c *leaderChooser) poll() {
 func (c *leaderChooser) isOver(choice *leaderChoice) bool {
 	s := c.system
 	server := s.serverNamed(choice.name.Node)
-	if s.kernel.Now() >= choice.deadline || server.process.State() != trace.Running {
+	if s.kernel.Now() >= choice.deadline || server.Process.State() != trace.Running {
 		return true
 	}
 	tablet, err := s.findTablet(choice.name.Tablet)
-	r := server.byTablet[tablet]
+	r := server.Replica(tablet)
 	if err != nil || r == nil {
 		return false
 	}
-	stillLeads := r == s.tabletLeader(tablet) && !r.raft.HandingOver()
-	return r.ledTerm > choice.ledTerm || stillLeads
+	stillLeads := r == s.tabletLeader(tablet) && !r.Raft().HandingOver()
+	return r.LedTerm() > choice.ledTerm || stillLeads
 }
 
 func (c *leaderChooser) askForHandover(choice *leaderChoice) {
@@ -112,14 +113,14 @@ func (c *leaderChooser) askForHandover(choice *leaderChoice) {
 		return
 	}
 	leader, err := c.system.runningLeader(named)
-	if err != nil || leader.raft.HandingOver() {
+	if err != nil || leader.Raft().HandingOver() {
 		return
 	}
 	// A leader takes no writes while it hands over, so it is not asked to hand over to a replica that it cannot reach.
 	successor := named.server
-	if leader.raft.HealthOf(successor.member(successor.id), successor.silence()) == raftnode.Healthy {
-		leader.raft.Because(trace.NoEvent)
+	if leader.Raft().HealthOf(successor.Member(successor.ID), successor.Silence()) == raftnode.Healthy {
+		leader.Raft().Because(trace.NoEvent)
 		// Transfer fails until a new replica is promoted; the next poll retries.
-		_ = leader.raft.Transfer(successor.id)
+		_ = leader.Raft().Transfer(successor.ID)
 	}
 }

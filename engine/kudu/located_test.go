@@ -5,7 +5,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/kudu/internal/client"
+	"tabletop/engine/kudu/internal/tserver"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // written returns a cluster of two clients and a table with five rows, which the first client has written.
@@ -22,7 +25,7 @@ func written(t *testing.T, connected bool) rig {
 
 func (r rig) crashMasters() {
 	for _, m := range r.masters {
-		m.process.Crash(trace.NoEvent)
+		m.Process.Crash(trace.NoEvent)
 	}
 }
 
@@ -32,7 +35,7 @@ func TestAClientThatKnowsWhereTheRowsAreNeedsNoMaster(t *testing.T) {
 	require.Equal(t, "5 rows", r.done("scan", "t"))
 	require.Equal(t, "OK", r.done("write", "t", "7"))
 	require.Equal(t, "TimedOut", r.done("scan", "t", "by=other", "within=5s"), "it has never asked")
-	r.until(r.k.Now() + locationsLimit)
+	r.until(r.k.Now() + vocab.LocationsLast)
 	require.Equal(t, "TimedOut", r.done("scan", "t", "within=5s"), "what it knew has expired")
 
 	r = written(t, false)
@@ -42,23 +45,23 @@ func TestAClientThatKnowsWhereTheRowsAreNeedsNoMaster(t *testing.T) {
 
 func TestAClientAsksAnewWhenATabletHasMoved(t *testing.T) {
 	r := written(t, true)
-	leads := func() *TabletServer {
-		leader := r.leader().rows.Tablets[0].Consensus.Leader
+	leads := func() *tserver.TabletServer {
+		leader := r.leader().Disk().Rows.Tablets[0].Consensus.Leader
 		for _, s := range r.servers {
-			if s.name == leader {
+			if s.Name == leader {
 				return s
 			}
 		}
 		return nil
 	}
 	old := leads()
-	old.process.Pause(trace.NoEvent)
+	old.Process.Pause(trace.NoEvent)
 	r.until(r.k.Now() + 8_000_000)
-	old.process.Resume(trace.NoEvent)
+	old.Process.Resume(trace.NoEvent)
 	r.until(r.k.Now() + 2_000_000)
 	require.NotEqual(t, old, leads())
 	require.Equal(t, "5 rows", r.done("scan", "t"), "a follower has refused it first")
-	require.Equal(t, leads().id, r.last().Server)
+	require.Equal(t, leads().ID, r.last().Server)
 
 	require.Equal(t, "OK", r.done("delete-table", "t", "by=other"))
 	require.Equal(t, "OK", r.done("create-table", "t", "by=other"))
@@ -73,8 +76,8 @@ func TestAClientWaitsForATabletsLeaderToBeKnown(t *testing.T) {
 	r.until(4_000_000)
 	require.Equal(t, "OK", r.done("create-table", "t"))
 	require.Equal(t, "OK", r.done("write", "t", "5"))
-	r.leader().process.Crash(trace.NoEvent)
-	r.ask("scan t", useRows{table: "t", scan: true})
+	r.leader().Process.Crash(trace.NoEvent)
+	r.ask("scan t", client.UseRows{Table: "t", Scan: true})
 	r.until(r.k.Now() + 15_000_000)
 	require.Equal(t, "5 rows", r.last().Result)
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/kudu/internal/master"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
 )
@@ -13,7 +14,7 @@ import (
 func (r rig) do(verb string, args ...string) {
 	resolve := func(name string) (trace.NodeID, error) {
 		if name == "leader" {
-			return r.leader().id, nil
+			return r.leader().ID, nil
 		}
 		for i, n := range r.b.Nodes() {
 			if n.ID == name {
@@ -33,9 +34,9 @@ func (r rig) do(verb string, args ...string) {
 	require.Fail(r.t, "unknown verb", verb)
 }
 
-func (r rig) named(name string) *Master {
+func (r rig) named(name string) *master.Master {
 	for _, m := range r.masters {
-		if m.name == name {
+		if m.Name == name {
 			return m
 		}
 	}
@@ -50,15 +51,15 @@ func TestOneMasterBecomesThree(t *testing.T) {
 	r.until(3_000_000)
 	r.do("create-table", "first")
 	for _, name := range []string{"B", "C"} {
-		require.True(t, r.named(name).process.Restart(trace.NoEvent))
+		require.True(t, r.named(name).Process.Restart(trace.NoEvent))
 		r.do("add-master", name)
 		require.Equal(t, "OK", r.last().Result)
-		require.Len(t, r.named(name).rows.Tables, 1, "caught up from the log")
+		require.Len(t, r.named(name).Disk().Rows.Tables, 1, "caught up from the log")
 	}
-	require.Len(t, r.named("A").raft.Config().Voters, 3)
+	require.Len(t, r.named("A").Raft().Config().Voters, 3)
 	r.do("add-master", "C")
 	require.Equal(t, "AlreadyPresent", r.last().Result)
-	r.named("A").process.Crash(trace.NoEvent)
+	r.named("A").Process.Crash(trace.NoEvent)
 	r.until(r.k.Now() + 10_000_000)
 	r.do("open-table", "first")
 	require.Equal(t, "OK", r.last().Result)
@@ -74,34 +75,34 @@ func TestADeadMasterIsReplacedAtItsAddress(t *testing.T) {
 			if lost == r.leader() {
 				lost = r.masters[1]
 			}
-			lost.process.Crash(trace.NoEvent)
-			r.do("wipe", lost.name)
-			r.do("remove-master", lost.name)
+			lost.Process.Crash(trace.NoEvent)
+			r.do("wipe", lost.Name)
+			r.do("remove-master", lost.Name)
 			require.Equal(t, "OK", r.last().Result)
-			r.do("remove-master", lost.name)
+			r.do("remove-master", lost.Name)
 			require.Equal(t, "NotFound", r.last().Result)
 			if log == "dropped" {
 				for _, m := range r.masters {
 					if m != lost {
-						r.do("collect-log", m.name)
+						r.do("collect-log", m.Name)
 					}
 				}
 			}
-			lost.process.Restart(trace.NoEvent)
-			r.do("add-master", lost.name)
+			lost.Process.Restart(trace.NoEvent)
+			r.do("add-master", lost.Name)
 			if log == "dropped" {
 				require.Equal(t, "FAILED_UNRECOVERABLE", r.last().Result)
-				require.Empty(t, lost.rows.Tables)
-				lost.process.Crash(trace.NoEvent)
-				r.do("copy-catalog", lost.name, "leader")
-				lost.process.Restart(trace.NoEvent)
+				require.Empty(t, lost.Disk().Rows.Tables)
+				lost.Process.Crash(trace.NoEvent)
+				r.do("copy-catalog", lost.Name, "leader")
+				lost.Process.Restart(trace.NoEvent)
 				r.until(r.k.Now() + 8_000_000)
 			} else {
 				require.Equal(t, "OK", r.last().Result)
 			}
-			require.Len(t, lost.rows.Tables, 1)
-			require.Len(t, r.leader().raft.Config().Voters, 3)
-			require.NotZero(t, lost.member().Generation())
+			require.Len(t, lost.Disk().Rows.Tables, 1)
+			require.Len(t, r.leader().Raft().Config().Voters, 3)
+			require.NotZero(t, lost.Member().Generation())
 		})
 	}
 }
@@ -111,7 +112,7 @@ func TestALeaderIsNotRemoved(t *testing.T) {
 	r.until(3_000_000)
 	r.do("remove-master", "leader")
 	require.Equal(t, "InvalidArgument", r.last().Result)
-	require.Len(t, r.leader().raft.Config().Voters, 3)
+	require.Len(t, r.leader().Raft().Config().Voters, 3)
 }
 
 func TestAConfigurationIsRewrittenByHand(t *testing.T) { // KUDU-1474
@@ -121,15 +122,15 @@ func TestAConfigurationIsRewrittenByHand(t *testing.T) { // KUDU-1474
 		})
 		r.until(3_000_000)
 		r.do("create-table", "test")
-		r.named("A").process.Crash(trace.NoEvent)
+		r.named("A").Process.Crash(trace.NoEvent)
 		r.do("rewrite-config", masters...)
 		r.do("copy-catalog", "B", "A")
 		r.do("copy-catalog", "C", "A")
 		for _, m := range r.masters {
-			require.True(t, m.process.Restart(trace.NoEvent))
+			require.True(t, m.Process.Restart(trace.NoEvent))
 		}
 		r.until(r.k.Now() + 8_000_000)
-		require.Len(t, r.leader().raft.Config().Voters, 3, masters)
+		require.Len(t, r.leader().Raft().Config().Voters, 3, masters)
 		r.do("open-table", "test")
 		require.Equal(t, "OK", r.last().Result)
 	}

@@ -13,7 +13,7 @@ import (
 
 // Menus returns the menu entry of each verb, by the verb's name.
 func (s *System) Menus() map[string]sim.Menu {
-	o := menus{s.options, s.masters[0].group}
+	o := menus{s.options, s.masters[0].Env.Catalog}
 	running, crashed := sim.While(trace.Running), sim.While(trace.Crashed)
 	table := func(label string, more ...condition) sim.Menu {
 		return sim.Menu{Label: label, Unavailable: firstOf(append(more, running)...), Suggest: suggestExisting}

@@ -6,24 +6,15 @@ import (
 	"strings"
 
 	"tabletop/engine/catalog"
+	"tabletop/engine/kudu/internal/node"
 )
 
 // A script can choose the servers of a new table's replicas, which Kudu's real clients cannot do. This lets a scene
 // reproduce the placement in a recorded cluster.
 
-// tablePlacement lists the chosen servers for each tablet of a table. If a list is too short, the master places the
-// remaining replicas.
-type tablePlacement map[tabletPlace][]string
-
-// tabletPlace identifies a tablet within its table, by its key range and hash bucket.
-type tabletPlace struct {
-	keys   catalog.Range
-	bucket int
-}
-
 // placement parses the on=SERVER,… options of create-table, and removes them from a. There must be one for each tablet.
 // It returns nil if the command has no such option.
-func (s *System) placement(a *arguments, table catalog.CreateTable) (tablePlacement, error) {
+func (s *System) placement(a *arguments, table catalog.CreateTable) (node.TablePlacement, error) {
 	var all [][]string
 	for _, option := range a.options {
 		if option[0] != "on" {
@@ -54,24 +45,9 @@ func (s *System) placement(a *arguments, table catalog.CreateTable) (tablePlacem
 	if len(all) != len(ranges)*buckets {
 		return nil, fmt.Errorf("want one on= for each of the %d tablets", len(ranges)*buckets)
 	}
-	placed := tablePlacement{}
+	placed := node.TablePlacement{}
 	for i, servers := range all {
-		placed[tabletPlace{keys: ranges[i/buckets], bucket: i % buckets}] = servers
+		placed[node.TabletPlace{Keys: ranges[i/buckets], Bucket: i % buckets}] = servers
 	}
 	return placed, nil
-}
-
-// place returns the servers for a tablet's replicas: those that the script chose, and then those that the master
-// chooses. It reports false if there are too few servers.
-func (m *Master) place(t catalog.Table, tablet catalog.Tablet) ([]string, bool) {
-	servers, given := m.roster.placements[t.Name][tabletPlace{keys: tablet.Range, bucket: tablet.Bucket}]
-	if !given {
-		return m.choose(t.Replicas, t, tablet)
-	}
-	if len(servers) >= t.Replicas {
-		return slices.Clone(servers[:t.Replicas]), true
-	}
-	tablet.Consensus.Voters = servers
-	others, ok := m.choose(t.Replicas-len(servers), t, tablet)
-	return slices.Concat(servers, others), ok
 }

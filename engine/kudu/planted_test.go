@@ -11,6 +11,9 @@ import (
 
 	"tabletop/engine/catalog"
 	"tabletop/engine/check"
+	"tabletop/engine/kudu/internal/client"
+	"tabletop/engine/kudu/internal/master"
+	"tabletop/engine/kudu/internal/wire"
 	"tabletop/engine/proc"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
@@ -21,7 +24,7 @@ import (
 
 // tortured runs a cluster through random crashes, cuts and creates. What a crashed master finds on its disk has been
 // tampered with.
-func tortured(seed uint64, tamper func(*Master)) *trace.Trace {
+func tortured(seed uint64, tamper func(*master.Master)) *trace.Trace {
 	r := rig{k: sim.New(seed), b: trace.NewBuilder(trace.Header{})}
 	r.System = New(r.k, r.b, Options{Masters: []string{"A", "B", "C"}, Clients: []string{"client"}, Machine: proc.Idle(),
 		Heartbeat: 500_000, UpdateTimeout: 2_000_000})
@@ -32,46 +35,47 @@ func tortured(seed uint64, tamper func(*Master)) *trace.Trace {
 		m := r.masters[s.Below(3)]
 		switch s.Below(5) {
 		case 0, 1:
-			if m.process.Crash(trace.NoEvent) {
+			if m.Process.Crash(trace.NoEvent) {
 				tamper(m)
-				m.process.Restart(trace.NoEvent)
+				m.Process.Restart(trace.NoEvent)
 			}
 		case 2:
 			other := r.masters[s.Below(3)]
-			r.network.Link(m.id, other.id).Cut = true
-			r.network.Link(other.id, m.id).Delay = s.Between(0, 400_000)
+			r.network.Link(m.ID, other.ID).Cut = true
+			r.network.Link(other.ID, m.ID).Delay = s.Between(0, 400_000)
 		case 3:
 			r.network.Heal()
 		case 4:
-			m.raft.Because(trace.NoEvent)
-			m.raft.Campaign()
+			m.Raft().Because(trace.NoEvent)
+			m.Raft().Campaign()
 		}
 		name := fmt.Sprintf("table-%d", i)
-		r.clients[0].begin(order{text: "create " + name, body: createTable{CreateTable: catalog.CreateTable{Name: name, Schema: keySchema}}, fresh: true}, trace.NoEvent)
+		r.clients[0].Begin(client.Order{Text: "create " + name,
+			Body: wire.CreateTable{CreateTable: catalog.CreateTable{Name: name, Schema: keySchema}}, Fresh: true}, trace.NoEvent)
 	}
 	return r.b.Trace()
 }
 
 // forgetVote is what a master does that answers a candidate before its vote is on disk.
-func forgetVote(m *Master) {
-	old, _, _ := m.disk.MemoryStorage.InitialState()
-	_ = m.disk.SetHardState(&pb.HardState{Term: old.Term, Commit: old.Commit})
+func forgetVote(m *master.Master) {
+	old, _, _ := m.Disk().Log.MemoryStorage.InitialState()
+	_ = m.Disk().Log.SetHardState(&pb.HardState{Term: old.Term, Commit: old.Commit})
 }
 
 // rot is a disk that gives the last entry back with another table's name in it.
-func rot(m *Master) {
-	last, _ := m.disk.LastIndex()
-	entries, err := m.disk.Entries(last, last+1, 1<<20)
+func rot(m *master.Master) {
+	last, _ := m.Disk().Log.LastIndex()
+	entries, err := m.Disk().Log.Entries(last, last+1, 1<<20)
 	if err != nil {
 		return
 	}
 	e := entries[0]
-	_ = m.disk.Append([]*pb.Entry{{Type: e.Type, Term: e.Term, Index: e.Index,
+	_ = m.Disk().Log.Append([]*pb.Entry{{Type: e.Type, Term: e.Term, Index: e.Index,
 		Data: bytes.ReplaceAll(e.Data, []byte("table-"), []byte("chair-"))}})
 }
 
 func TestRandomFaultsFindDisksThatLie(t *testing.T) {
-	find := func(tamper func(*Master), seeds uint64) (kinds []string, seed uint64) {
+	find := func(tamper func(*master.Master), seeds uint64) (kinds []string, seed uint64) {
 		for seed = 1; seed <= seeds; seed++ {
 			for _, f := range check.Invariants(tortured(seed, tamper)) {
 				kinds = append(kinds, f.Kind)
@@ -84,7 +88,7 @@ func TestRandomFaultsFindDisksThatLie(t *testing.T) {
 	}
 	budget := uint64(0) // in which all are caught
 	for name, c := range map[string]struct {
-		tamper func(*Master)
+		tamper func(*master.Master)
 		want   []string
 	}{
 		"a vote that is not on disk": {forgetVote, []string{check.DoubleVote}},
@@ -95,6 +99,6 @@ func TestRandomFaultsFindDisksThatLie(t *testing.T) {
 		budget = max(budget, seed)
 		require.True(t, slices.ContainsFunc(kinds, func(k string) bool { return slices.Contains(c.want, k) }), name)
 	}
-	kinds, _ := find(func(*Master) {}, max(8, budget))
+	kinds, _ := find(func(*master.Master) {}, max(8, budget))
 	require.Empty(t, kinds, "sound disks")
 }

@@ -95,8 +95,8 @@ func (s *System) campaignInTablet(n namedReplica) error {
 		return err
 	}
 	s.chooser.cancel(n.name.Tablet)
-	r.raft.Because(trace.NoEvent)
-	r.raft.Campaign()
+	r.Raft().Because(trace.NoEvent)
+	r.Raft().Campaign()
 	return nil
 }
 
@@ -105,9 +105,9 @@ func (s *System) transferTablet(to namedReplica) error {
 	if err != nil {
 		return err
 	}
-	if leader.server != to.server {
-		leader.raft.Because(trace.NoEvent)
-		err = leader.raft.Transfer(to.server.id)
+	if leader.Server() != to.server {
+		leader.Raft().Because(trace.NoEvent)
+		err = leader.Raft().Transfer(to.server.ID)
 	}
 	if err == nil {
 		s.chooser.cancel(to.name.Tablet)
@@ -120,11 +120,11 @@ func (s *System) stepDownInTablet(n namedReplica) error {
 	if err != nil {
 		return err
 	}
-	if !r.leading {
-		return fmt.Errorf("%s does not lead %s", n.server.name, n.name.Tablet)
+	if !r.Leading() {
+		return fmt.Errorf("%s does not lead %s", n.server.Name, n.name.Tablet)
 	}
-	r.raft.Because(trace.NoEvent)
-	r.raft.StepDown()
+	r.Raft().Because(trace.NoEvent)
+	r.Raft().StepDown()
 	return nil
 }
 
@@ -133,7 +133,7 @@ func (s *System) collectReplicaLog(n namedReplica) error {
 	if err != nil {
 		return err
 	}
-	r.collectLog()
+	r.CollectLog()
 	return nil
 }
 
@@ -143,7 +143,7 @@ func (s *System) tombstoneReplica(n namedReplica) error {
 		return err
 	}
 	const leaveTombstone = true
-	n.server.deleteReplica(r, leaveTombstone, s.noteCommand(tombstoneReplicaVerb, n))
+	n.server.DeleteReplica(r, leaveTombstone, s.noteCommand(tombstoneReplicaVerb, n))
 	return nil
 }
 
@@ -160,11 +160,11 @@ func (s *System) changeMembers(verb string, n namedReplica, change raftnode.Chan
 	if err != nil {
 		return err
 	}
-	change.Member = leader.memberOn(n.server.id)
-	if err := leader.raft.CheckChange(change); err != nil {
+	change.Member = leader.MemberOn(n.server.ID)
+	if err := leader.Raft().CheckChange(change); err != nil {
 		return err
 	}
-	leader.raft.Because(s.noteCommand(verb, n))
-	_, err = leader.raft.ProposeChange(change, raftnode.AnyConfig)
+	leader.Raft().Because(s.noteCommand(verb, n))
+	_, err = leader.Raft().ProposeChange(change, raftnode.AnyConfig)
 	return err
 }

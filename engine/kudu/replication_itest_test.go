@@ -8,6 +8,8 @@ import (
 
 	"tabletop/engine/catalog"
 	"tabletop/engine/internal/rpc"
+	"tabletop/engine/kudu/internal/master"
+	"tabletop/engine/kudu/internal/wire"
 	"tabletop/engine/netsim"
 	"tabletop/engine/proc"
 	"tabletop/engine/trace"
@@ -17,24 +19,25 @@ import (
 // scene sets; the others are in package engine.
 
 // heard is what a process learns of the calls that a test has it make.
-type heard struct{ answers []reply }
+type heard struct{ answers []wire.Reply }
 
 func (h *heard) answered(in *netsim.Message, _ trace.EventID) {
-	h.answers = append(h.answers, in.Body.(reply))
+	h.answers = append(h.answers, in.Body.(wire.Reply))
 }
 
 func (h *heard) failed(rpc.Call, bool) {
-	h.answers = append(h.answers, reply{status: catalog.NetworkError})
+	h.answers = append(h.answers, wire.Reply{Status: catalog.NetworkError})
 }
 
 // request has the client send one request to a master, and returns the answer.
-func (r rig) request(to *Master, body any) reply {
+func (r rig) request(to *master.Master, body any) wire.Reply {
 	c := r.clients[0]
 	h := &heard{}
-	c.rpc.Answered, c.rpc.Failed = h.answered, h.failed
-	c.rpc.Call(&netsim.Message{To: to.id, Kind: trace.Request, Name: "request", Body: body}, 0, 5_000_000, trace.NoEvent)
+	own := c.RPC.Options
+	c.RPC.Answered, c.RPC.Failed = h.answered, h.failed
+	c.RPC.Call(&netsim.Message{To: to.ID, Kind: trace.Request, Name: "request", Body: body}, 0, 5_000_000, trace.NoEvent)
 	r.until(r.k.Now() + 1_000_000)
-	c.rpc.Answered, c.rpc.Failed = c.answered, c.failed
+	c.RPC.Options = own
 	require.Len(r.t, h.answers, 1)
 	return h.answers[0]
 }
@@ -43,33 +46,33 @@ func TestConnectToClusterReturnsAddresses(t *testing.T) {
 	r := newRig(t, nil)
 	r.until(3_000_000)
 	for _, m := range r.masters {
-		got := r.request(m, connectToMaster{})
-		require.Equal(t, []trace.NodeID{1, 2, 3}, got.masters, m.name)
-		require.Equal(t, m == r.leader(), got.leader, m.name)
+		got := r.request(m, wire.ConnectToMaster{})
+		require.Equal(t, []trace.NodeID{1, 2, 3}, got.Masters, m.Name)
+		require.Equal(t, m == r.leader(), got.Leader, m.Name)
 	}
 }
 
 func TestAddMasterToNonLeader(t *testing.T) {
 	r := newRig(t, func(o *Options) { o.Joining = []string{"D"} })
 	r.until(3_000_000)
-	r.named("D").process.Restart(trace.NoEvent)
-	r.refuses(addMaster{r.named("D").id})
+	r.named("D").Process.Restart(trace.NoEvent)
+	r.refuses(wire.AddMaster{Node: r.named("D").ID})
 }
 
 func TestRemoveMasterToNonLeader(t *testing.T) {
 	r := newRig(t, nil)
 	r.until(3_000_000)
-	r.refuses(removeMaster{r.leader().id})
+	r.refuses(wire.RemoveMaster{Node: r.leader().ID})
 }
 
 // refuses requires that masters which do not lead refuse a request, and that nothing comes of it.
 func (r rig) refuses(body any) {
 	for _, m := range r.masters[:3] {
 		if m != r.leader() {
-			require.Equal(r.t, catalog.NotTheLeader, r.request(m, body).status)
+			require.Equal(r.t, catalog.NotTheLeader, r.request(m, body).Status)
 		}
 	}
-	require.Len(r.t, r.leader().raft.Config().Voters, 3)
+	require.Len(r.t, r.leader().Raft().Config().Voters, 3)
 }
 
 // limited is a cluster whose masters send each other small messages only.
@@ -105,15 +108,15 @@ func TestCreateTableOverTheSizeLimit(t *testing.T) {
 func TestAlterTableOverTheSizeLimit(t *testing.T) { // KUDU-3036
 	r := limited(t, true)
 	require.Equal(t, "OK", r.done("create-table", "t", "hash=8", "range=0:10"))
-	table, _ := r.leader().image.Find("t")
+	table, _ := r.leader().Image().Find("t")
 	var steps []catalog.AlterStep
 	for i := range 50 {
 		low := int64(10 * (i + 1))
 		steps = append(steps, catalog.AlterStep{Kind: catalog.AddRange, Range: catalog.Range{From: low, To: low + 10}})
 	}
-	require.Equal(t, catalog.InvalidArgument, r.request(r.leader(), alterTable{catalog.AlterTable{Table: "t", Steps: steps}}).status)
+	require.Equal(t, catalog.InvalidArgument, r.request(r.leader(), wire.AlterTable{AlterTable: catalog.AlterTable{Table: "t", Steps: steps}}).Status)
 	require.Equal(t, 1, r.refused())
-	after, _ := r.leader().image.Find("t")
+	after, _ := r.leader().Image().Find("t")
 	require.Equal(t, table, after)
 }
 
@@ -126,20 +129,20 @@ func TestTabletReportsOverTheSizeLimit(t *testing.T) {
 			require.Equal(t, "OK", r.done("create-table", fmt.Sprint("t", i), "hash=4"))
 		}
 		for _, m := range r.masters {
-			m.process.Crash(trace.NoEvent)
+			m.Process.Crash(trace.NoEvent)
 		}
 		for _, s := range r.System.servers {
-			pauseFor(r, s.process, 6_000_000)
+			pauseFor(r, s.Process, 6_000_000)
 		}
 		for _, m := range r.masters {
-			m.process.Restart(trace.NoEvent)
+			m.Process.Restart(trace.NoEvent)
 		}
 		r.until(r.k.Now() + 20_000_000)
 		require.NotZero(t, r.refused(), "whole %t", whole)
 		stale := 0
-		for _, row := range r.leader().rows.Tablets {
+		for _, row := range r.leader().Disk().Rows.Tablets {
 			for _, s := range r.System.servers {
-				if c := s.byTablet[row.ID].report().Consensus; c.Leader == s.name && c.Term != row.Consensus.Term {
+				if c := s.Replica(row.ID).Report().Consensus; c.Leader == s.Name && c.Term != row.Consensus.Term {
 					stale++
 				}
 			}

@@ -1,8 +1,13 @@
 package kudu
 
 import (
+	"errors"
+	"slices"
+
 	"tabletop/engine/catalog"
+	"tabletop/engine/kudu/internal/client"
 	"tabletop/engine/sim"
+	"tabletop/engine/trace"
 )
 
 // rowVerbs returns the verbs write-row and read-rows. They always behave like an application's long-lived client, which
@@ -16,22 +21,22 @@ func (s *System) rowVerbs() []sim.Verb {
 		Help: "a client that remembers locations writes one new row"}
 	read := sim.Verb{Name: "read-rows", Usage: "TABLE", Args: one, Help: "a client that remembers locations counts the rows"}
 	return []sim.Verb{
-		s.client(write, func(a *arguments) (order, error) {
+		s.client(write, func(a *arguments) (client.Order, error) {
 			what := writeRowOrder(a.words[0], "", s.keys.next)
-			return a.order(what.text, what.body), nil
+			return a.order(what.Text, what.Body), nil
 		}),
-		s.client(read, func(a *arguments) (order, error) {
-			rows := useRows{table: a.words[0], scan: true, remembers: true}
-			return a.order("scan "+rows.table, rows), nil
+		s.client(read, func(a *arguments) (client.Order, error) {
+			rows := client.UseRows{Table: a.words[0], Scan: true, Remembers: true}
+			return a.order("scan "+rows.Table, rows), nil
 		}),
 	}
 }
 
 // writeRowOrder returns the client operation that writes one row. If tableID is given, the write finds the table even
 // after a rename, as a write to an open table does in Kudu.
-func writeRowOrder(table, tableID string, key int64) order {
-	rows := useRows{table: table, tableID: tableID, keys: []int64{key}, remembers: true}
-	return order{text: "write " + table + " 1", body: rows}
+func writeRowOrder(table, tableID string, key int64) client.Order {
+	rows := client.UseRows{Table: table, TableID: tableID, Keys: []int64{key}, Remembers: true}
+	return client.Order{Text: "write " + table + " 1", Body: rows}
 }
 
 // rowKeys tracks the keys that clients have been asked to write. Each new row gets an unused key, so that the number of
@@ -66,4 +71,23 @@ func (k *rowKeys) newKeyIn(tablet catalog.Location, from int64) int64 {
 	}
 	k.use(found)
 	return found
+}
+
+// upgradeVerbs returns the verb upgrade-client, with which one run can show a client before and after the fix for
+// KUDU-1034.
+func (s *System) upgradeVerbs() []sim.Verb {
+	if !s.options.whole() {
+		return nil
+	}
+	upgrade := func([]string, trace.EventID) error {
+		if !slices.ContainsFunc(s.clients, (*client.Client).KeepsSilentLeader) {
+			return errors.New("the clients have the fix already: start with timeout-marks-failed=false")
+		}
+		for _, c := range s.clients {
+			c.Upgrade()
+		}
+		return nil
+	}
+	const help = "from now on, a timeout has clients mark that replica as failed"
+	return []sim.Verb{{Name: "upgrade-client", Help: help, Do: upgrade}}
 }

@@ -1,6 +1,7 @@
 package kudu
 
 import (
+	"tabletop/engine/kudu/internal/node"
 	"tabletop/engine/raftnode"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
@@ -20,7 +21,7 @@ var (
 // Hints returns what a search for failures needs to know in addition to the verbs.
 func (s *System) Hints() sim.Hints {
 	o := s.options
-	h := sim.Hints{Timeout: 3 * o.Heartbeat, Idle: keepAlive,
+	h := sim.Hints{Timeout: 3 * o.Heartbeat, Idle: node.KeepAlive,
 		IdleSays: "Over a minute has passed, and Kudu drops a connection that is unused for 65 s. " +
 			"A new one needs a handshake, which a master answers only while it runs and can be reached."}
 	if o.Etcd {

@@ -46,9 +46,9 @@ func TestRandomFaultsOfServersLoseNoAcknowledgedRow(t *testing.T) {
 		}
 		require.Empty(t, check.Invariants(r.b.Trace()), "seed %d", seed)
 		for _, s := range r.servers {
-			for _, d := range s.disks {
-				_, ok := r.leader().image.Tablet(d.tablet)
-				require.True(t, ok || d.tombstone, "seed %d: %s has a tablet of a table that is no more", seed, s.name)
+			for _, d := range s.Disks() {
+				_, ok := r.leader().Image().Tablet(d.Tablet)
+				require.True(t, ok || d.Tombstone, "seed %d: %s has a tablet of a table that is no more", seed, s.Name)
 			}
 		}
 	}
@@ -69,7 +69,7 @@ func (r rig) disturb(s *sim.Stream) {
 			p.Resume(trace.NoEvent)
 		case 3:
 			other := r.servers[s.Below(int64(len(r.servers)))]
-			r.network.Link(p.ID, other.id).Cut = true
+			r.network.Link(p.ID, other.ID).Cut = true
 		}
 		r.until(r.k.Now() + s.Between(100_000, 4_000_000))
 	}

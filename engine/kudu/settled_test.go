@@ -9,6 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/catalog"
+	"tabletop/engine/kudu/internal/client"
+	"tabletop/engine/kudu/internal/master"
+	"tabletop/engine/kudu/internal/wire"
 	"tabletop/engine/trace"
 )
 
@@ -31,16 +34,17 @@ const (
 )
 
 func nameTable(i int) string { return fmt.Sprintf("t%d", i) }
-func rowTable(i int) string  { return fmt.Sprintf("rows%d", i) }
+
+func rowTable(i int) string { return fmt.Sprintf("rows%d", i) }
 
 func (s *stress) name() string { return nameTable(int(s.Below(nameTables))) }
 
 // ask has a client do what a script says, with a connection of its own or one that it has.
 func (s *stress) ask(text string) trace.EventID {
 	words := strings.Fields(text)
-	read := map[string]func(*arguments) (order, error){"create-table": new(System).createOrder, "alter-table": alterOrder,
-		"delete-table": deleteOrder, "scan": scanOrder, "open-table": func(a *arguments) (order, error) {
-			return order{text: "open " + a.words[0], body: openTable{a.words[0]}}, nil
+	read := map[string]func(*arguments) (client.Order, error){"create-table": new(System).createOrder, "alter-table": alterOrder,
+		"delete-table": deleteOrder, "scan": scanOrder, "open-table": func(a *arguments) (client.Order, error) {
+			return client.Order{Text: "open " + a.words[0], Body: wire.OpenTable{Name: a.words[0]}}, nil
 		}}[words[0]]
 	a, err := parseArguments(words[1:])
 	require.NoError(s.t, err)
@@ -50,13 +54,15 @@ func (s *stress) ask(text string) trace.EventID {
 }
 
 // order returns the event of an operation, NoEvent when no client runs.
-func (s *stress) order(what order) trace.EventID {
+func (s *stress) order(what client.Order) trace.EventID {
 	c := s.clients[s.Below(int64(len(s.clients)))]
-	what.fresh = s.Below(3) > 0
-	if !c.begin(what, trace.NoEvent) {
+	what.Fresh = s.Below(3) > 0
+	invoke := trace.EventID(s.b.Len())
+	if !c.Begin(what, trace.NoEvent) {
 		return trace.NoEvent
 	}
-	return c.ops[len(c.ops)-1].invoke
+	require.Equal(s.t, trace.Invoke, s.b.Events()[invoke].Kind)
+	return invoke
 }
 
 // request has a client do something.
@@ -64,7 +70,7 @@ func (s *stress) request() {
 	wait := []string{"", "", " no-wait", " within=5s"}[s.Below(4)]
 	table := s.name()
 	if len(s.options.Joining) > 0 && s.Below(12) == 0 {
-		s.member(s.named(s.options.Joining[0]).id)
+		s.member(s.named(s.options.Joining[0]).ID)
 		return
 	}
 	switch s.Below(14) {
@@ -90,9 +96,9 @@ func (s *stress) request() {
 
 // member has a master join, or leave.
 func (s *stress) member(id trace.NodeID) {
-	what := order{text: "add-master J", body: addMaster{node: id}}
+	what := client.Order{Text: "add-master J", Body: wire.AddMaster{Node: id}}
 	if s.Below(2) == 0 {
-		what = order{text: "remove-master J", body: removeMaster{node: id}}
+		what = client.Order{Text: "remove-master J", Body: wire.RemoveMaster{Node: id}}
 	}
 	s.order(what)
 }
@@ -100,14 +106,14 @@ func (s *stress) member(id trace.NodeID) {
 // write writes rows that nobody has written before.
 func (s *stress) write() {
 	table := rowTable(int(s.Below(rowTables)))
-	rows := useRows{table: table}
+	rows := client.UseRows{Table: table}
 	for range 1 + s.Below(4) {
-		rows.keys = append(rows.keys, s.keys)
+		rows.Keys = append(rows.Keys, s.keys)
 		s.keys++
 	}
-	invoke := s.order(order{text: fmt.Sprintf("write %s %d", table, len(rows.keys)), body: rows})
+	invoke := s.order(client.Order{Text: fmt.Sprintf("write %s %d", table, len(rows.Keys)), Body: rows})
 	if invoke != trace.NoEvent {
-		s.asked = append(s.asked, request{invoke: invoke, table: table, keys: rows.keys})
+		s.asked = append(s.asked, request{invoke: invoke, table: table, keys: rows.Keys})
 	}
 }
 
@@ -148,12 +154,12 @@ func (s *stress) added() (all []request) {
 
 // unsettled says what is not as it will stay, "" when all is.
 func (s *stress) unsettled() string {
-	var leader *Master
+	var leader *master.Master
 	for _, m := range s.masters {
 		switch {
-		case m.process.State() != trace.Running || m.raft == nil:
-			return m.name + " does not run"
-		case m.serves() && m.raft.Role() == trace.Leader:
+		case m.Process.State() != trace.Running || m.Raft() == nil:
+			return m.Name + " does not run"
+		case m.Serves() && m.Raft().Role() == trace.Leader:
 			leader = m
 		}
 	}
@@ -161,37 +167,35 @@ func (s *stress) unsettled() string {
 		return "nobody leads the masters"
 	}
 	for _, c := range s.clients {
-		if len(c.ops) > 0 {
-			return c.name + " is still at " + c.ops[0].text
+		if len(c.Pending()) > 0 {
+			return c.Name + " is still at " + c.Pending()[0].Text
 		}
 	}
 	for _, m := range s.masters {
 		switch {
 		case m == leader && s.rebuilds() && s.atWork(m) != "":
 			return s.atWork(m)
-		case len(m.writing) > 0:
-			return fmt.Sprintf("%s has %d writes left", m.name, len(m.writing))
-		case leader.raft.Members().Has(m.member()) && !sameRows(m.rows, leader.rows):
-			return m.name + " has other rows than " + leader.name
+		case m.PendingWrites() > 0:
+			return fmt.Sprintf("%s has %d writes left", m.Name, m.PendingWrites())
+		case leader.Raft().Members().Has(m.Member()) && !sameRows(m.Disk().Rows, leader.Disk().Rows):
+			return m.Name + " has other rows than " + leader.Name
 		}
 	}
 	for _, t := range s.servers {
-		for _, b := range t.beats {
-			if len(b.dirty) > 0 || b.failures > 0 {
-				return fmt.Sprintf("%s has tablets to report, or is not heard", t.name)
-			}
+		if !t.HasReportedAll() {
+			return fmt.Sprintf("%s has tablets to report, or is not heard", t.Name)
 		}
 	}
-	return cmp.Or(s.unfinished(leader.rows), s.unlike(leader.rows))
+	return cmp.Or(s.unfinished(leader.Disk().Rows), s.unlike(leader.Disk().Rows))
 }
 
 // atWork says which task the leader has left. Those of a master that leads no more may go on for an hour, and find nobody. One that adds a replica where every server is a member waits for another
 // server, however well the tablet is by now, and one for a dead server waits for that.
-func (s *stress) atWork(m *Master) string {
-	for _, k := range m.tasks {
+func (s *stress) atWork(m *master.Master) string {
+	for _, k := range m.Tasks() {
 		waits := k.Kind == catalog.AddReplica && len(k.Consensus.Voters) == len(s.servers)
-		if !waits && (s.dead == nil || k.Server != s.dead.name) {
-			return fmt.Sprintf("%s is still at %s of %s, try %d", m.name, taskName(k.Task, m.names), cmp.Or(k.Server, "its leader"), k.attempt)
+		if !waits && (s.dead == nil || k.Server != s.dead.Name) {
+			return fmt.Sprintf("%s is still at %s %s of %s", m.Name, k.Kind, k.Tablet, cmp.Or(k.Server, "its leader"))
 		}
 	}
 	return ""
@@ -252,9 +256,9 @@ func (s *stress) unlike(rows catalog.Rows) string {
 		}
 	}
 	for _, server := range s.servers {
-		for _, d := range server.disks {
-			if t := live[d.tablet]; !d.tombstone && !t.Consensus.Has(server.name) && server != s.dead {
-				return fmt.Sprintf("%s has tablet %s, which is not its", server.name, d.tablet)
+		for _, d := range server.Disks() {
+			if t := live[d.Tablet]; !d.Tombstone && !t.Consensus.Has(server.Name) && server != s.dead {
+				return fmt.Sprintf("%s has tablet %s, which is not its", server.Name, d.Tablet)
 			}
 		}
 	}
@@ -265,20 +269,20 @@ func (s *stress) unlike(rows catalog.Rows) string {
 func (s *stress) misplaced(t catalog.Tablet, of catalog.Table) string {
 	leaders := 0
 	for _, server := range s.servers {
-		if !t.Consensus.Has(server.name) {
+		if !t.Consensus.Has(server.Name) {
 			continue
 		}
-		r := server.byTablet[t.ID]
+		r := server.Replica(t.ID)
 		switch {
-		case r == nil || r.raft == nil:
-			return fmt.Sprintf("%s has no replica of tablet %s", server.name, t.ID)
-		case r.table.Version != of.Version || r.table.Name != of.Name || !r.table.Schema.Equal(of.Schema):
-			return fmt.Sprintf("%s has tablet %s as version %d of %s, not %d of %s", server.name, t.ID, r.table.Version, r.table.Name, of.Version, of.Name)
-		case r.leading && server.name == t.Consensus.Leader && r.raft.Term() == t.Consensus.Term:
+		case r == nil || r.Raft() == nil:
+			return fmt.Sprintf("%s has no replica of tablet %s", server.Name, t.ID)
+		case r.Table.Version != of.Version || r.Table.Name != of.Name || !r.Table.Schema.Equal(of.Schema):
+			return fmt.Sprintf("%s has tablet %s as version %d of %s, not %d of %s", server.Name, t.ID, r.Table.Version, r.Table.Name, of.Version, of.Name)
+		case r.Leading() && server.Name == t.Consensus.Leader && r.Raft().Term() == t.Consensus.Term:
 			leaders++
 		}
-		if c := r.report().Consensus; c.Index != t.Consensus.Index {
-			return fmt.Sprintf("%s has another configuration of tablet %s", server.name, t.ID)
+		if c := r.Report().Consensus; c.Index != t.Consensus.Index {
+			return fmt.Sprintf("%s has another configuration of tablet %s", server.Name, t.ID)
 		}
 	}
 	if leaders != 1 {
@@ -293,7 +297,7 @@ func (s *stress) answered(ops []trace.Operation) {
 		if o.Open() {
 			s.fail(o.Op + " is never answered")
 		}
-		if waited := o.Return - o.Call - s.frozen(o); waited > operationTimeout+100_000 {
+		if waited := o.Return - o.Call - s.frozen(o); waited > client.OperationTimeout+100_000 {
 			s.fail(fmt.Sprintf("%s is answered after %d µs", o.Op, waited))
 		}
 	}
@@ -382,7 +386,7 @@ func (s *stress) altered(ops []trace.Operation) {
 // inventory lists what was added to the tables that stay.
 func (s *stress) inventory() map[string][]string {
 	there := map[string][]string{}
-	rows := s.masters[0].rows
+	rows := s.masters[0].Disk().Rows
 	for _, t := range rows.Tables {
 		if !strings.HasPrefix(t.Name, "rows") {
 			continue

@@ -40,7 +40,7 @@ func TestEveryCellNamesWhatHasSetIt(t *testing.T) {
 			}
 		}
 		r.until(4_000_000)
-		r.servers[0].process.Crash(trace.NoEvent)
+		r.servers[0].Process.Crash(trace.NoEvent)
 		r.do("create-table", "t", "hash=4")
 		r.disturb(r.k.Stream("faults"))
 		r.heal()

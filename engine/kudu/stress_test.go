@@ -9,11 +9,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/check"
+	"tabletop/engine/kudu/internal/client"
+	"tabletop/engine/kudu/internal/tserver"
 	"tabletop/engine/proc"
 	"tabletop/engine/raftnode"
 	"tabletop/engine/sim"
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // master-stress-test at random: clients create, rename, alter, delete, write and scan while masters and tablet servers
@@ -30,9 +33,9 @@ type stress struct {
 	things int   // columns and ranges that were added so far
 	nudges int   // changes of leaders that it took to settle
 
-	mortal    bool          // one of the tablet servers is to die for good
-	dead      *TabletServer // it has
-	undecided bool          // whether the answers are linearizable took too long to find out
+	mortal    bool                  // one of the tablet servers is to die for good
+	dead      *tserver.TabletServer // it has
+	undecided bool                  // whether the answers are linearizable took too long to find out
 }
 
 // stressSeeds is how many seeds of each version are tried: thousands on demand.
@@ -61,7 +64,7 @@ func (s *stress) constants(b Behaviour) Options {
 	o.Machine = []func() proc.Machine{proc.Idle, proc.Loaded}[s.Below(2)]()
 	o.UpdateTimeout = []trace.Time{2_000_000, 30_000_000}[s.Below(2)]
 	o.ConsideredFailed = []trace.Time{10_000_000, 300_000_000}[s.Below(2)]
-	s.mortal = o.ConsideredFailed < unresponsive && len(o.Servers) != 3 && len(o.Servers) != 5 && s.Below(2) == 0
+	s.mortal = o.ConsideredFailed < vocab.Unresponsive && len(o.Servers) != 3 && len(o.Servers) != 5 && s.Below(2) == 0
 	o.LoseSockets = s.Below(4) == 0
 	o.Discover, o.SerialDiscovery = s.Below(4) == 0, s.Below(4) == 0
 	o.PreVote, o.CheckQuorum, o.Etcd = s.Below(8) > 0, s.Below(8) == 0, s.Below(8) == 0
@@ -77,7 +80,7 @@ func (s *stress) constants(b Behaviour) Options {
 func (s *stress) run() {
 	s.until(s.Between(1000, 4_000_000))
 	for _, name := range s.options.Joining {
-		s.named(name).process.Restart(trace.NoEvent)
+		s.named(name).Process.Restart(trace.NoEvent)
 	}
 	for i := range rowTables {
 		s.ask(fmt.Sprintf("create-table %s key INT32%s", rowTable(i), s.partitions()))
@@ -126,10 +129,10 @@ func (s *stress) partitions() string {
 func (s *stress) processes() []*proc.Process {
 	var all []*proc.Process
 	for _, m := range s.masters {
-		all = append(all, m.process)
+		all = append(all, m.Process)
 	}
 	for _, t := range s.servers {
-		all = append(all, t.process)
+		all = append(all, t.Process)
 	}
 	return all
 }
@@ -138,18 +141,18 @@ func (s *stress) processes() []*proc.Process {
 func (s *stress) victim() *proc.Process {
 	switch n := s.Below(20); {
 	case n == 0:
-		return s.clients[s.Below(int64(len(s.clients)))].process
+		return s.clients[s.Below(int64(len(s.clients)))].Process
 	case n < 7:
 		for _, m := range s.masters {
-			if m.raft != nil && m.raft.Role() == trace.Leader {
-				return m.process
+			if m.Raft() != nil && m.Raft().Role() == trace.Leader {
+				return m.Process
 			}
 		}
 		fallthrough
 	case n < 13:
-		return s.masters[s.Below(int64(len(s.masters)))].process
+		return s.masters[s.Below(int64(len(s.masters)))].Process
 	}
-	return s.servers[s.Below(int64(len(s.servers)))].process
+	return s.servers[s.Below(int64(len(s.servers)))].Process
 }
 
 func (s *stress) fault() {
@@ -158,7 +161,7 @@ func (s *stress) fault() {
 	case 0, 1, 2:
 		v.Pause(trace.NoEvent)
 	case 3, 4, 5:
-		if v.ID <= s.servers[len(s.servers)-1].id { // a client's crash loses what it was told
+		if v.ID <= s.servers[len(s.servers)-1].ID { // a client's crash loses what it was told
 			v.Crash(trace.NoEvent)
 		}
 	case 6, 7, 8, 9:
@@ -204,7 +207,7 @@ func (s *stress) heal() {
 	s.network.Heal()
 	for _, t := range s.servers {
 		if len(s.options.Joining) > 0 {
-			t.process.Crash(trace.NoEvent)
+			t.Process.Crash(trace.NoEvent)
 		}
 	}
 	for _, p := range s.processes() {
@@ -212,7 +215,7 @@ func (s *stress) heal() {
 		p.Restart(trace.NoEvent)
 	}
 	for _, c := range s.clients {
-		c.process.Resume(trace.NoEvent)
+		c.Process.Resume(trace.NoEvent)
 	}
 }
 
@@ -221,7 +224,7 @@ func (s *stress) heal() {
 func (s *stress) bury() {
 	if s.mortal {
 		s.dead = s.servers[s.Below(int64(len(s.servers)))]
-		s.dead.process.Crash(trace.NoEvent)
+		s.dead.Process.Crash(trace.NoEvent)
 		s.settle()
 	}
 }
@@ -232,7 +235,7 @@ func (s *stress) settle() {
 	if unsettled != "" && s.unnoticed() {
 		s.nudges++
 		leader := s.leader()
-		require.NoError(s.t, leader.raft.Transfer(s.masters[(slices.Index(s.masters, leader)+1)%len(s.masters)].id))
+		require.NoError(s.t, leader.Raft().Transfer(s.masters[(slices.Index(s.masters, leader)+1)%len(s.masters)].ID))
 		unsettled = s.wait()
 	}
 	if unsettled != "" {
@@ -244,7 +247,7 @@ func (s *stress) settle() {
 func (s *stress) wait() (unsettled string) {
 	for end := s.k.Now() + 150_000_000; s.k.Now() < end; {
 		for _, m := range s.masters { // one may end itself on what it met before
-			m.process.Restart(trace.NoEvent)
+			m.Process.Restart(trace.NoEvent)
 		}
 		s.until(s.k.Now() + 1_000_000)
 		if unsettled = s.unsettled(); unsettled == "" {
@@ -263,11 +266,11 @@ func (s *stress) unnoticed() bool {
 	missed := false
 	for _, e := range s.b.Events() {
 		switch text := s.b.Text(e.Text); {
-		case e.Kind == trace.Start || e.Kind == trace.Receive && e.Peer == leader.id && text == "ok":
+		case e.Kind == trace.Start || e.Kind == trace.Receive && e.Peer == leader.ID && text == "ok":
 			delete(last, e.Node)
-		case e.Kind == trace.Receive && e.Peer == leader.id && text == "ok, leader":
+		case e.Kind == trace.Receive && e.Peer == leader.ID && text == "ok, leader":
 			last[e.Node] = true
-		case e.Kind == trace.Ready && e.Node == leader.id:
+		case e.Kind == trace.Ready && e.Node == leader.ID:
 			missed = len(last) > 0
 		}
 	}
@@ -286,7 +289,7 @@ func (s *stress) ends() {
 	for i := range rowTables {
 		s.ask("scan " + rowTable(i))
 	}
-	s.until(s.k.Now() + operationTimeout + 1_000_000)
+	s.until(s.k.Now() + client.OperationTimeout + 1_000_000)
 	t := s.b.Trace()
 	ops := trace.Operations(t)
 	for _, f := range check.Invariants(t) {

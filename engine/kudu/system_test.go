@@ -6,6 +6,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/catalog"
+	"tabletop/engine/kudu/internal/client"
+	"tabletop/engine/kudu/internal/master"
+	"tabletop/engine/kudu/internal/wire"
 	"tabletop/engine/proc"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
@@ -53,9 +56,9 @@ func (r rig) until(at trace.Time) {
 	}
 }
 
-func (r rig) leader() *Master {
+func (r rig) leader() *master.Master {
 	for _, m := range r.masters {
-		if m.process.State() == trace.Running && m.raft.Role() == trace.Leader {
+		if m.Process.State() == trace.Running && m.Raft().Role() == trace.Leader {
 			return m
 		}
 	}
@@ -64,7 +67,7 @@ func (r rig) leader() *Master {
 }
 
 func (r rig) ask(text string, body any) {
-	require.True(r.t, r.clients[0].begin(order{text: text, body: body, fresh: true}, trace.NoEvent))
+	require.True(r.t, r.clients[0].Begin(client.Order{Text: text, Body: body, Fresh: true}, trace.NoEvent))
 }
 
 func (r rig) last() trace.Operation {
@@ -77,17 +80,17 @@ func TestAStaleLeaderPassesTheLeaderCheck(t *testing.T) {
 	r := newRig(t, nil)
 	r.until(3_000_000)
 	old := r.leader()
-	require.True(t, old.serves())
+	require.True(t, old.Serves())
 	for _, m := range r.masters {
 		if m != old {
-			require.False(t, m.serves())
+			require.False(t, m.Serves())
 		}
 	}
-	old.process.Pause(trace.NoEvent)
+	old.Process.Pause(trace.NoEvent)
 	r.until(9_000_000)
 	require.NotEqual(t, old, r.leader())
-	old.process.Resume(trace.NoEvent)
-	require.True(t, old.serves(), "leader of its term, and ready in it")
+	old.Process.Resume(trace.NoEvent)
+	require.True(t, old.Serves(), "leader of its term, and ready in it")
 }
 
 // An elected master is no leader for its clients before it has loaded the catalog.
@@ -97,14 +100,14 @@ func TestANewLeaderIsNotReadyBeforeItHasLoaded(t *testing.T) {
 	for r.k.Now() < 3_000_000 {
 		require.True(t, r.k.Step())
 		for _, m := range r.masters {
-			if m.raft.Role() == trace.Leader && m.readyTerm == 0 {
+			if m.Raft().Role() == trace.Leader && m.ReadyTerm() == 0 {
 				seen = true
-				require.False(t, m.serves())
+				require.False(t, m.Serves())
 			}
 		}
 	}
 	require.True(t, seen)
-	require.True(t, r.leader().serves())
+	require.True(t, r.leader().Serves())
 }
 
 // With a leader the client does not wait for a frozen master; without one each round lasts until the negotiation with
@@ -113,14 +116,14 @@ func TestDiscoveryWaitsForAFrozenMasterOnlyWithoutALeader(t *testing.T) {
 	r := newRig(t, nil)
 	r.until(3_000_000)
 	old := r.leader()
-	old.process.Pause(trace.NoEvent)
+	old.Process.Pause(trace.NoEvent)
 	r.until(3_010_000)
-	r.ask("open t", openTable{"t"})
+	r.ask("open t", wire.OpenTable{Name: "t"})
 	r.until(12_000_000)
 	slow := r.last()
 	require.Equal(t, "NotFound", slow.Result)
 	require.Greater(t, slow.Return-slow.Call, trace.Time(3_000_000))
-	r.ask("open t", openTable{"t"})
+	r.ask("open t", wire.OpenTable{Name: "t"})
 	r.until(13_000_000)
 	quick := r.last()
 	require.Equal(t, "NotFound", quick.Result)
@@ -132,12 +135,12 @@ func TestNothingButNegotiationsReachesAFrozenMasterOverANewConnection(t *testing
 	r := newRig(t, nil)
 	r.until(3_000_000)
 	old := r.leader()
-	old.process.Pause(trace.NoEvent)
+	old.Process.Pause(trace.NoEvent)
 	from := r.b.Len()
-	r.ask("open t", openTable{"t"})
+	r.ask("open t", wire.OpenTable{Name: "t"})
 	r.until(9_000_000)
 	for _, e := range r.b.Events()[from:] {
-		if e.Kind == trace.Arrive && e.Node == old.id && r.b.Info(e.Peer).Kind == trace.Client {
+		if e.Kind == trace.Arrive && e.Node == old.ID && r.b.Info(e.Peer).Kind == trace.Client {
 			require.Equal(t, "negotiate", r.b.Text(e.Text))
 		}
 	}
@@ -147,15 +150,15 @@ func TestAFrozenVoterIsUndecidedUntilItsCallHasTimedOutTwice(t *testing.T) {
 	r := newRig(t, nil)
 	r.until(3_000_000)
 	leader := r.leader()
-	var awake *Master
+	var awake *master.Master
 	for _, m := range r.masters {
 		if m != leader {
-			m.process.Pause(trace.NoEvent)
+			m.Process.Pause(trace.NoEvent)
 			awake = m
 		}
 	}
-	leader.process.Crash(trace.NoEvent)
-	awake.process.Resume(trace.NoEvent)
+	leader.Process.Crash(trace.NoEvent)
+	awake.Process.Resume(trace.NoEvent)
 	from := r.b.Len()
 	r.until(14_000_000)
 	var asked, lost, again trace.Time
@@ -181,12 +184,12 @@ func TestACreateDuringATransferIsRefusedAndTriedAgain(t *testing.T) {
 	leader := r.leader()
 	for _, m := range r.masters {
 		if m != leader {
-			m.process.Pause(trace.NoEvent)
-			leader.raft.Transfer(m.id)
+			m.Process.Pause(trace.NoEvent)
+			leader.Raft().Transfer(m.ID)
 			break
 		}
 	}
-	r.ask("create t", createTable{CreateTable: catalog.CreateTable{Name: "t", Schema: keySchema}})
+	r.ask("create t", wire.CreateTable{CreateTable: catalog.CreateTable{Name: "t", Schema: keySchema}})
 	r.until(3_200_000)
 	require.True(t, r.last().Open(), r.last().Result)
 	r.until(12_000_000)
@@ -208,7 +211,7 @@ func TestAnOpenIsByAllClientsOrByTheOneThatIsNamed(t *testing.T) {
 	require.ElementsMatch(t, []string{"one NotFound", "two NotFound", "three NotFound"}, opened())
 	require.Equal(t, []string{"two NotFound"}, opened("by=two"))
 	for _, m := range r.masters {
-		m.process.Crash(trace.NoEvent)
+		m.Process.Crash(trace.NoEvent)
 	}
 	require.Equal(t, []string{"three TimedOut"}, opened("by=three", "within=2s"))
 	r.do("open-table-eventually", "t", "by=two", "within=5s")
@@ -222,16 +225,16 @@ func TestTheFirstLeaderIsTheOneThatWasAskedTo(t *testing.T) {
 	for seed := range uint64(200) {
 		r := startRig(t, seed+1, func(o *Options) { o.Machine = proc.SlowBuild() })
 		first := r.masters[0]
-		r.roster.first = first.id
-		first.raft.Campaign()
+		r.roster.First = first.ID
+		first.Raft().Campaign()
 		r.until(3_000_000)
 		require.Equal(t, first, r.leader(), "seed %d", seed+1)
-		require.True(t, first.serves(), "seed %d", seed+1)
+		require.True(t, first.Serves(), "seed %d", seed+1)
 		for _, e := range r.b.Trace().Events {
-			if e.Kind == trace.Elected && e.Node != first.id {
+			if e.Kind == trace.Elected && e.Node != first.ID {
 				others++
 			}
-			require.False(t, e.Kind == trace.Ready && e.Node != first.id, "seed %d: nobody serves before it", seed+1)
+			require.False(t, e.Kind == trace.Ready && e.Node != first.ID, "seed %d: nobody serves before it", seed+1)
 		}
 	}
 	require.Positive(t, others, "somebody else won and handed over")

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"tabletop/engine/catalog"
+	"tabletop/engine/kudu/internal/tserver"
+	"tabletop/engine/kudu/internal/wire"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 )
@@ -16,11 +18,11 @@ import (
 func (s *System) newestRows() *catalog.Rows {
 	newest := s.masters[0]
 	for _, m := range s.masters {
-		if m.disk.Applied() > newest.disk.Applied() {
+		if m.Disk().Log.Applied() > newest.Disk().Log.Applied() {
 			newest = m
 		}
 	}
-	return &newest.rows
+	return &newest.Disk().Rows
 }
 
 func (s *System) findTable(name string) (catalog.Table, error) {
@@ -35,8 +37,8 @@ func (s *System) findTable(name string) (catalog.Table, error) {
 // isBeingCreated reports whether a client is waiting for the creation of a table.
 func (s *System) isBeingCreated(table string) bool {
 	for _, c := range s.clients {
-		for _, o := range c.ops {
-			if create, ok := o.body.(createTable); ok && create.Name == table {
+		for _, o := range c.Pending() {
+			if create, ok := o.Body.(wire.CreateTable); ok && create.Name == table {
 				return true
 			}
 		}
@@ -74,13 +76,13 @@ func (s *System) findTablet(name vocab.TabletName) (string, error) {
 
 // tabletLeader returns the replica that believes that it leads a tablet, or nil. If several do, it is the one with the
 // highest term. Its server may be paused.
-func (s *System) tabletLeader(tablet string) (leader *replica) {
+func (s *System) tabletLeader(tablet string) (leader *tserver.Replica) {
 	for _, server := range s.servers {
-		r := server.byTablet[tablet]
-		if r == nil || !r.leading {
+		r := server.Replica(tablet)
+		if r == nil || !r.Leading() {
 			continue
 		}
-		if leader == nil || r.raft.Term() > leader.raft.Term() {
+		if leader == nil || r.Raft().Term() > leader.Raft().Term() {
 			leader = r
 		}
 	}
@@ -95,13 +97,13 @@ var tabletRoles = []string{"leader", "first-follower", "second-follower"}
 // tablet.
 type namedReplica struct {
 	name   vocab.ReplicaName // the name, with any role replaced by the server's id
-	server *TabletServer
+	server *tserver.TabletServer
 	tablet string
 }
 
-func (s *System) serverNamed(name string) *TabletServer {
+func (s *System) serverNamed(name string) *tserver.TabletServer {
 	for _, server := range s.servers {
-		if server.name == name {
+		if server.Name == name {
 			return server
 		}
 	}
@@ -128,10 +130,10 @@ func (s *System) FindReplica(name vocab.ReplicaName) (trace.NodeID, trace.GroupI
 	}
 	// Return before calling record.Group, which would create the group. Evaluating a scene's condition must not change
 	// the trace.
-	if named.server.founders[named.tablet] == nil {
+	if !s.peers.HaveCreated(named.tablet) {
 		return 0, 0, fmt.Errorf("%s has no replicas yet", name.Tablet)
 	}
-	return named.server.id, s.record.Group(named.tablet), nil
+	return named.server.ID, s.record.Group(named.tablet), nil
 }
 
 func (s *System) findReplica(name vocab.ReplicaName) (namedReplica, error) {
@@ -154,19 +156,19 @@ func (s *System) findReplica(name vocab.ReplicaName) (namedReplica, error) {
 		}
 		server = voters[place]
 	}
-	name.Node = server.name
+	name.Node = server.Name
 	return namedReplica{name: name, server: server, tablet: tablet}, nil
 }
 
 // votersByRole returns the server of a tablet's leader and then those of its followers, or none if nobody leads.
-func (s *System) votersByRole(tablet string) []*TabletServer {
+func (s *System) votersByRole(tablet string) []*tserver.TabletServer {
 	leader := s.tabletLeader(tablet)
 	if leader == nil {
 		return nil
 	}
-	voters := []*TabletServer{leader.server}
+	voters := []*tserver.TabletServer{leader.Server()}
 	for _, server := range s.servers {
-		if server != leader.server && leader.raft.Members().Votes(leader.memberOn(server.id)) {
+		if server != leader.Server() && leader.Raft().Members().Votes(leader.MemberOn(server.ID)) {
 			voters = append(voters, server)
 		}
 	}
@@ -174,28 +176,28 @@ func (s *System) votersByRole(tablet string) []*TabletServer {
 }
 
 // running returns the replica, or an error if the replica cannot take a command now.
-func (n namedReplica) running() (*replica, error) {
-	r := n.server.byTablet[n.tablet]
+func (n namedReplica) running() (*tserver.Replica, error) {
+	r := n.server.Replica(n.tablet)
 	switch {
-	case n.server.process.State() != trace.Running:
-		return nil, fmt.Errorf("%s is not running", n.server.name)
-	case r == nil || r.tombstone:
-		return nil, fmt.Errorf("%s has no replica of %s", n.server.name, n.name.Tablet)
-	case r.raft == nil:
-		return nil, fmt.Errorf("%s has not opened %s yet", n.server.name, n.name.Tablet)
+	case n.server.Process.State() != trace.Running:
+		return nil, fmt.Errorf("%s is not running", n.server.Name)
+	case r == nil || r.Tombstone:
+		return nil, fmt.Errorf("%s has no replica of %s", n.server.Name, n.name.Tablet)
+	case r.Raft() == nil:
+		return nil, fmt.Errorf("%s has not opened %s yet", n.server.Name, n.name.Tablet)
 	}
 	return r, nil
 }
 
 // runningLeader returns the leader of a replica's tablet, or an error if there is no leader or its server is not
 // running.
-func (s *System) runningLeader(n namedReplica) (*replica, error) {
+func (s *System) runningLeader(n namedReplica) (*tserver.Replica, error) {
 	leader := s.tabletLeader(n.tablet)
 	if leader == nil {
 		return nil, fmt.Errorf("nobody leads %s now", n.name.Tablet)
 	}
-	if leader.server.process.State() != trace.Running {
-		return nil, fmt.Errorf("%s leads %s, and is not running", leader.server.name, n.name.Tablet)
+	if leader.Server().Process.State() != trace.Running {
+		return nil, fmt.Errorf("%s leads %s, and is not running", leader.Server().Name, n.name.Tablet)
 	}
 	return leader, nil
 }

@@ -11,6 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/catalog"
+	"tabletop/engine/kudu/internal/master"
+	"tabletop/engine/kudu/internal/tserver"
 	"tabletop/engine/raftnode"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
@@ -69,27 +71,27 @@ func (w *watcher) compare() {
 
 	logs := map[string]*raftnode.Disk{}
 	for _, m := range w.masters {
-		logs[m.name] = m.disk
+		logs[m.Name] = m.Disk().Log
 	}
 	w.compareLogs("", logs)
-	if server := w.servers[w.random.IntN(len(w.servers))]; len(server.disks) > 0 {
-		tablet := server.disks[w.random.IntN(len(server.disks))].tablet
+	if server := w.servers[w.random.IntN(len(w.servers))]; len(server.Disks()) > 0 {
+		tablet := server.Disks()[w.random.IntN(len(server.Disks()))].Tablet
 		clear(logs)
 		for _, s := range w.servers {
 			if d := diskOf(s, tablet); d != nil {
-				logs[s.name] = d.raft
+				logs[s.Name] = d.Log
 			}
 		}
 		if len(logs) > 0 {
-			w.compareLogs(server.tablets.of(tablet), logs)
+			w.compareLogs(server.Env.Tablets.Of(tablet), logs)
 		}
 	}
 	w.compareMap(w.masters[w.random.IntN(len(w.masters))])
 }
 
-func diskOf(s *TabletServer, tablet string) *tabletDisk {
-	if i := slices.IndexFunc(s.disks, func(d *tabletDisk) bool { return d.tablet == tablet && !d.tombstone }); i >= 0 {
-		return s.disks[i]
+func diskOf(s *tserver.TabletServer, tablet string) *tserver.TabletDisk {
+	if i := slices.IndexFunc(s.Disks(), func(d *tserver.TabletDisk) bool { return d.Tablet == tablet && !d.Tombstone }); i >= 0 {
+		return s.Disks()[i]
 	}
 	return nil
 }
@@ -97,7 +99,7 @@ func diskOf(s *TabletServer, tablet string) *tabletDisk {
 func (w *watcher) where() string { return fmt.Sprintf("seed %d at %d µs", w.seed, w.k.Now()) }
 
 func (w *watcher) compareLogs(tablet string, disks map[string]*raftnode.Disk) {
-	group, got := w.masters[0].group, map[string][]string{}
+	group, got := w.masters[0].Env.Catalog, map[string][]string{}
 	for _, hosted := range w.state.HostedTablets() {
 		if hosted.Tablet == tablet {
 			group = hosted.Group
@@ -152,18 +154,18 @@ func symbol(c catalog.Consensus, server string) string {
 	return "F"
 }
 
-func (w *watcher) compareMap(m *Master) {
+func (w *watcher) compareMap(m *master.Master) {
 	if len(w.state.NodesOf(trace.TabletServer)) < len(w.servers) {
 		return
 	}
-	read := w.state.ReplicaMap(m.id, m.group)
+	read := w.state.ReplicaMap(m.ID, m.Env.Catalog)
 	ids := map[string]string{}
-	for _, row := range m.rows.Tablets {
-		ids[m.names.of(row.ID)] = row.ID
+	for _, row := range m.Disk().Rows.Tablets {
+		ids[m.Env.Tablets.Of(row.ID)] = row.ID
 	}
 	for _, s := range w.servers {
-		for _, d := range s.disks {
-			ids[m.names.of(d.tablet)] = d.tablet
+		for _, d := range s.Disks() {
+			ids[m.Env.Tablets.Of(d.Tablet)] = d.Tablet
 		}
 	}
 	var onDisk, onServers, inMemory string
@@ -177,8 +179,8 @@ func (w *watcher) compareMap(m *Master) {
 					*to += fmt.Sprint(row, symbol, " ")
 				}
 			}
-			if i := slices.IndexFunc(m.rows.Tablets, func(t catalog.Tablet) bool { return t.ID == id }); i >= 0 {
-				add(&onDisk, symbol(placed(m.rows.Tablets[i]), s.name))
+			if i := slices.IndexFunc(m.Disk().Rows.Tablets, func(t catalog.Tablet) bool { return t.ID == id }); i >= 0 {
+				add(&onDisk, symbol(placed(m.Disk().Rows.Tablets[i]), s.Name))
 			}
 			add(&onServers, actual(s, id))
 			isThisSquare := func(q query.Square) bool { return q.Server == row && q.Tablet == column }
@@ -192,14 +194,14 @@ func (w *watcher) compareMap(m *Master) {
 			}
 		}
 	}
-	require.Equal(w.t, [3]string{onDisk, inMemory, onServers}, traced, "%s, map of %s", w.where(), m.name)
-	if m.image == nil {
+	require.Equal(w.t, [3]string{onDisk, inMemory, onServers}, traced, "%s, map of %s", w.where(), m.Name)
+	if m.Image() == nil {
 		return
 	}
 	for _, tablet := range read.Tablets {
-		_, listed := m.image.Tablet(ids[tablet.Tablet])
-		if version, reported := m.image.Reported(ids[tablet.Tablet]); listed && reported {
-			require.EqualValues(w.t, version, tablet.Reported, "%s: %s in the memory of %s", w.where(), tablet, m.name)
+		_, listed := m.Image().Tablet(ids[tablet.Tablet])
+		if version, reported := m.Image().Reported(ids[tablet.Tablet]); listed && reported {
+			require.EqualValues(w.t, version, tablet.Reported, "%s: %s in the memory of %s", w.where(), tablet, m.Name)
 		}
 	}
 }
@@ -213,16 +215,16 @@ func placed(row catalog.Tablet) catalog.Consensus {
 	return row.Consensus
 }
 
-func actual(s *TabletServer, tablet string) string {
-	r := s.byTablet[tablet]
+func actual(s *tserver.TabletServer, tablet string) string {
+	r := s.Replica(tablet)
 	switch {
 	case diskOf(s, tablet) == nil:
 		return ""
-	case r == nil || r.raft == nil:
+	case r == nil || r.Raft() == nil:
 		return "S"
-	case r.raft.Role() == trace.Leader:
+	case r.Raft().Role() == trace.Leader:
 		return "L"
-	case r.raft.Role() == trace.Learner:
+	case r.Raft().Role() == trace.Learner:
 		return "N"
 	}
 	return "F"
@@ -231,19 +233,19 @@ func actual(s *TabletServer, tablet string) string {
 // remembered returns the symbol that a replica should have in a master's memory. The engine does not track which
 // servers have reported a tablet, so that fact is taken from the trace. Whether the tablet was reported at all, and the
 // server's role, come from the engine.
-func (w *watcher) remembered(m *Master, tablet string, s *TabletServer, q query.Square) string {
-	placement, byReports := m.replicas[tablet], m.options.Behaviour.ReplicaMap
+func (w *watcher) remembered(m *master.Master, tablet string, s *tserver.TabletServer, q query.Square) string {
+	placement, byReports := m.ReplicaMap()[tablet], w.options.Behaviour.ReplicaMap
 	if q.Report == trace.NoEvent {
-		if byReports && placement.Leader == s.name {
+		if byReports && placement.Leader == s.Name {
 			return "L"
 		}
 		return ""
 	}
-	require.NotNil(w.t, m.image, "%s: %s has no memory", w.where(), m.name)
-	_, reported := m.image.Reported(tablet)
-	require.True(w.t, reported, "%s: %s has no report of %s", w.where(), m.name, m.names.of(tablet))
-	if row, _ := m.image.Tablet(tablet); !byReports {
+	require.NotNil(w.t, m.Image(), "%s: %s has no memory", w.where(), m.Name)
+	_, reported := m.Image().Reported(tablet)
+	require.True(w.t, reported, "%s: %s has no report of %s", w.where(), m.Name, m.Env.Tablets.Of(tablet))
+	if row, _ := m.Image().Tablet(tablet); !byReports {
 		placement = placed(row)
 	}
-	return cmp.Or(symbol(placement, s.name), "S")
+	return cmp.Or(symbol(placement, s.Name), "S")
 }

@@ -8,25 +8,28 @@ import (
 	"strings"
 
 	"tabletop/engine/catalog"
+	"tabletop/engine/kudu/internal/client"
+	"tabletop/engine/kudu/internal/master"
+	"tabletop/engine/kudu/internal/wire"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
 )
 
 // Verbs returns what can be asked of a Kudu cluster, beside the faults that any cluster knows.
 func (s *System) Verbs(resolve sim.Resolver) []sim.Verb {
-	master := [2]int{1, 1}
-	campaign := sim.Verb{Name: "campaign", Usage: "MASTER", Help: "a master starts an election now", Args: master, Use: campaignUse,
-		Do: s.master(resolve, func(m *Master) { m.raft.Campaign() })}
+	one := [2]int{1, 1}
+	campaign := sim.Verb{Name: "campaign", Usage: "MASTER", Help: "a master starts an election now", Args: one, Use: campaignUse,
+		Do: s.master(resolve, func(m *master.Master) { m.Raft().Campaign() })}
 	lead := sim.Verb{Name: "lead", Usage: "MASTER",
 		Help: "a master is to lead: it starts an election now, and whoever leads already or wins it instead hands over",
-		Args: master, Do: s.lead(resolve)}
+		Args: one, Do: s.lead(resolve)}
 	failTasks := sim.Verb{Name: "fail-tasks", Usage: "MASTER",
 		Help: "what a master asks of tablet servers fails for good from now on, until it is restarted",
-		Args: master, Do: s.master(resolve, func(m *Master) { m.failsTasks = true })}
+		Args: one, Do: s.master(resolve, (*master.Master).FailTasks)}
 	transfer := sim.Verb{Name: "transfer-leadership", Usage: "MASTER", Help: "the leader hands over to a master",
-		Args: master, Use: transferUse, Do: s.transfer(resolve)}
+		Args: one, Use: transferUse, Do: s.transfer(resolve)}
 	stepDown := sim.Verb{Name: "step-down", Usage: "MASTER", Help: "the leader becomes a follower at once, and names no successor",
-		Args: master, Do: s.stepDown(resolve)}
+		Args: one, Do: s.stepDown(resolve)}
 	ofLeaders := []sim.Verb{
 		s.alsoForReplicas(campaign, s.campaignInTablet),
 		s.withReplicaForm(lead, s.chooser.choose),
@@ -49,24 +52,24 @@ func (s *System) requests() []sim.Verb {
 			Args: [2]int{2, -1}}, alterOrder),
 		s.client(sim.Verb{Name: "delete-table", Usage: "NAME", Help: "a client deletes a table", Args: one}, deleteOrder),
 		s.client(sim.Verb{Name: "open-table", Usage: "NAME", Help: "the clients open a table, or the one that is named", Args: one, Use: openUse},
-			func(a *arguments) (order, error) {
-				what := a.order("open "+a.words[0], openTable{a.words[0]})
-				what.every = a.by == ""
+			func(a *arguments) (client.Order, error) {
+				what := a.order("open "+a.words[0], wire.OpenTable{Name: a.words[0]})
+				what.Every = a.by == ""
 				return what, nil
 			}),
 		s.client(sim.Verb{Name: "open-table-eventually", Usage: "NAME", Help: "a client opens a table, again and again until it is there or 30 s are over",
 			Args: one}, s.eventually),
 		s.client(sim.Verb{Name: "list-tables", Help: "a client lists the tables"},
-			func(a *arguments) (order, error) { return a.order("list", listTables{}), nil }),
+			func(a *arguments) (client.Order, error) { return a.order("list", wire.ListTables{}), nil }),
 		s.client(sim.Verb{Name: "list-masters", Help: "a client lists the masters, with their roles"},
-			func(a *arguments) (order, error) { return a.order("list masters", listMasters{}), nil }),
+			func(a *arguments) (client.Order, error) { return a.order("list masters", wire.ListMasters{}), nil }),
 		s.client(sim.Verb{Name: "wait-created", Usage: "TABLE", Help: "a client asks until all of a table's tablets run", Args: one},
-			func(a *arguments) (order, error) {
-				return a.order("created "+a.words[0], createDone{a.words[0]}), nil
+			func(a *arguments) (client.Order, error) {
+				return a.order("created "+a.words[0], wire.CreateDone{Table: a.words[0]}), nil
 			}),
 		s.client(sim.Verb{Name: "wait-altered", Usage: "TABLE", Help: "a client asks until no change of a table is under way", Args: one},
-			func(a *arguments) (order, error) {
-				return a.order("altered "+a.words[0], alterDone{a.words[0]}), nil
+			func(a *arguments) (client.Order, error) {
+				return a.order("altered "+a.words[0], wire.AlterDone{Table: a.words[0]}), nil
 			}),
 		s.client(sim.Verb{Name: "write", Usage: "TABLE COUNT", Help: "a client writes rows with the keys 0 to COUNT-1", Args: [2]int{2, 2}},
 			writeOrder),
@@ -76,11 +79,11 @@ func (s *System) requests() []sim.Verb {
 
 // client completes a verb of a client, of the first unless another is named. Its arguments say what the client is to do;
 // the options that all such verbs take come on top of them.
-func (s *System) client(v sim.Verb, read func(*arguments) (order, error)) sim.Verb {
+func (s *System) client(v sim.Verb, read func(*arguments) (client.Order, error)) sim.Verb {
 	least, most := v.Args[0], v.Args[1]
 	v.Args = [2]int{0, -1}
 	v.Usage = strings.TrimSpace(v.Usage + " [within=DURATION] [by=CLIENT] [masters=MASTER,…] [no-wait]")
-	understand := func(args []string) (what order, c *Client, err error) {
+	understand := func(args []string) (what client.Order, c *client.Client, err error) {
 		a, err := parseArguments(args)
 		if err != nil {
 			return what, nil, err
@@ -95,7 +98,7 @@ func (s *System) client(v sim.Verb, read func(*arguments) (order, error)) sim.Ve
 			c, err = s.caller(a.by)
 		}
 		if err == nil {
-			what.masters, err = s.known(a.masters)
+			what.Masters, err = s.known(a.masters)
 		}
 		return what, c, err
 	}
@@ -115,41 +118,41 @@ func (s *System) client(v sim.Verb, read func(*arguments) (order, error)) sim.Ve
 
 // begin has a client do what it is told, or every client: a single one at once; of several each 1 to 2 ms after the one
 // before, the first too, as the driver of the recorded clusters did.
-func (s *System) begin(what order, c *Client, cause trace.EventID) error {
-	if plan, ok := what.body.(workloadPlan); ok {
+func (s *System) begin(what client.Order, c *client.Client, cause trace.EventID) error {
+	if plan, ok := what.Body.(workloadPlan); ok {
 		return s.startWorkload(c, plan, what, cause)
 	}
-	created, creates := what.body.(createTable)
-	what.fresh, what.timeOut = !s.options.Connected || creates, s.lenient
-	if rows, ok := what.body.(useRows); ok {
-		what.fresh = what.fresh && !rows.remembers
-		s.keys.use(rows.keys...)
+	created, creates := what.Body.(wire.CreateTable)
+	what.Fresh, what.TimeOut = !s.options.Connected || creates, s.lenient
+	if rows, ok := what.Body.(client.UseRows); ok {
+		what.Fresh = what.Fresh && !rows.Remembers
+		s.keys.use(rows.Keys...)
 	}
 	if creates {
-		s.roster.placements[created.Name] = what.placement
+		s.roster.Placements[created.Name] = what.Placement
 	}
 	if creates && s.options.ResultCache {
-		created.by = fmt.Sprintf("%s/%d", c.name, c.numbers+1)
-		what.body = created
+		created.By = fmt.Sprintf("%s/%d", c.Name, c.Operations()+1)
+		what.Body = created
 	}
-	if what.every && len(s.clients) > 1 {
+	if what.Every && len(s.clients) > 1 {
 		var after trace.Time
 		for _, other := range s.clients {
-			after += c.jitter.Between(1000, 2000)
-			other.after(after, what)
+			after += c.Jitter().Between(1000, 2000)
+			other.After(after, what)
 		}
 		return nil
 	}
-	if !c.begin(what, cause) {
+	if !c.Begin(what, cause) {
 		return fmt.Errorf("the client is not running")
 	}
 	return nil
 }
 
 // caller returns the client of a name, the first one if it is empty.
-func (s *System) caller(name string) (*Client, error) {
+func (s *System) caller(name string) (*client.Client, error) {
 	for _, c := range s.clients {
-		if name == "" || c.name == name {
+		if name == "" || c.Name == name {
 			return c, nil
 		}
 	}
@@ -162,11 +165,11 @@ func (s *System) caller(name string) (*Client, error) {
 // known returns the masters that a client is said to know, by name.
 func (s *System) known(names []string) (all []trace.NodeID, err error) {
 	for _, name := range names {
-		i := slices.IndexFunc(s.masters, func(m *Master) bool { return m.name == name })
+		i := slices.IndexFunc(s.masters, func(m *master.Master) bool { return m.Name == name })
 		if i < 0 {
 			return nil, fmt.Errorf("%s is not a master", name)
 		}
-		all = append(all, s.masters[i].id)
+		all = append(all, s.masters[i].ID)
 	}
 	return all, nil
 }
@@ -236,22 +239,22 @@ func (a *arguments) used() error {
 	return nil
 }
 
-func (a *arguments) order(text string, body any) order {
-	return order{text: text, body: body, within: a.within, noWait: a.noWait}
+func (a *arguments) order(text string, body any) client.Order {
+	return client.Order{Text: text, Body: body, Within: a.within, NoWait: a.noWait}
 }
 
 // createOrder creates a table with the schema of the tickets' tests unless another is given.
-func (s *System) createOrder(a *arguments) (order, error) {
+func (s *System) createOrder(a *arguments) (client.Order, error) {
 	schema, err := catalog.ParseSchema(cmp.Or(strings.Join(a.words[1:], " "), "key INT32"))
 	if err != nil {
-		return order{}, err
+		return client.Order{}, err
 	}
 	c := catalog.CreateTable{Name: a.words[0], Schema: schema}
 	if c.Hash, err = a.number("hash", 0); err != nil {
-		return order{}, err
+		return client.Order{}, err
 	}
 	if c.Replicas, err = a.number("replicas", 3); err != nil {
-		return order{}, err
+		return client.Order{}, err
 	}
 	for _, option := range a.options {
 		if option[0] != "range" {
@@ -259,30 +262,30 @@ func (s *System) createOrder(a *arguments) (order, error) {
 		}
 		r, err := catalog.ParseRange(option[1])
 		if err != nil {
-			return order{}, err
+			return client.Order{}, err
 		}
 		c.Ranges = append(c.Ranges, r)
 	}
 	a.options = slices.DeleteFunc(a.options, func(option [2]string) bool { return option[0] == "range" })
 	placed, err := s.placement(a, c)
 	if err != nil {
-		return order{}, err
+		return client.Order{}, err
 	}
-	what := a.order("create "+c.Name, createTable{CreateTable: c})
-	what.placement = placed
+	what := a.order("create "+c.Name, wire.CreateTable{CreateTable: c})
+	what.Placement = placed
 	return what, nil
 }
 
-func alterOrder(a *arguments) (order, error) {
+func alterOrder(a *arguments) (client.Order, error) {
 	step, err := alterStep(a.words[1:])
 	if err != nil {
-		return order{}, err
+		return client.Order{}, err
 	}
 	text := "alter " + strings.Join(a.words, " ")
 	if a.words[1] == "rename-to" {
 		text = "rename " + a.words[0] + " " + a.words[2]
 	}
-	return a.order(text, alterTable{catalog.AlterTable{Table: a.words[0], Steps: []catalog.AlterStep{step}}}), nil
+	return a.order(text, wire.AlterTable{AlterTable: catalog.AlterTable{Table: a.words[0], Steps: []catalog.AlterStep{step}}}), nil
 }
 
 // alterStep reads what is to be changed of a table.
@@ -322,32 +325,32 @@ func alterStep(words []string) (s catalog.AlterStep, err error) {
 	return s, err
 }
 
-func deleteOrder(a *arguments) (order, error) {
-	return a.order("delete "+a.words[0], deleteTable{a.words[0]}), nil
+func deleteOrder(a *arguments) (client.Order, error) {
+	return a.order("delete "+a.words[0], wire.DeleteTable{Name: a.words[0]}), nil
 }
 
-func writeOrder(a *arguments) (order, error) {
+func writeOrder(a *arguments) (client.Order, error) {
 	n, err := strconv.Atoi(a.words[1])
 	if err != nil || n < 1 || n > 10_000 {
-		return order{}, fmt.Errorf("%q is not a number of rows from 1 to 10000", a.words[1])
+		return client.Order{}, fmt.Errorf("%q is not a number of rows from 1 to 10000", a.words[1])
 	}
-	rows := useRows{table: a.words[0]}
+	rows := client.UseRows{Table: a.words[0]}
 	for k := range n {
-		rows.keys = append(rows.keys, int64(k))
+		rows.Keys = append(rows.Keys, int64(k))
 	}
 	return a.order("write "+strings.Join(a.words, " "), rows), nil
 }
 
-func scanOrder(a *arguments) (order, error) {
-	return a.order("scan "+a.words[0], useRows{table: a.words[0], scan: true}), nil
+func scanOrder(a *arguments) (client.Order, error) {
+	return a.order("scan "+a.words[0], client.UseRows{Table: a.words[0], Scan: true}), nil
 }
 
 // eventually is the fix that was made for KUDU-3266: the test's check under ASSERT_EVENTUALLY.
-func (s *System) eventually(a *arguments) (order, error) {
-	what := a.order("open "+a.words[0], openTable{a.words[0]})
+func (s *System) eventually(a *arguments) (client.Order, error) {
+	what := a.order("open "+a.words[0], wire.OpenTable{Name: a.words[0]})
 	c, err := s.caller(a.by)
 	if err == nil {
-		what.until = c.process.Local() + cmp.Or(a.within, operationTimeout)
+		what.Until = c.Process.Local() + cmp.Or(a.within, client.OperationTimeout)
 	}
 	return what, err
 }

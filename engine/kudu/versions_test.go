@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/catalog"
+	"tabletop/engine/kudu/internal/master"
+	"tabletop/engine/kudu/internal/wire"
 	"tabletop/engine/netsim"
 	"tabletop/engine/trace"
 )
@@ -52,7 +54,7 @@ func TestVersions(t *testing.T) {
 func (r rig) wait(d trace.Time) { r.until(r.k.Now() + d) }
 
 // another returns a founding master that does not lead.
-func (r rig) another() *Master {
+func (r rig) another() *master.Master {
 	for _, m := range r.masters {
 		if m != r.leader() {
 			return m
@@ -85,7 +87,7 @@ func heartbeatsGoTo(r rig) string {
 	from, n := r.b.Len(), 0
 	r.wait(3_000_000)
 	for _, m := range r.masters {
-		for _, name := range r.sends(r.System.servers[0].id, m.id, from) {
+		for _, name := range r.sends(r.System.servers[0].ID, m.ID, from) {
 			if name == "heartbeat" {
 				n++
 				break
@@ -103,41 +105,41 @@ func followerOnHeartbeat(r rig) string {
 	old := r.leader()
 	require.Equal(r.t, "OK", r.done("create-table", "t"))
 	for _, m := range r.masters {
-		m.servers = nil // as a process that has just started
+		*m.Registry() = master.Registry{} // as a process that has just started
 	}
 	from := r.b.Len()
-	r.do("transfer-leadership", r.another().name)
+	r.do("transfer-leadership", r.another().Name)
 	require.NotEqual(r.t, old, r.leader())
 	said := "nothing"
-	for _, name := range r.sends(old.id, r.System.servers[0].id, from) {
+	for _, name := range r.sends(old.ID, r.System.servers[0].ID, from) {
 		if name == "ok" || name == "not the leader" {
 			said = name
 		}
 	}
-	if len(old.servers) == 0 {
+	if old.Registry().Len() == 0 {
 		return said + ", knows nobody"
 	}
 	heard := "no report"
-	for _, text := range r.notes(old.id, from) {
+	for _, text := range r.notes(old.ID, from) {
 		if strings.Contains(text, " report ") {
 			heard = text
 		}
 	}
-	return fmt.Sprintf("%s, knows %d servers and %s", said, len(old.servers), heard)
+	return fmt.Sprintf("%s, knows %d servers and %s", said, old.Registry().Len(), heard)
 }
 
 // KUDU-1353's steps: the master has led before, and the table is younger than that.
 func tabletLeader(r rig) string {
 	first := r.leader()
-	r.do("transfer-leadership", r.another().name)
+	r.do("transfer-leadership", r.another().Name)
 	require.Equal(r.t, "OK", r.done("create-table", "t"))
 	for _, s := range r.System.servers {
-		s.options.Behaviour.FullOnNewLeader = false // which would tell it of all
+		s.Options.FullOnNewLeader = false // which would tell it of all
 	}
-	r.do("transfer-leadership", first.name)
+	r.do("transfer-leadership", first.Name)
 	from := r.b.Len()
 	result := r.done("alter-table", "t", "rename-to", "u", "within=7s")
-	for _, text := range r.notes(first.id, from) {
+	for _, text := range r.notes(first.ID, from) {
 		if strings.HasSuffix(text, "no leader known") {
 			return "unknown: " + result
 		}
@@ -148,16 +150,16 @@ func tabletLeader(r rig) string {
 func unknownTablet(r rig) string {
 	require.Equal(r.t, "OK", r.done("create-table", "t"))
 	for _, m := range r.masters {
-		m.rows.Tables, m.rows.Tablets = nil, nil
-		if m.process.State() == trace.Running {
-			m.process.Crash(trace.NoEvent)
-			m.process.Restart(trace.NoEvent)
+		m.Disk().Rows.Tables, m.Disk().Rows.Tablets = nil, nil
+		if m.Process.State() == trace.Running {
+			m.Process.Crash(trace.NoEvent)
+			m.Process.Restart(trace.NoEvent)
 		}
 	}
 	r.wait(15_000_000)
 	left := 0
 	for _, s := range r.System.servers {
-		left += len(s.disks)
+		left += len(s.Disks())
 	}
 	if left == 0 {
 		return "is deleted"
@@ -166,18 +168,18 @@ func unknownTablet(r rig) string {
 	return "is ignored"
 }
 
-func leaderCheck(r rig) string { return r.request(r.another(), listTables{}).status.String() }
+func leaderCheck(r rig) string { return r.request(r.another(), wire.ListTables{}).Status.String() }
 
 func createWrites(r rig) string {
-	r.ask("create t", createTable{CreateTable: catalog.CreateTable{Name: "t", Schema: keySchema, Replicas: 3}})
+	r.ask("create t", wire.CreateTable{CreateTable: catalog.CreateTable{Name: "t", Schema: keySchema, Replicas: 3}})
 	m := r.leader()
-	for len(m.rows.Tables) == 0 {
+	for len(m.Disk().Rows.Tables) == 0 {
 		require.True(r.t, r.k.Step())
-		if len(m.rows.Tables) == 0 && len(m.rows.Tablets) > 0 {
+		if len(m.Disk().Rows.Tables) == 0 && len(m.Disk().Rows.Tablets) > 0 {
 			return "after its tablets"
 		}
 	}
-	require.NotEmpty(r.t, m.rows.Tablets)
+	require.NotEmpty(r.t, m.Disk().Rows.Tablets)
 	return "with its tablets"
 }
 
@@ -186,23 +188,23 @@ func failedWrite(r rig) string {
 	old := r.leader()
 	for _, m := range r.masters[:3] {
 		if m != old {
-			r.network.Link(old.id, m.id).Cut = true
-			r.network.Link(m.id, old.id).Cut = true
+			r.network.Link(old.ID, m.ID).Cut = true
+			r.network.Link(m.ID, old.ID).Cut = true
 		}
 	}
 	h := &heard{}
-	r.clients[0].rpc.Answered, r.clients[0].rpc.Failed = h.answered, h.failed
-	r.clients[0].rpc.Call(&netsim.Message{To: old.id, Kind: trace.Request, Name: "create t",
-		Body: createTable{CreateTable: catalog.CreateTable{Name: "t", Schema: keySchema, Replicas: 3}}}, 0, 60_000_000, trace.NoEvent)
+	r.clients[0].RPC.Answered, r.clients[0].RPC.Failed = h.answered, h.failed
+	r.clients[0].RPC.Call(&netsim.Message{To: old.ID, Kind: trace.Request, Name: "create t",
+		Body: wire.CreateTable{CreateTable: catalog.CreateTable{Name: "t", Schema: keySchema, Replicas: 3}}}, 0, 60_000_000, trace.NoEvent)
 	r.wait(6_000_000)
 	require.Empty(r.t, h.answers)
 	r.network.Heal()
 	r.wait(6_000_000)
-	if old.process.State() == trace.Crashed {
+	if old.Process.State() == trace.Crashed {
 		return "crashes the master"
 	}
 	require.Len(r.t, h.answers, 1)
-	require.NotEqual(r.t, catalog.OK, h.answers[0].status)
+	require.NotEqual(r.t, catalog.OK, h.answers[0].Status)
 	return "is an error to the client"
 }
 
@@ -214,7 +216,7 @@ func mostReplicas(r rig) (all string) {
 }
 
 func addsMaster(r rig) string {
-	r.named("D").process.Restart(trace.NoEvent)
+	r.named("D").Process.Restart(trace.NoEvent)
 	r.wait(1_000_000)
 	return r.done("add-master", "D")
 }

@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/kudu/internal/master"
+	"tabletop/engine/kudu/internal/tserver"
 	"tabletop/engine/trace"
 )
 
@@ -37,9 +39,9 @@ func TestATableIsCreatedWrittenAlteredReadAndDeletedOnTabletServers(t *testing.T
 		require.Equal(t, "OK", r.done("alter-table", "t", "rename-to", "u"), name)
 		var versions, rows int
 		for _, s := range r.servers {
-			for _, d := range s.disks {
-				versions += d.table.Version
-				rows += len(d.rows)
+			for _, d := range s.Disks() {
+				versions += d.Table.Version
+				rows += len(d.Rows)
 			}
 		}
 		require.Equal(t, 2*3, versions, name)
@@ -47,7 +49,7 @@ func TestATableIsCreatedWrittenAlteredReadAndDeletedOnTabletServers(t *testing.T
 		require.Equal(t, "10 rows", r.done("scan", "u"), name)
 		require.Equal(t, "OK", r.done("delete-table", "u"), name)
 		for _, s := range r.servers {
-			require.Empty(t, s.disks, name)
+			require.Empty(t, s.Disks(), name)
 		}
 	}
 }
@@ -61,27 +63,27 @@ func TestAnUnattendedDeadServerIsReplaced(t *testing.T) {
 	r.until(4_000_000)
 	require.Equal(t, "OK", r.done("create-table", "t"))
 	require.Equal(t, "OK", r.done("write", "t", "5"))
-	var dead *TabletServer
+	var dead *tserver.TabletServer
 	for _, s := range r.servers {
-		if len(s.disks) > 0 {
+		if len(s.Disks()) > 0 {
 			dead = s
 		}
 	}
-	dead.process.Crash(trace.NoEvent)
+	dead.Process.Crash(trace.NoEvent)
 	r.until(r.k.Now() + 30_000_000)
 	var rows int
-	tablet := r.leader().rows.Tablets[0]
+	tablet := r.leader().Disk().Rows.Tablets[0]
 	require.Len(t, tablet.Consensus.Voters, 3)
-	require.NotContains(t, tablet.Consensus.Voters, dead.name)
+	require.NotContains(t, tablet.Consensus.Voters, dead.Name)
 	for _, s := range r.servers {
 		if s != dead {
-			rows += len(s.byTablet[tablet.ID].rows)
+			rows += len(s.Replica(tablet.ID).Rows)
 		}
 	}
 	require.Equal(t, 3*5, rows)
-	dead.process.Restart(trace.NoEvent)
+	dead.Process.Restart(trace.NoEvent)
 	r.until(r.k.Now() + 40_000_000) // the master's task is in its back-off
-	require.True(t, dead.byTablet[tablet.ID].tombstone)
+	require.True(t, dead.Replica(tablet.ID).Tombstone)
 }
 
 // BenchmarkCluster is how long a second takes of 3 masters and 20 tablet servers with 200 tablets.
@@ -112,23 +114,23 @@ func TestALeadThatIsLostAndRegainedWhileAServerIsFrozenIsNotNoticed(t *testing.T
 	r.until(4_000_000)
 	require.Equal(t, "OK", r.done("create-table", "t", "replicas=1"))
 	first := r.leader()
-	tablet := first.rows.Tablets[0]
-	host := r.servers[slices.IndexFunc(r.servers, func(s *TabletServer) bool { return tablet.Consensus.Has(s.name) })]
-	hand := func(from, to *Master) {
-		from.raft.Because(trace.NoEvent)
-		require.NoError(t, from.raft.Transfer(to.id))
+	tablet := first.Disk().Rows.Tablets[0]
+	host := r.servers[slices.IndexFunc(r.servers, func(s *tserver.TabletServer) bool { return tablet.Consensus.Has(s.Name) })]
+	hand := func(from, to *master.Master) {
+		from.Raft().Because(trace.NoEvent)
+		require.NoError(t, from.Raft().Transfer(to.ID))
 		r.until(r.k.Now() + 3_000_000)
 		require.Equal(t, to, r.leader())
 	}
 	other := r.masters[(slices.Index(r.masters, first)+1)%3]
-	host.process.Pause(trace.NoEvent)
+	host.Process.Pause(trace.NoEvent)
 	hand(first, other)
 	hand(other, first)
-	host.process.Resume(trace.NoEvent)
+	host.Process.Resume(trace.NoEvent)
 	r.until(r.k.Now() + 60_000_000)
-	_, known := first.image.Reported(tablet.ID)
+	_, known := first.Image().Reported(tablet.ID)
 	require.False(t, known)
 	hand(first, other)
-	_, known = other.image.Reported(tablet.ID)
+	_, known = other.Image().Reported(tablet.ID)
 	require.True(t, known, "the next leader is told")
 }

@@ -7,7 +7,8 @@ import (
 	"slices"
 
 	"tabletop/engine/catalog"
-	"tabletop/engine/proc"
+	"tabletop/engine/kudu/internal/client"
+	"tabletop/engine/kudu/internal/wire"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
@@ -20,7 +21,7 @@ import (
 type workload struct {
 	workloadPlan
 	system  *System
-	client  *Client
+	client  *client.Client
 	within  trace.Time     // the deadline of a write, or of the creation of a table
 	masters []trace.NodeID // the masters that the client knows; empty means all of them
 	threads []*workloadThread
@@ -77,7 +78,7 @@ func (s *System) workloadVerbs() []sim.Verb {
 }
 
 // order parses the arguments of a workload command, and returns the instruction for a client to start this job.
-func (job workloadJob) order(a *arguments) (order, error) {
+func (job workloadJob) order(a *arguments) (client.Order, error) {
 	plan := workloadPlan{job: job, tables: a.words, rest: openRest}
 	if job == writeToTables {
 		plan.rest = defaultWriteRest
@@ -86,7 +87,7 @@ func (job workloadJob) order(a *arguments) (order, error) {
 		text := a.options[i][1]
 		rest, err := trace.ParseDuration(text)
 		if err != nil || rest < shortestWriteRest {
-			return order{}, fmt.Errorf("every: %q: want a duration of at least 10ms", text)
+			return client.Order{}, fmt.Errorf("every: %q: want a duration of at least 10ms", text)
 		}
 		plan.rest = rest
 		a.options = slices.Delete(a.options, i, i+1)
@@ -95,8 +96,8 @@ func (job workloadJob) order(a *arguments) (order, error) {
 }
 
 // startWorkload gives a client a workload, in place of any current one.
-func (s *System) startWorkload(c *Client, plan workloadPlan, given order, cause trace.EventID) error {
-	if c.process.State() != trace.Running {
+func (s *System) startWorkload(c *client.Client, plan workloadPlan, given client.Order, cause trace.EventID) error {
+	if c.Process.State() != trace.Running {
 		return errors.New("the client is not running")
 	}
 	for _, table := range plan.tables {
@@ -105,49 +106,42 @@ func (s *System) startWorkload(c *Client, plan workloadPlan, given order, cause 
 			return err
 		}
 	}
-	c.stopWorkload()
-	c.workload = &workload{
+	w := &workload{
 		workloadPlan: plan,
 		system:       s,
 		client:       c,
-		within:       cmp.Or(given.within, defaultWriteDeadline),
-		masters:      given.masters,
+		within:       cmp.Or(given.Within, defaultWriteDeadline),
+		masters:      given.Masters,
 		threads:      []*workloadThread{{}},
-		routine:      vocab.Workload{Since: c.process.Now(), ChecksExistence: plan.job == openNewest},
+		routine:      vocab.Workload{Since: c.Process.Now(), ChecksExistence: plan.job == openNewest},
 	}
-	c.workload.run(0, cause)
+	c.StartWorkload(w, cause)
 	return nil
 }
 
 // HasWorkload reports whether any client keeps writing rows.
 func (s *System) HasWorkload() bool {
-	return slices.ContainsFunc(s.clients, func(c *Client) bool { return c.workload != nil && c.workload.job == writeToTables })
+	return slices.ContainsFunc(s.clients, func(c *client.Client) bool {
+		w, hasOne := c.Workload().(*workload)
+		return hasOne && w.job == writeToTables
+	})
 }
 
 func (s *System) stopWorkloads([]string, trace.EventID) error {
-	if !slices.ContainsFunc(s.clients, func(c *Client) bool { return c.workload != nil }) {
+	if !slices.ContainsFunc(s.clients, func(c *client.Client) bool { return c.Workload() != nil }) {
 		return errors.New("no client has a workload")
 	}
 	for _, c := range s.clients {
-		c.stopWorkload()
+		c.StopWorkload()
 	}
 	return nil
 }
 
-// stopWorkload ends the client's workload. Operations that are already under way are left to finish.
-func (c *Client) stopWorkload() {
-	if c.workload == nil {
-		return
-	}
-	for i := range c.workload.threads {
-		c.process.Disarm(proc.Timer{Kind: restTimer, Arg: uint64(i)})
-	}
-	c.workload = nil
-	c.record.Annotate(c.id, 0, vocab.WorkloadStopped{})
-}
+// Threads returns how many threads the workload has started.
+func (w *workload) Threads() int { return len(w.threads) }
 
-// run begins the next operation of a thread.
-func (w *workload) run(index int, cause trace.EventID) {
+// Run begins the next operation of a thread.
+func (w *workload) Run(index int, cause trace.EventID) {
 	thread := w.threads[index]
 	if thread.number == 0 {
 		w.askMasters(cause)
@@ -164,25 +158,25 @@ func (w *workload) run(index int, cause trace.EventID) {
 	}
 	thread.lastKey = w.system.keys.newKeyIn(thread.partition, thread.lastKey)
 	write := writeRowOrder(thread.table, thread.tableID, thread.lastKey)
-	write.within, write.tablet = w.within, thread.number
+	write.Within, write.Tablet = w.within, thread.number
 	w.begin(thread, write, cause)
 }
 
 // askMasters begins the next operation of the workload's first thread, which opens or creates tables at the masters.
 func (w *workload) askMasters(cause trace.EventID) {
 	open := func(table string) {
-		w.begin(w.threads[0], order{text: "open " + table, body: openTable{table}}, cause)
+		w.begin(w.threads[0], client.Order{Text: "open " + table, Body: wire.OpenTable{Name: table}}, cause)
 	}
-	switch newest := w.system.roster.newestTable; {
+	switch newest := w.system.roster.NewestTable; {
 	case w.job == writeToTables:
 		open(w.tables[w.opens%len(w.tables)])
 		w.opens++
 	case w.job == createTables:
-		name := fmt.Sprintf("%s-%d", w.client.name, w.client.numbers+1)
+		name := fmt.Sprintf("%s-%d", w.client.Name, w.client.Operations()+1)
 		// createOrder cannot fail when it gets only a table name.
 		create, _ := w.system.createOrder(&arguments{words: []string{name}, within: w.within})
 		// Like the command "create-table", the client first asks all masters who leads.
-		create.fresh = true
+		create.Fresh = true
 		w.begin(w.threads[0], create, cause)
 	case newest == "":
 		w.restThread(0)
@@ -191,11 +185,11 @@ func (w *workload) askMasters(cause trace.EventID) {
 	}
 }
 
-func (w *workload) begin(thread *workloadThread, what order, cause trace.EventID) {
-	what.timeOut, what.masters = true, w.masters
-	what.routine = &w.routine
-	w.client.begin(what, cause)
-	thread.operation = w.client.numbers
+func (w *workload) begin(thread *workloadThread, what client.Order, cause trace.EventID) {
+	what.TimeOut, what.Masters = true, w.masters
+	what.Routine = &w.routine
+	w.client.Begin(what, cause)
+	thread.operation = w.client.Operations()
 }
 
 // addWriters starts a thread for each tablet that has none yet. An application knows how its table is partitioned, so this
@@ -217,7 +211,7 @@ func (w *workload) addWriters(name string, cause trace.EventID) {
 			lastKey:   tablet.Range.From,
 		})
 		if w.threads[len(w.threads)-1].hasKeys() {
-			w.run(len(w.threads)-1, cause)
+			w.Run(len(w.threads)-1, cause)
 		}
 	}
 }
@@ -232,10 +226,10 @@ func (t *workloadThread) hasKeys() bool {
 	return false
 }
 
-// ended is called after each of the client's operations. If one of the workload's threads began the operation, that
+// Ended is called after each of the client's operations. If one of the workload's threads began the operation, that
 // thread now waits before it begins its next one.
-func (w *workload) ended(o *operation) {
-	index := slices.IndexFunc(w.threads, func(t *workloadThread) bool { return t.operation == o.number })
+func (w *workload) Ended(operation uint64) {
+	index := slices.IndexFunc(w.threads, func(t *workloadThread) bool { return t.operation == operation })
 	if index >= 0 {
 		w.restThread(index)
 	}
@@ -246,6 +240,5 @@ func (w *workload) restThread(index int) {
 	if index == 0 && w.job == writeToTables {
 		rest = openRest
 	}
-	process := w.client.process
-	process.Arm(proc.Timer{Kind: restTimer, Arg: uint64(index)}, process.Local()+rest)
+	w.client.Rest(index, rest)
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/kudu/internal/client"
 	"tabletop/engine/trace"
 )
 
@@ -13,7 +14,7 @@ func TestOneClientKeepsCreatingTablesAndAnotherOpensTheNewest(t *testing.T) {
 	r := startRig(t, 1, func(o *Options) { o.Clients = []string{"maker", "reader"} })
 	r.until(3_000_000)
 	for i, job := range []workloadJob{createTables, openNewest} {
-		require.NoError(t, r.startWorkload(r.clients[i], workloadPlan{job: job, rest: openRest}, order{}, trace.NoEvent))
+		require.NoError(t, r.startWorkload(r.clients[i], workloadPlan{job: job, rest: openRest}, client.Order{}, trace.NoEvent))
 	}
 	assert.False(t, r.HasWorkload(), "neither writes rows")
 	r.until(8_500_000)
@@ -21,7 +22,7 @@ func TestOneClientKeepsCreatingTablesAndAnotherOpensTheNewest(t *testing.T) {
 	r.until(20_000_000)
 
 	byVerb := map[string][]string{}
-	for _, o := range trace.Operations(r.clients[0].record.Trace()) {
+	for _, o := range trace.Operations(r.b.Trace()) {
 		assert.Equal(t, "OK", o.Result, o.Op)
 		byVerb[o.Verb] = append(byVerb[o.Verb], o.Target)
 	}
