@@ -1,51 +1,46 @@
 package quote
 
 import (
-	"encoding/json"
-	"fmt"
+	"regexp"
+	"slices"
+	"strings"
 
 	"tabletop/engine/trace"
 )
 
-// These are the JSON fields in a client history that describe a request and its outcome.
+const jsonValue = `": ?("(\\.|[^"\\])+"|\[[^\]]*\]|true|false|-?[0-9.]+)`
+
+// These match the JSON fields in a client history that describe a request and its outcome.
 var (
-	requestFields = []string{"node", "what", "key", "val"}
-	outcomeFields = []string{"result", "error", "err"}
+	requestField = regexp.MustCompile(`"(node|what|key|val)` + jsonValue + `|"op": ?"(get|put|create|delete)"`)
+	outcomeField = regexp.MustCompile(`"(result|error|err)` + jsonValue)
+	successField = regexp.MustCompile(`"ok` + jsonValue)
 )
 
-// Operation returns an excerpt of one line of a client history. For a JSON line, it shows the request and highlights
-// the outcome.
-func Operation(line string) []trace.Phrase {
-	var fields map[string]any
-	if json.Unmarshal([]byte(line), &fields) != nil {
+// Operation returns an excerpt of one line of a client history. Of a JSON line, it keeps the fields of the request and
+// highlights the outcome.
+func Operation(line string) (phrases []trace.Phrase) {
+	line = trace.Visible(line)
+	outcome := outcomeField.FindStringIndex(line)
+	if outcome == nil {
+		outcome = successField.FindStringIndex(line)
+	}
+	if outcome == nil {
 		return Excerpt(line)
 	}
-	// In the history format for etcd, which has "kind":"op", the verb is in the field "op" instead of "what".
-	if fields["kind"] == "op" {
-		fields["what"] = fields["op"]
-	}
-	request, outcome := joined(fields, requestFields), joined(fields, outcomeFields)
-	if outcome == "" {
-		outcome = joined(fields, []string{"ok"})
-	}
-	if request == "" || outcome == "" {
-		return Excerpt(line)
-	}
-	return []trace.Phrase{
-		{Text: shortened(request, Longest/3, false, false) + " "},
-		{Text: shortened(outcome, 2*Longest/3, false, true), Deciding: true},
-	}
-}
 
-// joined formats the named fields as name=value pairs, and skips empty fields.
-func joined(fields map[string]any, names []string) (text string) {
-	for _, name := range names {
-		if value := fields[name]; value != nil && value != "" {
-			if text != "" {
-				text += " "
-			}
-			text += trace.Visible(fmt.Sprintf("%s=%v", name, value))
-		}
+	const mostRequestFields = 3
+	kept := append(requestField.FindAllStringIndex(line, mostRequestFields), outcome)
+	slices.SortFunc(kept, slices.Compare)
+	var fields []string
+	for _, field := range kept {
+		fields = append(fields, line[field[0]:field[1]])
 	}
-	return text
+	for i, room := range shares(fields, Longest-len(fields)*len(ellipsis)) {
+		if i > 0 && !strings.HasSuffix(phrases[len(phrases)-1].Text, ellipsis) {
+			phrases = append(phrases, trace.Phrase{Text: " " + ellipsis + " "})
+		}
+		phrases = append(phrases, trace.Phrase{Text: shortened(fields[i], room, false, true), Deciding: kept[i][0] == outcome[0]})
+	}
+	return phrases
 }

@@ -39,8 +39,8 @@ func TestAnExcerptKeepsWhatLiesNearItsDecidingWords(t *testing.T) {
 func TestALineOfAHistoryShowsItsRequestAndOutcome(t *testing.T) {
 	const failedPut = `{"op":"client","node":"m1","what":"put k = 1","ok":false,"error":"timed out"}`
 	for line, want := range map[string]string{
-		failedPut: "node=m1 what=put k = 1 *error=timed out*",
-		`{"kind":"op","op":"get","key":"k","result":"7"}`: "what=get key=k *result=7*",
+		failedPut: `"node":"m1" … "what":"put k = 1" … *"error":"timed out"*`,
+		`{"kind":"op","op":"get","key":"k","result":"7"}`: `"op":"get" … "key":"k" … *"result":"7"*`,
 		`{:type :info, :f :write}`:                        "{:type :info, :f :write}",
 	} {
 		assert.Equal(t, want, marked(Operation(line)))
