@@ -62,11 +62,7 @@ func statesProblems(r report.Report) (problems []string) {
 			momentary := ofTablets && clockOf(o.To)-clockOf(o.From) < time.Second
 			// A client may get a wrong answer after the incident that caused it has ended.
 			answered := o.Kind == report.OutageWrongAnswers
-			// An incident ends at its last sign, although its outage may be open.
-			continuesOpen := o.Kind == report.OutageNoLeaderKnown && slices.ContainsFunc(s.Outages, func(other report.Outage) bool {
-				return other.Open && other.Kind == o.Kind && other.From < o.From
-			})
-			mustBeInAnIncident := !momentary && !answered && !continuesOpen
+			mustBeInAnIncident := !momentary && !answered
 			wrong(mustBeInAnIncident && !slices.ContainsFunc(r.Incidents, overlaps),
 				string(o.Kind), "at", o.From, "is in no incident")
 		}

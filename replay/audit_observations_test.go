@@ -82,6 +82,9 @@ func (a *audit) writers(o report.Observation) {
 			continue
 		}
 		owners = append(owners, f.Nodes...)
+		if len(f.Nodes) == 0 && len(o.Nodes) > 0 {
+			a.wrong("no node wrote %s, which is counted in: %s", f.Path, o.Label)
+		}
 		if len(f.Nodes) == 1 && len(o.Nodes) > 0 && !slices.Contains(o.Nodes, f.Nodes[0]) {
 			a.wrong("the writer of %s is missing from: %s", f.Path, o.Label)
 		}
@@ -100,9 +103,9 @@ func (a *audit) recount(o report.Observation) {
 	if len(o.Nodes) == 0 || slices.ContainsFunc(o.Nodes, func(node string) bool { return a.lines[node] == nil }) {
 		return
 	}
-	// The audit has no lines of a file that is not one node's own, such as the log of Kudu's tool.
+	// The audit has no lines of a file that several nodes share.
 	isShared := func(f report.File) bool {
-		return len(f.Nodes) != 1 && slices.ContainsFunc(o.Refs, func(ref report.Ref) bool { return ref.File == f.Path })
+		return len(f.Nodes) > 1 && slices.ContainsFunc(o.Refs, func(ref report.Ref) bool { return ref.File == f.Path })
 	}
 	messages := a.messagesOf(o)
 	if len(messages) == 0 || slices.ContainsFunc(a.Files, isShared) {

@@ -107,7 +107,7 @@ func TestWhatIsKeptOfALine(t *testing.T) {
 	before := heap()
 	m, err := replay.Read(files, options())
 	require.NoError(t, err)
-	require.Less(t, (heap()-before)/uint64(m.Report.Lines.Total), uint64(720), "bytes")
+	require.Less(t, (heap()-before)/uint64(m.Report.Lines.Total), uint64(700), "bytes")
 	runtime.KeepAlive(m)
 	runtime.KeepAlive(files)
 }

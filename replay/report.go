@@ -43,6 +43,7 @@ func (m *inference) report(done *Import, hash string) report.Report {
 	zonesKnown := !slices.ContainsFunc(r.Files, func(f report.File) bool { return f.First != nil && !f.ZoneKnown })
 	nodes := slices.Concat(m.Roster.Nodes, m.Causes.Outsiders)
 	m.Words = words.New(nodes, withinOneDay(r.Files), zonesKnown).LimitedBy(support.Judge{Record: m.Record}.Limit)
+	done.Findings = slices.Grow(done.Findings, len(m.Findings))
 	for _, f := range m.Findings {
 		f.Text = m.Words.Text(f.Claim)
 		done.Findings, done.shown = append(done.Findings, f.Finding), append(done.shown, f.Claim.Lines)
@@ -307,7 +308,7 @@ func (m *inference) elections() []report.Election {
 }
 
 func (m *inference) findingReports(done *Import) []report.Finding {
-	all := []report.Finding{}
+	all := make([]report.Finding, 0, len(done.Findings))
 	for i, f := range done.Findings {
 		r := report.Finding{Scene: lessonOf(f), Routine: f.Routine, Kind: f.Kind, Cluster: f.Cluster, Group: f.Group, From: done.stamp(f.From),
 			To: done.stamp(f.To), Exact: f.Exact, Nodes: m.IDs(m.Findings[i].Claim.Nodes), Text: f.Text, Refs: []report.Ref{}}

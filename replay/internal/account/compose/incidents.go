@@ -108,7 +108,7 @@ func (m *Composer) incidentReport(n *incidents.Incident) report.Incident {
 	entry := report.Incident{
 		Cluster:          n.Cluster,
 		From:             Stamp(n.From),
-		To:               Stamp(n.To),
+		To:               Stamp(max(n.To, cmp.Or(n.ViewsEnd, n.To))),
 		Headline:         m.Words.Zoned().Rounding().Sentence(n.Headline),
 		Title:            m.Words.Rounding().Sentence(n.Title),
 		Cause:            m.causesReport(n),

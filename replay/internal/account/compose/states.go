@@ -1,6 +1,8 @@
 package compose
 
 import (
+	"slices"
+
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/corrected"
@@ -60,6 +62,7 @@ func (m *Composer) statesReport(cluster int) report.States {
 	entry := report.States{Cluster: cluster, From: Stamp(c.Extent.From), To: Stamp(c.Extent.To), Outages: []report.Outage{}}
 	for _, n := range c.Members {
 		node := report.NodeStates{Node: m.Node(n).ID, Name: m.Words.Name(n), TabletServer: m.Node(n).Kind == trace.TabletServer}
+		node.Intervals = slices.Grow(node.Intervals, len(c.Nodes[n]))
 		for _, i := range c.Nodes[n] {
 			node.Intervals = append(node.Intervals, report.StateInterval{
 				Span:     spanReport(i.Span),

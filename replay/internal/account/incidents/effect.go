@@ -62,7 +62,7 @@ func (c *cluster) effects() (all []effect) {
 		}
 	}
 	for gap := range c.gaps {
-		all = append(all, gapEffect(gap))
+		all = append(all, c.gapEffect(gap))
 	}
 	for _, o := range c.state().Outages {
 		if n := incidentOf[o.Fault]; n != nil {
@@ -149,7 +149,7 @@ func (c *cluster) changeEffect(change leadership.Change) effect {
 	}
 }
 
-func gapEffect(gap *leadership.Gap) effect {
+func (c *cluster) gapEffect(gap *leadership.Gap) effect {
 	e := effect{
 		Span:     corrected.Span{From: gap.From(), To: gap.To()},
 		nodes:    gap.Nodes,
@@ -160,6 +160,11 @@ func gapEffect(gap *leadership.Gap) effect {
 		addTo: func(n *Incident) {
 			n.Gaps = append(n.Gaps, gap)
 			n.To = max(n.To, gap.To())
+			for _, o := range c.state().Outages {
+				if o.ViewOf == gap {
+					n.ViewsEnd = max(n.ViewsEnd, o.To())
+				}
+			}
 		},
 	}
 	if gap.Leader != roster.None {

@@ -60,6 +60,9 @@ type Incident struct {
 	// Outages are the intervals in which writes were refused or a member served no requests. Other outages are in Gaps,
 	// Harm and Failed.
 	Outages []states.Outage
+	// ViewsEnd is when further members last logged the lack of a leader, or 0. The report's incident lasts until then.
+	// It is kept apart from To, which decides the turning points and so their numbers.
+	ViewsEnd corrected.Time
 	// TabletEvents and MasterEvents are what happened to Kudu's tables and to its catalog.
 	TabletEvents, MasterEvents claim.Claims
 

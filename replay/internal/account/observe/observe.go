@@ -94,6 +94,8 @@ type topic struct {
 	subject string
 	term    uint64
 	routine bool
+	// anonymous keeps the lines of unknown writers apart, so that they are not counted for the nodes that are named.
+	anonymous bool
 }
 
 // entry is a line, or a few similar lines that were counted together while the log was read.
@@ -183,6 +185,7 @@ func (s *Set) add(e entry) *Observation {
 	if e.To != 0 && (e.To < s.Window.From || e.From > s.Window.To) {
 		return nil
 	}
+	e.anonymous = e.writer == roster.None
 	_, statesFault := s.ofFaults[e.line]
 	// A count covers all lines between its first and its last, so it includes those that would be routine alone.
 	serious := e.topic

@@ -21,12 +21,13 @@ import (
 // Claim holds only the time span, and cannot be written as a sentence.
 type Outage struct {
 	claim.Claim
-	What  report.OutageKind
-	Gap   *leadership.Gap // Gap is set if the outage is an interval without a working leader.
-	Fault *cause.Fault    // Fault is set if a fault is itself the outage, such as an etcd alarm.
-	Table string
-	Count int // Count is the number of affected tablets or requests.
-	Total int // Total is the number of tablets in the table, or 0 if that is unknown.
+	What   report.OutageKind
+	Gap    *leadership.Gap // Gap is set if the outage is an interval without a working leader.
+	ViewOf *leadership.Gap // ViewOf is set if the outage is a further member's view of such an interval.
+	Fault  *cause.Fault    // Fault is set if a fault is itself the outage, such as an etcd alarm.
+	Table  string
+	Count  int // Count is the number of affected tablets or requests.
+	Total  int // Total is the number of tablets in the table, or 0 if that is unknown.
 }
 
 func (c *cluster) findOutages() {
@@ -82,7 +83,7 @@ func (c *cluster) addOtherViews() {
 			}
 			if len(lines) > 0 && !slices.Contains(o.Nodes, n) {
 				view := claim.Claim{}.Of(n).During(lines.First().At, lines.Last().At).By(lines.First().Ref)
-				c.Outages = append(c.Outages, Outage{Claim: view, What: o.What})
+				c.Outages = append(c.Outages, Outage{Claim: view, What: o.What, ViewOf: o.Gap})
 			}
 		}
 	}
@@ -121,7 +122,7 @@ func isAlarm(f *cause.Fault) bool {
 func (c *cluster) addMembers() {
 	ofCluster := slices.Clone(c.Outages)
 	for _, n := range c.Members {
-		for _, says := range fromFirstTimeout(c.Evidence.UnansweredReads(n)) {
+		for _, says := range c.throughSyncs(n, fromFirstTimeout(c.Evidence.UnansweredReads(n))) {
 			state := c.Nodes[n].At(says.From().Add(threshold.TooLate)).State
 			ran := state != report.StateHung && state != report.StateDown
 			if ran && outlasts(says.Span(), ofCluster) && !c.Causes.Calm(c.number, says.From()) {
@@ -129,6 +130,32 @@ func (c *cluster) addMembers() {
 			}
 		}
 	}
+}
+
+var (
+	slowSyncs = evidence.OfKind(text.SlowDisk)
+	timeouts  = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonTimedOut })
+)
+
+// throughSyncs joins the timeouts that a member logged during a single sync into one outage. etcd confirms no read while
+// it waits for a sync, so none was served between them.
+func (c *cluster) throughSyncs(n roster.NodeIndex, runs claim.Claims) (all claim.Claims) {
+	for _, run := range runs {
+		span := run.Span()
+		if len(all) > 0 && !span.Open && run.To() <= all[len(all)-1].To() {
+			continue
+		}
+		sync := c.Evidence.Stated(n, slowSyncs).From(run.To()).First()
+		if sync != nil && !span.Open && sync.Began() <= run.From() {
+			if during := c.Evidence.Stated(n, timeouts).Within(sync.Began(), sync.At); len(during) > 0 {
+				span.From.At = min(run.From(), max(sync.Began(), during.Began()))
+				span.To.At = max(run.To(), during.Last().At)
+				run = run.Over(span).By(during.Last().Ref)
+			}
+		}
+		all = append(all, run)
+	}
+	return all
 }
 
 // fromFirstTimeout moves the start of a member's outage that lasts until the logs end back to its first timeout. Reads

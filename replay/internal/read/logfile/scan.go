@@ -192,7 +192,7 @@ func (l *Log) scan(o Options, d *scratch, progress func(int64)) {
 	l.Sink.Profile = profileOf(l.Dialect, l.Sink.Profile, o.Fallback)
 	l.Sink.Exact = l.Sink.Exact && !l.Sink.Coarse
 	l.Statements, l.Sink.Statements = l.Sink.Statements, nil
-	if cap(l.Statements) > len(l.Statements)+len(l.Statements)/2 {
+	if cap(l.Statements) > len(l.Statements)+len(l.Statements)/4 {
 		l.Statements = slices.Clone(l.Statements)
 	}
 	l.resolveAliases()
