@@ -12,6 +12,7 @@ func CarriedStops(t *trace.Trace) (stops []Stop) {
 	}
 	for _, carried := range t.Header.Lesson.Stops {
 		stop := Stop{Event: carried.Event, Caption: trace.Visible(carried.Caption), Note: carried.Note, Occurred: true}
+		stop.Name = carried.Name
 		f := query.FocusOf(t, carried)
 		stop.setFocus(f, false)
 		stop.shown.omit = f.Omit

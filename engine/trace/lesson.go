@@ -37,6 +37,8 @@ type Stop struct {
 	// Remark is a note that a user has added. Reworded is true if the user has also edited the caption.
 	Remark   string `json:"remark,omitempty"`
 	Reworded bool   `json:"reworded,omitempty"`
+	// Name is set for a stop without a number. It is not stored, because all stops of a stored lesson have numbers.
+	Name string `json:"-"`
 }
 
 // Lines returns the log lines that are the evidence for a stop.

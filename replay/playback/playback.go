@@ -9,6 +9,7 @@ package playback
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -28,6 +29,8 @@ type Source struct {
 	// Report is the report that Incidents came from, and may be nil. If it is set, a playback includes the incident's
 	// account, and omits the common folder from file paths.
 	Report *report.Report
+	// Observations adds a stop for each observation between two turning points. Such a stop has a name instead of a number.
+	Observations bool
 }
 
 // Playback is a trace whose header contains the lesson that steps through it.
@@ -81,14 +84,26 @@ type insertion struct {
 	trace.Insertion
 	order int
 	stop  *report.Stop
+	name  string
+}
+
+func (s Source) insertionOf(stop *report.Stop, name string) insertion {
+	note := trace.Event{At: s.timeOf(stop.At), Kind: trace.Note, Cause: trace.NoEvent, Prov: trace.Inferred}
+	after := max(s.Trace.At(note.At-1), s.Trace.At(note.At)-trace.EventID(max(0, stop.Ahead)))
+	placed := trace.Insertion{After: after, Event: note, Text: stopText}
+	return insertion{Insertion: placed, order: stopsLast, stop: stop, name: name}
 }
 
 func (s Source) play(stops []report.Stop) Playback {
 	all := slices.Concat(s.faultCommands(), s.lastAnswers())
 	for i := range stops {
-		note := trace.Event{At: s.timeOf(stops[i].At), Kind: trace.Note, Cause: trace.NoEvent, Prov: trace.Inferred}
-		after := max(s.Trace.At(note.At-1), s.Trace.At(note.At)-trace.EventID(max(0, stops[i].Ahead)))
-		all = append(all, insertion{trace.Insertion{After: after, Event: note, Text: stopText}, stopsLast, &stops[i]})
+		all = append(all, s.insertionOf(&stops[i], ""))
+		if !s.Observations {
+			continue
+		}
+		for k := range stops[i].Observed {
+			all = append(all, s.insertionOf(&stops[i].Observed[k], fmt.Sprintf("logged-%d-%d", i+1, k+1)))
+		}
 	}
 	slices.SortStableFunc(all, func(a, b insertion) int {
 		return cmp.Or(cmp.Compare(a.Event.At, b.Event.At), cmp.Compare(a.After, b.After), cmp.Compare(a.order, b.order))
@@ -103,6 +118,7 @@ func (s Source) play(stops []report.Stop) Playback {
 	for i, x := range all {
 		if x.stop != nil {
 			stop := trace.Stop{Event: inserted[i], Caption: x.stop.Caption, Note: x.stop.Note, Turn: &x.stop.TurningPoint}
+			stop.Name = x.name
 			lesson.Stops = append(lesson.Stops, stop)
 		}
 	}

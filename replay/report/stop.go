@@ -16,6 +16,8 @@ type Stop struct {
 	Caption string `json:"caption"`
 	Note    string `json:"note,omitempty"`
 	trace.TurningPoint
+	// Observed has a stop for each observation between this stop and the next. Those stops have no numbers.
+	Observed []Stop `json:"observed,omitempty"`
 }
 
 // StopsOf returns the stops of each incident, so that they can be saved or sent separately. It returns nil if no

@@ -98,8 +98,12 @@ func playback(r *report.Report) (all []string) {
 	return all
 }
 
-func captions(n report.Incident) []string {
-	return each(n.Stops, func(stop report.Stop) string { return stop.Caption })
+func captions(n report.Incident) (all []string) {
+	for _, stop := range n.Stops {
+		all = append(all, stop.Caption)
+		all = append(all, each(stop.Observed, func(observed report.Stop) string { return observed.Caption })...)
+	}
+	return all
 }
 
 // firstAccount returns the account that the terminal, the ticket and the page show first.

@@ -1,6 +1,7 @@
 package navigator
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -139,8 +140,12 @@ func TestLogsLeadFromTheirSummaryThroughAnIncidentAndBack(t *testing.T) {
 
 	do(t, n, protocol.Intent{Type: "screen", Screen: "incident", Step: new(2)}, next)
 	stops := n.Place().Steps
-	for stop := 1; stop <= stops; stop++ {
-		require.Equal(t, fmt.Sprintf("#file=my%%20logs&screen=watch&incident=2&at=%d", stop), n.Address().String())
+	number := 0
+	for _, stop := range n.Lesson().Stops[:stops] {
+		if stop.Name == "" {
+			number++
+		}
+		require.Equal(t, "#file=my%20logs&screen=watch&incident=2&at="+cmp.Or(stop.Name, fmt.Sprint(number)), n.Address().String())
 		follow(t, reloaded, n.Address().String(), logs)
 		assert.Equal(t, placeOf(n), placeOf(reloaded))
 		do(t, n, next)

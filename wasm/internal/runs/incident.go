@@ -41,7 +41,7 @@ func (r *Imported) playbackOf(number int) (playback.Playback, bool) {
 	source := playback.Source{
 		Trace: r.Trace, Cluster: cluster, Incidents: c.Incidents, GaveUp: c.GaveUp, Wrong: c.Illegal[cluster],
 	}
-	source.Report = c.ForAccounts()
+	source.Report, source.Observations = c.ForAccounts(), true
 	switch {
 	case number == 0:
 		return source.Copies(c.Quotes[cluster])

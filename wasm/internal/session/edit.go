@@ -17,14 +17,14 @@ import (
 // This file lets an engineer edit the stops of an incident, and save them as a post-mortem.
 
 // edited returns the run that is shown, and a copy of its stops for the caller to edit. It fails unless the run is an
-// incident that has a stop with the given number. Each error message starts with the word in action.
-func (s *Session) edited(action string, number int) (*runs.Imported, trace.Lesson, error) {
+// incident that has a stop at the given position. Each error message starts with the word in action.
+func (s *Session) edited(action string, position int) (*runs.Imported, trace.Lesson, error) {
 	r, ok := s.run.(*runs.Imported)
 	if !ok || !r.Editable() {
 		return nil, trace.Lesson{}, fmt.Errorf("%s: an incident must be watched", action)
 	}
 	lesson := *r.Trace.Header.Lesson
-	if number < 1 || number > len(lesson.Stops) {
+	if position < 1 || position > len(lesson.Stops) {
 		return nil, lesson, fmt.Errorf("%s: a step from 1 to %d is expected", action, len(lesson.Stops))
 	}
 	lesson.Stops = slices.Clone(lesson.Stops)
@@ -32,8 +32,8 @@ func (s *Session) edited(action string, number int) (*runs.Imported, trace.Lesso
 }
 
 // editStop gives a stop a caption and a remark. An empty caption brings back the original one.
-func (s *Session) editStop(number int, caption, remark string) error {
-	r, lesson, err := s.edited("edit-stop", number)
+func (s *Session) editStop(position int, caption, remark string) error {
+	r, lesson, err := s.edited("edit-stop", position)
 	if err != nil {
 		return err
 	}
@@ -43,35 +43,38 @@ func (s *Session) editStop(number int, caption, remark string) error {
 		return fmt.Errorf("edit-stop: a sentence has at most %d characters, and a note %d", runs.LongestCaption,
 			runs.LongestRemark)
 	}
-	stop := &lesson.Stops[number-1]
+	stop := &lesson.Stops[position-1]
 	own := slices.IndexFunc(r.Original.Stops, func(o trace.Stop) bool { return o.Event == stop.Event })
 	*stop = r.Original.Stops[own]
 	if caption != "" && caption != stop.Caption {
 		stop.Caption, stop.Reworded = caption, true
 	}
 	stop.Remark = remark
-	s.showEdited(r, &lesson, number)
+	s.showEdited(r, &lesson, position)
 	return nil
 }
 
 // dropStop leaves a stop out, and goes to the next one.
-func (s *Session) dropStop(number int) error {
-	r, lesson, err := s.edited("drop-stop", number)
+func (s *Session) dropStop(position int) error {
+	r, lesson, err := s.edited("drop-stop", position)
 	if err != nil {
 		return err
 	}
 	if len(lesson.Stops) == 1 {
 		return errors.New("the only stop cannot be dropped")
 	}
-	lesson.Stops = slices.Delete(lesson.Stops, number-1, number)
-	s.showEdited(r, &lesson, min(number, len(lesson.Stops)))
+	lesson.Stops = slices.Delete(lesson.Stops, position-1, position)
+	if !slices.ContainsFunc(lesson.Stops, func(stop trace.Stop) bool { return stop.Name == "" }) {
+		return errors.New("the only stop cannot be dropped: a post-mortem needs one turning point")
+	}
+	s.showEdited(r, &lesson, min(position, len(lesson.Stops)))
 	return nil
 }
 
-// restoreStops brings back the stops that were dropped, and stays at the stop that had the given number. Edits to the
+// restoreStops brings back the stops that were dropped, and stays at the stop at the given position. Edits to the
 // other stops are kept.
-func (s *Session) restoreStops(number int) error {
-	r, lesson, err := s.edited("restore-stops", number)
+func (s *Session) restoreStops(position int) error {
+	r, lesson, err := s.edited("restore-stops", position)
 	if err != nil {
 		return err
 	}
@@ -80,7 +83,7 @@ func (s *Session) restoreStops(number int) error {
 	for n, stop := range kept {
 		i := slices.IndexFunc(lesson.Stops, func(o trace.Stop) bool { return o.Event == stop.Event })
 		lesson.Stops[i] = stop
-		if n+1 == number {
+		if n+1 == position {
 			shown = i + 1
 		}
 	}
@@ -101,5 +104,11 @@ func (s *Session) WritePostMortem(w io.Writer, rehearsals map[int]*report.Rehear
 	if !ok || !r.Editable() {
 		return errors.New("an incident must be watched to be saved")
 	}
-	return postmortem.Write(w, r.File, postmortem.WithRehearsal(r.Trace, rehearsals[postmortem.IncidentOf(r.Trace)]))
+	// A post-mortem lists the observations in a section of their own. Only those that the author has edited are stops too.
+	lesson := *r.Trace.Header.Lesson
+	lesson.Stops = slices.DeleteFunc(slices.Clone(lesson.Stops), func(stop trace.Stop) bool {
+		return stop.Name != "" && !stop.Reworded && stop.Remark == ""
+	})
+	t := r.WithLesson(&lesson).Trace
+	return postmortem.Write(w, r.File, postmortem.WithRehearsal(t, rehearsals[postmortem.IncidentOf(t)]))
 }

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -21,11 +22,11 @@ func watching(t *testing.T) *Session {
 	return s
 }
 
-// wordsOf returns the stops without their events and times, which a saved file counts from its own beginning.
+// wordsOf returns the numbered stops without their positions, events and times, which a saved file counts anew.
 func wordsOf(s *Session) []protocol.Stop {
-	stops := s.Lesson().Stops
+	stops := slices.DeleteFunc(s.Lesson().Stops, func(stop protocol.Stop) bool { return stop.Name != "" })
 	for i := range stops {
-		stops[i].Event, stops[i].AtUs = 0, 0
+		stops[i].Number, stops[i].Event, stops[i].AtUs = i+1, 0, 0
 	}
 	return stops
 }
@@ -111,4 +112,26 @@ func TestAnEditThatCannotBeMadeChangesNothing(t *testing.T) {
 	require.NoError(t, s.Apply(false, s.StopWatching))
 	require.ErrorContains(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(1)}), "must be watched")
 	require.ErrorContains(t, s.WritePostMortem(&strings.Builder{}, nil), "must be watched")
+}
+
+func TestAnObservationIsAStopWithoutANumberUntilItIsEditedAndSaved(t *testing.T) {
+	s := watching(t)
+	numbered, all := wordsOf(s), s.Lesson().Stops
+	observed := slices.IndexFunc(all, func(stop protocol.Stop) bool { return stop.Name != "" })
+	require.Positive(t, observed)
+	assert.NotEmpty(t, all[observed].Lines)
+
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: new(observed + 1)}))
+	assert.Equal(t, numbered[observed].Caption, s.State().Caption, "a number passes over the observation")
+	require.NoError(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(observed + 1), Text: "By number."}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(observed + 1), ByPosition: true, Text: "By position."}))
+
+	var file strings.Builder
+	require.NoError(t, s.WritePostMortem(&file, nil))
+	colleague := New()
+	require.NoError(t, colleague.Do(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "a.html", Text: file.String()}}}))
+	saved := wordsOf(colleague)
+	require.Len(t, saved, len(numbered)+1)
+	assert.Equal(t, "By position.", saved[observed].Caption)
+	assert.Equal(t, "By number.", saved[observed+1].Caption)
 }

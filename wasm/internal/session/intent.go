@@ -28,10 +28,10 @@ var decoders = map[string]decoder{
 	"rehearse": decodeRehearse,
 
 	"edit-stop": func(s *Session, x protocol.Intent) error {
-		return s.editStop(stopOf(x), x.Text, intent.Text(x.Value))
+		return s.editStop(s.stopOf(x), x.Text, intent.Text(x.Value))
 	},
-	"drop-stop":     func(s *Session, x protocol.Intent) error { return s.dropStop(stopOf(x)) },
-	"restore-stops": func(s *Session, x protocol.Intent) error { return s.restoreStops(stopOf(x)) },
+	"drop-stop":     func(s *Session, x protocol.Intent) error { return s.dropStop(s.stopOf(x)) },
+	"restore-stops": func(s *Session, x protocol.Intent) error { return s.restoreStops(s.stopOf(x)) },
 
 	"step":      decodeStep,
 	"back":      decodeBack,
@@ -110,12 +110,15 @@ func (s *Session) decode(x protocol.Intent) error {
 	return decode(s, x)
 }
 
-// stopOf returns the number of the stop that an intent names, 0 for none.
-func stopOf(x protocol.Intent) int {
-	if x.Step == nil {
+// stopOf returns the position of the stop that an intent names, 0 for none.
+func (s *Session) stopOf(x protocol.Intent) int {
+	switch {
+	case x.Step == nil:
 		return 0
+	case x.ByPosition:
+		return *x.Step
 	}
-	return *x.Step
+	return s.run.Data().StopPosition(*x.Step)
 }
 
 func decodeOpen(s *Session, x protocol.Intent) error {

@@ -60,26 +60,34 @@ func (m *Composer) newStopWriter(in incidents.Input, all []*incidents.Incident, 
 // lines, which are slow to read again, so only the worst and the earliest incidents get stops.
 func (s *stopWriter) stops(n *incidents.Incident, points []turning.Point, amongWorst bool) (all []report.Stop) {
 	selected := amongWorst || s.early[n]
-	if !s.wanted || !selected {
+	if !s.wanted || !selected || len(points) == 0 {
 		return nil
 	}
-	for i, p := range points {
-		stop := report.Stop{At: Stamp(p.At), Ahead: s.ahead(p.Place, n.Cluster), Note: s.words.Note(p.Says)}
-		stop.Phase, stop.Diagram, stop.Minor = p.Phase, string(p.Diagram), turning.Minor(points, i)
-		stop.Lines = s.lines(p)
-		if p.Phase != trace.PhaseEnd && p.Phase != trace.PhaseBefore {
-			stop.Waiting = s.waiting(n, p.At)
-		}
-		stop.Caption = s.words.Caption(p.Says, len(stop.Lines) > 0)
-		for _, about := range p.Subjects {
-			stop.Subjects = append(stop.Subjects, trace.StopSubject{Node: s.id(about.Node), Peer: s.id(about.Peer)})
-		}
-		if len(stop.Subjects) > 0 {
-			stop.Subjects[0].Words = s.words.Label(*cmp.Or(p.Marked, &p.Says))
+	for i, observed := range s.Observed(n, points) {
+		stop := s.stop(n, points[i])
+		stop.Minor = turning.Minor(points, i)
+		for _, p := range observed {
+			stop.Observed = append(stop.Observed, s.stop(n, p))
 		}
 		all = append(all, stop)
 	}
 	return all
+}
+
+func (s *stopWriter) stop(n *incidents.Incident, p turning.Point) report.Stop {
+	stop := report.Stop{At: Stamp(p.At), Ahead: s.ahead(p.Place, n.Cluster), Note: s.words.Note(p.Says)}
+	stop.Phase, stop.Diagram, stop.Lines = p.Phase, string(p.Diagram), s.lines(p)
+	if p.Phase != trace.PhaseEnd && p.Phase != trace.PhaseBefore {
+		stop.Waiting = s.waiting(n, p.At)
+	}
+	stop.Caption = s.words.Caption(p.Says, len(stop.Lines) > 0)
+	for _, about := range p.Subjects {
+		stop.Subjects = append(stop.Subjects, trace.StopSubject{Node: s.id(about.Node), Peer: s.id(about.Peer)})
+	}
+	if len(stop.Subjects) > 0 {
+		stop.Subjects[0].Words = s.words.Label(*cmp.Or(p.Marked, &p.Says))
+	}
+	return stop
 }
 
 // waiting returns the slow requests of an incident that had begun at the given time, and had not ended before it.

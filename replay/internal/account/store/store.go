@@ -205,7 +205,7 @@ func (s *stored) validate(t *trace.Trace, r *report.Report) error {
 		}
 	}
 	for i, stops := range s.Stops {
-		if slices.ContainsFunc(stops, func(stop report.Stop) bool { return !validTimes(stop.At) || stop.Caption == "" }) {
+		if slices.ContainsFunc(stops, isInvalidStop) {
 			return fmt.Errorf("the stops of incident %d", i+1)
 		}
 	}
@@ -243,4 +243,8 @@ func validTimes(stamps ...string) bool {
 		}
 	}
 	return true
+}
+
+func isInvalidStop(stop report.Stop) bool {
+	return !validTimes(stop.At) || stop.Caption == "" || slices.ContainsFunc(stop.Observed, isInvalidStop)
 }

@@ -2,7 +2,8 @@
 // infers nothing. The incident's claims say what happened, and this package finds the position in the trace at which
 // the picture of the cluster shows it.
 //
-// Talks and page links refer to these points by number, so a change must not add, drop or reorder any.
+// Talks and page links refer to these points by number, so a change must not add, drop or reorder any. The
+// observations that playback shows between them have no numbers.
 package turning
 
 import (
@@ -139,8 +140,7 @@ type search struct {
 	returned  map[roster.NodeIndex]Place // returned has the position at which each node's fault ended.
 }
 
-// Points returns an incident's turning points, in order of time.
-func (f *Finder) Points(n *incidents.Incident) []Point {
+func (f *Finder) newSearch(n *incidents.Incident) *search {
 	s := &search{
 		Finder:   f,
 		incident: n,
@@ -148,12 +148,18 @@ func (f *Finder) Points(n *incidents.Incident) []Point {
 		began:    f.placeAt(n.From),
 		returned: map[roster.NodeIndex]Place{},
 	}
-	if s.cluster == nil {
-		return nil
-	}
 	if n.Harm != nil || s.onlyOfServers() {
 		s.diagram = query.TabletsDiagram
 	}
+	return s
+}
+
+// Points returns an incident's turning points, in order of time.
+func (f *Finder) Points(n *incidents.Incident) []Point {
+	if f.clusters[n.Cluster] == nil {
+		return nil
+	}
+	s := f.newSearch(n)
 	s.horizon = s.findHorizon()
 	s.nextFault = s.findNextFault()
 

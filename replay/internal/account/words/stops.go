@@ -37,11 +37,12 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowPaused: "{nodes} {nodes:is|are} paused[{once}{closed} for {length}]" + firstOfSeveral,
 	claim.NowCrashed: "{nodes} [{!earlier}{nodes:crashes or is|crash or are} killed]" +
 		"[{earlier}{nodes:has|have} crashed or been killed by now]" + firstOfSeveral,
-	claim.NowAllSilent: "all logs fall silent: {nodes} crash or are killed between now and their restart {restart}",
-	claim.NowSilent:    "{nodes} {nodes:has|have} stopped answering by now" + unknownCause,
-	claim.NowShutDown:  "{nodes} {nodes:has|have} shut down cleanly" + firstOfSeveral,
-	claim.NowStopping:  "{nodes} {nodes:is|are} told to stop",
-	claim.NowSealed:    "{nodes} {nodes:is|are} sealed, and {nodes:takes|take} no part in raft",
+	claim.NowAllSilent: "all logs fall silent: {nodes} {nodes:crashes or is|crash or are} killed " +
+		"between now and {nodes:its|their} restart {restart}",
+	claim.NowSilent:   "{nodes} {nodes:has|have} stopped answering by now" + unknownCause,
+	claim.NowShutDown: "{nodes} {nodes:has|have} shut down cleanly" + firstOfSeveral,
+	claim.NowStopping: "{nodes} {nodes:is|are} told to stop",
+	claim.NowSealed:   "{nodes} {nodes:is|are} sealed, and {nodes:takes|take} no part in raft",
 	claim.NowSlowDisk: "the {nodes:disk|disks} of {nodes} {nodes:is|are} slow: a sync takes up to {longest}" +
 		orPause,
 	claim.NowSlowMachine: "the disk or the machine of {nodes} is slow: its heartbeats are late by up to {longest}" +
@@ -153,6 +154,12 @@ var stopLabels = map[claim.Kind]string{
 	claim.LacksVote:              "has no vote",
 	claim.NowStarts:              "[{wiped}empty disk]",
 	claim.NowTabletCampaignFails: "cannot win an election",
+
+	claim.WroteUnreached: "[cannot reach {peers}]",
+	claim.WrotePeerDown:  "sees {peers} as down",
+	claim.WroteContact:   "reaches {peers}",
+	claim.WroteOlderTerm: "refuses {peers}",
+	claim.WroteStillLed:  "refuses {peers}",
 }
 
 // Caption writes the sentence that the page shows when it pauses an incident. If the log line is shown too, the
@@ -168,7 +175,7 @@ func (w *Writer) Caption(c claim.Claim, showsLine bool) string {
 
 // Note writes the explanation below a caption. It returns the empty string if there is none.
 func (w *Writer) Note(c claim.Claim) string {
-	text, _ := w.fill(stopNotes[c.Kind], &c)
+	text, _ := w.fill(stopNotes[c.Kind]+"[ There are {lines} such lines, the last {until}.]", &c)
 	if text == "" {
 		return ""
 	}
