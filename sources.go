@@ -6,7 +6,7 @@ import (
 	"io/fs"
 )
 
-//go:embed go.mod go.sum index.html assets engine incident render replay scenes wasm
+//go:embed go.mod go.sum index.html assets engine incident internal render replay scenes wasm
 var sources embed.FS
 
 // Sources returns the files that the page is built from, laid out as in the repository.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/quorum"
 )
 
 // AcrossCuts returns the statuses of a simulated tablet, with a health that also takes cut links into account. A voter
@@ -61,26 +62,26 @@ func outOfReach(t *trace.Trace, faults []LinkFault) (all []trace.NodeID) {
 }
 
 // healthAcross returns the tablet's health if only those voters count that the best-connected voter can reach. Voters
-// on the servers in cutOff never count.
+// on the servers in cutOff never count. Only links that are cut both ways matter, since scenes rely on that.
 func (s TabletStatus) healthAcross(faults []LinkFault, cutOff []trace.NodeID) Health {
-	isAbsent := func(r TabletReplica) bool { return !r.Voter || r.Status != ReplicaRuns }
-	running := slices.DeleteFunc(slices.Clone(s.Replicas), isAbsent)
-	mostReached := 0
-	for _, from := range running {
-		reached := 0
-		for _, to := range running {
-			isCut := func(f LinkFault) bool { return f.Severed && f.Links(from.Server, to.Server) }
-			if !slices.ContainsFunc(faults, isCut) && !slices.Contains(cutOff, to.Server) {
-				reached++
-			}
+	running := 0
+	group := quorum.Group{Blocked: func(a, b trace.NodeID) bool {
+		return slices.ContainsFunc(faults, func(f LinkFault) bool { return f.Severed && f.Links(a, b) })
+	}}
+	_, group.Voters = s.Voters()
+	for _, r := range s.Replicas {
+		if !r.Voter || r.Status != ReplicaRuns {
+			continue
 		}
-		mostReached = max(mostReached, reached)
+		running++
+		if !slices.Contains(cutOff, r.Server) {
+			group.Running = append(group.Running, r.Server)
+		}
 	}
-	_, voters := s.Voters()
-	switch {
-	case mostReached == len(running):
+	switch status := group.Status(); {
+	case len(status.Working) == running:
 		return Healthy
-	case 2*mostReached <= voters:
+	case status.Verdict == quorum.NoMajority:
 		return Unavailable
 	}
 	return UnderReplicated

@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
+	"tabletop/internal/quorum"
 )
 
 // leadership tracks the leader of the main raft group, using only the events that an outline of a run keeps. A leader
@@ -84,18 +85,17 @@ func (l *leadership) elect(e *trace.Event, id trace.EventID) {
 }
 
 func (l *leadership) works() bool {
-	members, reached := 0, 0
+	group := quorum.Group{Leader: l.leader, Blocked: l.links.Blocked}
 	for i, m := range l.masters {
 		if !m.member {
 			continue
 		}
-		members++
-		n := trace.NodeID(i)
-		if m.runs && !l.links.Blocked(l.leader, n) && !l.links.Blocked(n, l.leader) {
-			reached++
+		group.Voters++
+		if m.runs {
+			group.Running = append(group.Running, trace.NodeID(i))
 		}
 	}
-	return l.masters[l.leader].leads && l.masters[l.leader].runs && 2*reached > members
+	return l.masters[l.leader].leads && group.Status().Verdict == quorum.Works
 }
 
 // Leaderless returns how long there has been no working leader since a time.

@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/internal/quorum"
 )
 
 // Run is a cluster that has reached the end of its scene's script. scenes.Sequel implements it.
@@ -180,8 +181,8 @@ func members(c *engine.Cluster) (all []trace.NodeID) {
 func (p *Player) connectedMajority() []trace.NodeID {
 	c := p.Cluster()
 	all := members(c)
-	need := len(all)/2 + 1
-	all = slices.DeleteFunc(all, func(id trace.NodeID) bool {
+	group := quorum.Group{Voters: len(all), Mutual: true, Blocked: func(a, b trace.NodeID) bool { return !c.Connected(a, b) }}
+	group.Running = slices.DeleteFunc(all, func(id trace.NodeID) bool {
 		for _, node := range p.impaired {
 			if node == c.Record().Info(id).ID {
 				return true
@@ -189,20 +190,5 @@ func (p *Player) connectedMajority() []trace.NodeID {
 		}
 		return trace.Process(c.Record().Node(id).Process.V) != trace.Running
 	})
-	var grow func(chosen, rest []trace.NodeID) []trace.NodeID
-	grow = func(chosen, rest []trace.NodeID) []trace.NodeID {
-		if len(chosen) == need {
-			return chosen
-		}
-		for i, id := range rest {
-			if slices.ContainsFunc(chosen, func(other trace.NodeID) bool { return !c.Connected(id, other) }) {
-				continue
-			}
-			if found := grow(append(slices.Clip(chosen), id), rest[i+1:]); found != nil {
-				return found
-			}
-		}
-		return nil
-	}
-	return grow(nil, all)
+	return group.Status().Working
 }

@@ -8,6 +8,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/service"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/quorum"
 )
 
 // idleTime is how long after its last request a workload counts as stopped. The command that stops a workload leaves no
@@ -318,7 +319,7 @@ func (n *Narrator) explainOutage(f *fact, g *group, workload *workloadState) {
 func (c *cluster) awaitedFollower(g *group, now trace.Time) trace.NodeID {
 	isReady := func(node trace.NodeID) bool { return node == g.leader || c.nodes[node].syncsUntil <= now }
 	syncing := slices.DeleteFunc(slices.Clone(g.working), isReady)
-	othersSuffice := 2*(len(g.working)-len(syncing)) > len(g.voters)
+	othersSuffice := len(g.working)-len(syncing) >= quorum.Majority(len(g.voters))
 	if g.leader == 0 || othersSuffice || len(syncing) == 0 {
 		return 0
 	}

@@ -29,6 +29,8 @@ type cluster struct {
 
 	// These are the settings of the long timers.
 	consideredFailed, presumedDead, callTimeout, copyTime trace.Time
+
+	leaderPersists bool // see quorum.Group
 }
 
 type node struct {
@@ -66,18 +68,23 @@ func newCluster(t *trace.Trace, main trace.GroupID) cluster {
 		}
 	}
 	c.main = c.group(main)
+	c.leaderPersists = !vocab.TraitsOf(t).Catalog && setting(t, "check-quorum") == "false"
 	return c
 }
 
-// durationSetting returns the value of a setting, or 0 if the system does not have that setting.
-func durationSetting(t *trace.Trace, key string) trace.Time {
-	for _, setting := range t.Header.Settings {
-		if setting.Key == key {
-			duration, _ := trace.ParseDuration(setting.Value) // The engine has checked it.
-			return duration
+// setting returns the value of a setting, or "" if the system does not have that setting.
+func setting(t *trace.Trace, key string) string {
+	for _, s := range t.Header.Settings {
+		if s.Key == key {
+			return s.Value
 		}
 	}
-	return 0
+	return ""
+}
+
+func durationSetting(t *trace.Trace, key string) trace.Time {
+	duration, _ := trace.ParseDuration(setting(t, key)) // The engine has checked it, and an absent one is 0.
+	return duration
 }
 
 func (c *cluster) group(id trace.GroupID) *group {

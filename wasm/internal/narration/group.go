@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/quorum"
 )
 
 // group is a raft group: the masters, the members of a store, or the replicas of a tablet.
@@ -84,24 +85,18 @@ type health struct {
 	working       []trace.NodeID
 	missing       []cause // why each of the other voters does not work
 	lacksMajority bool
+	heldByLeader  bool // see quorum.HeldByLeader
 }
 
 func (c *cluster) healthOf(g *group) health {
 	s := health{config: g.latestConfig()}
-	for _, v := range s.voters {
-		if c.absence(g, v) != noCause {
-			continue
-		}
-		reached := c.votersReached(g, s.voters, v.node)
-		if v.node == g.elected && g.members[v.node].leads() && 2*len(reached) > len(s.voters) {
-			s.leader, s.working = v.node, reached
-			break
-		}
-		if len(reached) > len(s.working) {
-			s.working = reached
-		}
+	status := c.quorumOf(g, s.voters).Status()
+	s.working = status.Working
+	s.lacksMajority, s.heldByLeader = status.Verdict == quorum.NoMajority, status.Verdict == quorum.HeldByLeader
+	if status.Verdict == quorum.Works {
+		s.leader = g.elected
 	}
-	s.lacksMajority = 2*len(s.working) <= len(s.voters)
+
 	for _, v := range s.voters {
 		switch what := c.absence(g, v); {
 		case what != noCause:
@@ -136,17 +131,21 @@ func (g *group) latestConfig() config {
 	return *latest
 }
 
-func (c *cluster) votersReached(g *group, voters []voter, from trace.NodeID) (reached []trace.NodeID) {
+func (c *cluster) quorumOf(g *group, voters []voter) quorum.Group {
+	q := quorum.Group{Voters: len(voters), Blocked: c.links.Blocked, LeaderPersists: c.leaderPersists}
+	if g.members[g.elected].leads() {
+		q.Leader = g.elected
+	}
 	for _, v := range voters {
-		if c.absence(g, v) == noCause && c.linked(from, v.node) {
-			reached = append(reached, v.node)
+		if c.absence(g, v) == noCause {
+			q.Running = append(q.Running, v.node)
 		}
 	}
-	return reached
+	return q
 }
 
 func (c *cluster) reachesMajority(g *group, from trace.NodeID) bool {
-	return 2*len(c.votersReached(g, g.voters, from)) > len(g.voters)
+	return c.quorumOf(g, g.voters).ReachesMajority(from)
 }
 
 // absence returns what keeps a voter from taking part in its group, apart from network faults.

@@ -39,7 +39,7 @@ func moduleName(gomod []byte) string {
 
 // eachSource visits the files that the programs are compiled from, in a fixed order.
 func eachSource(sources fs.FS, visit func(name string, data []byte) error) error {
-	for _, root := range []string{"go.mod", "go.sum", "assets", "engine", "incident", "render", "replay", "scenes", "wasm"} {
+	for _, root := range []string{"go.mod", "go.sum", "assets", "engine", "incident", "internal", "render", "replay", "scenes", "wasm"} {
 		err := fs.WalkDir(sources, root, func(name string, d fs.DirEntry, err error) error {
 			if err != nil {
 				return err

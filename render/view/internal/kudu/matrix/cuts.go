@@ -4,7 +4,9 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/quorum"
 )
 
 func (in Instant) cutOff(server trace.NodeID) bool { return in.Faults.CutOff(in.State, server) }
@@ -34,41 +36,41 @@ func (t *table) applyCuts(in Instant) {
 // health. The leader's view counts, because the leader decides on evictions. If no leader reaches a majority, the view
 // of the best connected voter is used.
 func (t *tablet) applyCuts(in Instant) {
-	var best trace.NodeID
-	var most, voters int
-	for _, r := range t.Replicas {
+	group := quorum.Group{Leader: t.Leader(), Blocked: in.blocked}
+	var cutOff []trace.NodeID
+	for _, r := range slices.Backward(t.Replicas) {
 		if !r.Voter {
 			continue
 		}
-		voters++
-		reached := t.votersInTouch(in, r.Server)
-		if r.Status == query.ReplicaRuns && (reached > most || reached == most && !in.cutOff(r.Server)) {
-			best, most = r.Server, reached
+		group.Voters++
+		switch {
+		case r.Status != query.ReplicaRuns:
+		case in.cutOff(r.Server):
+			cutOff = slices.Insert(cutOff, 0, r.Server)
+		default:
+			group.Running = append(group.Running, r.Server)
 		}
 	}
-	if leader := t.Leader(); leader != 0 && t.votersInTouch(in, leader) > voters/2 {
-		best = leader
-	}
+	// If two sides are equally large, the servers that are labelled "cut off" must be the ones that count as lost.
+	group.Running = append(group.Running, cutOff...)
+	status := group.Status()
+
 	t.Replicas = slices.Clone(t.Replicas)
 	for i, r := range t.Replicas {
-		if !r.Voter || r.Status != query.ReplicaRuns || in.Faults.InTouch(best, r.Server) {
+		if !r.Voter || r.Status != query.ReplicaRuns || slices.Contains(status.Working, r.Server) {
 			continue
 		}
 		t.Replicas[i].Status, t.Health = query.ServerUnreached, query.UnderReplicated
-		if most <= voters/2 {
+		if status.Verdict == quorum.NoMajority {
 			t.Health = query.Unavailable
 		}
 	}
 }
 
-// votersInTouch counts the running voters that a server is in touch with, including itself.
-func (t tablet) votersInTouch(in Instant, server trace.NodeID) (count int) {
-	for _, r := range t.Replicas {
-		if r.Voter && r.Status == query.ReplicaRuns && in.Faults.InTouch(server, r.Server) {
-			count++
-		}
-	}
-	return count
+// blocked reports whether the direction from one node to another is cut or clogged.
+func (in Instant) blocked(from, to trace.NodeID) bool {
+	clogs := func(f query.LinkFault) bool { return f.Effect == fault.Clogs && f.Links(from, to) }
+	return !in.Faults.Reaches(from, to) || slices.ContainsFunc(in.Faults, clogs)
 }
 
 // outOfTouch reports whether a server's replica of the tablet is running but counts as lost, because a cut link
