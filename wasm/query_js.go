@@ -30,6 +30,8 @@ func (p *page) addQueries(object js.Value) {
 		"diagramText":   func([]js.Value) any { return d.DiagramText() },
 		"timelineTime":  func(args []js.Value) any { return d.TimelineTime(float32(args[0].Float())) },
 		"timelineText":  func([]js.Value) any { return d.TimelineText() },
+		"changes":       func([]js.Value) any { return s.SettingChanges() },
+		"countChange":   func([]js.Value) any { return s.CountChange() },
 		"legend":        func([]js.Value) any { return d.Legend() },
 		"scrubbed":      func([]js.Value) any { return s.Scrubbed() },
 		"glossary":      func([]js.Value) any { return scenes.Glossary() },

@@ -84,7 +84,7 @@ func table() map[string]row {
 		"engine": {8, nil}, "scenes/internal/condition": {8, nil},
 		"scenes": {9, []string{txtar}}, "engine/protocol": {9, nil},
 		"wasm/internal/workerproto": {6, nil}, "wasm/internal/protocol": {10, nil}, "wasm/internal/live": {10, nil},
-		"wasm/internal/inbox": {10, nil}, "wasm/internal/narration": {12, nil},
+		"wasm/internal/inbox": {10, nil}, "wasm/internal/narration": {12, nil}, "wasm/internal/whatif": {11, nil},
 		"wasm/internal/menu": {11, nil}, "wasm/internal/inspect": {11, nil}, "wasm/internal/intent": {11, nil},
 		"wasm/internal/runs": {13, nil}, "wasm/internal/library": {14, nil}, "wasm/internal/display": {14, nil},
 		"wasm/internal/screen": {0, nil}, "wasm/internal/address": {12, nil}, "wasm/internal/seedcache": {11, nil},

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/matrix"
@@ -21,6 +22,17 @@ type (
 // Timeline draws a timeline into an area of the canvas, with its clock at the model's time.
 func (m *Model) Timeline(list *draw.List, t *Timeline, area draw.Rect) {
 	t.Draw(list, area, m.At, func(tablet vocab.TabletName) widget.Tablet {
-		return matrix.MarkAmong(m.State().AllTablets(), tablet)
+		return matrix.MarkAmong(m.State().AllTablets(), withID(m.Cursor.Trace(), tablet))
 	})
+}
+
+// withID adds a tablet's id to its table and number. A client keeps using the old name of a table that was renamed.
+func withID(t *trace.Trace, tablet vocab.TabletName) vocab.TabletName {
+	for _, a := range t.Annotations() {
+		named, isName := a.Value.(vocab.TabletName)
+		if isName && named.Table == tablet.Table && named.Number == tablet.Number {
+			return named
+		}
+	}
+	return tablet
 }

@@ -27,6 +27,8 @@ import { learning } from "./lib/learning.js";
 import { currentTheme } from "./lib/look.js";
 import { Lines } from "./lines/lines.js";
 import { LiveControls } from "./live/controls.js";
+import { Troubles } from "./live/troubles.js";
+import { WhatIf } from "./live/whatif.js";
 import { Timeline } from "./live/timeline.js";
 import { FilesPane } from "./logs/filespane.js";
 import { LogPane } from "./logs/logpane.js";
@@ -143,6 +145,7 @@ export function createApp(go, front, extra) {
     new Onward(services),
     new DrillChecks({ act }),
     new Transport({ act }), new LiveControls({ act }), new Timeline({ simulator, act }),
+    new Troubles({ act }), new WhatIf({ simulator, act, menu, refresh }),
     new DecisionPanel({ act }), new WakingButtons({ act, command: (line) => actions.command(line) }),
     new CurePanel({ act }), new RaceDiagram({ act }),
     stage, lessonPane,

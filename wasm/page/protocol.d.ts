@@ -621,6 +621,9 @@ export interface Live {
   stopped: string;
   limit: string;
   timer: Timer | null;
+  troubles: Trouble[];
+  changed: string[];
+  what_if: WhatIf | null;
 }
 
 export interface LogEntry {
@@ -1085,6 +1088,15 @@ export interface Traits {
   clocks: boolean;
 }
 
+export interface Trouble {
+  text: string;
+  outlook: string;
+  grave: boolean;
+  passes: boolean;
+  repair: string;
+  commands?: string[];
+}
+
 export interface Turn {
   text: string;
   nodes: string[];
@@ -1148,4 +1160,10 @@ export interface Weakening {
   settings: Record<string, string>;
   text: string;
   faults: string[];
+}
+
+export interface WhatIf {
+  sentence: string;
+  note: string;
+  counting: boolean;
 }

@@ -52,6 +52,12 @@ func (d *Display) currentTimeline() *view.Timeline {
 		}
 	}
 	d.timeline.Show(run)
+	if trial := d.run.WhatIf; trial != nil {
+		run.Trace, run.Wrong = trial.Trace, trial.Wrong()
+		var changed view.Timeline
+		changed.Show(run)
+		d.timeline.Compare(&changed, trial.Kind, trial.Requests(), trial.Change.Label)
+	}
 	return d.timeline
 }
 

@@ -2,6 +2,7 @@ package narration
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"tabletop/engine/trace"
@@ -30,7 +31,8 @@ type cluster struct {
 	// These are the settings of the long timers.
 	consideredFailed, presumedDead, callTimeout, copyTime trace.Time
 
-	leaderPersists bool // see quorum.Group
+	leaderPersists    bool // see quorum.Group
+	clientKeepsServer bool // whether a client stays with a server that has let a request time out
 }
 
 type node struct {
@@ -41,6 +43,9 @@ type node struct {
 	generation  int        // how many disks the node has had before its current one
 	syncsUntil  trace.Time // the end of the node's last slow sync
 	oddClock    bool       // whether the node's clock was ever disturbed, so that its timers cannot be predicted
+	syncTime    trace.Time // how long each sync of a slow disk takes, or 0
+	clockRate   string     // the rate of a wrong clock, or ""
+	masters     *config    // the masters at the node's start
 	countedDown bool       // whether the other nodes of a ring count this node as down
 
 	// The remaining fields are used only for masters.
@@ -69,6 +74,7 @@ func newCluster(t *trace.Trace, main trace.GroupID) cluster {
 	}
 	c.main = c.group(main)
 	c.leaderPersists = !vocab.TraitsOf(t).Catalog && setting(t, "check-quorum") == "false"
+	c.clientKeepsServer = setting(t, "timeout-marks-failed") == "false"
 	return c
 }
 
@@ -132,6 +138,7 @@ func (c *cluster) readEvent(id trace.EventID) {
 		c.readCommand(id)
 	case trace.Start:
 		c.nodes[e.Node].emptyDisk = false
+		c.nodes[e.Node].masters = new(c.main.latestConfig())
 		c.recovery = cause{what: restarted, node: e.Node}
 	case trace.Resume:
 		c.recovery = cause{what: resumed, node: e.Node}
@@ -176,10 +183,22 @@ func (c *cluster) readCommand(id trace.EventID) {
 	if len(c.links.Faulty) < faulty {
 		c.recovery = cause{what: reconnected}
 	}
-	if command, ok := vocab.ParseMachineCommand(text); ok && command.Verb == vocab.ClockRate {
-		c.nodes[c.trace.Lookup(command.Node)].oddClock = true
+	if command, ok := vocab.ParseMachineCommand(text); ok {
+		c.nodes[c.trace.Lookup(command.Node)].readMachineCommand(command)
 	}
 	c.changed = true
+}
+
+func (n *node) readMachineCommand(command vocab.MachineCommand) {
+	const normalRate = 100
+	switch {
+	case command.Verb == vocab.SlowDisk:
+		n.syncTime = command.Duration
+	case command.Verb == vocab.ClockRate && command.Percent == normalRate:
+		n.clockRate = ""
+	case command.Verb == vocab.ClockRate:
+		n.oddClock, n.clockRate = true, strconv.Itoa(command.Percent)+"%"
+	}
 }
 
 func (c *cluster) forgetMemory(id trace.NodeID) {

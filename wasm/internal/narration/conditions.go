@@ -61,15 +61,12 @@ func (g *group) isStalled() bool { return g.lacksMajority || g.leader == 0 && g.
 func (n *Narrator) judgeLeadership(g *group, costs []cost) {
 	switch {
 	case g.lacksMajority:
-		n.confirm(fact{
-			topic: topic{kind: noMajority, group: g.name}, causes: g.missing, costs: costs,
-			remedy: n.cluster.remedyFor(g),
-		})
+		n.confirm(fact{topic: topic{kind: noMajority, group: g.name}, causes: g.missing, costs: costs})
 	case g.isStalled():
 		f := fact{topic: topic{kind: leaderless, group: g.name}, costs: costs}
 		// Name the cause only once the outage has lasted a while. Until then the headline already tells of that fault.
 		if f.isLastingHarm() && slices.Contains(g.missing, g.loss) {
-			f.causes = known(g.loss)
+			f.causes = known(n.cluster.byDirection(g, g.loss))
 		}
 		n.confirm(f)
 	}
@@ -87,7 +84,7 @@ func (n *Narrator) judgeStaleLeaders(g *group) {
 		case !c.runs(node):
 			f.causes = []cause{{what: paused, node: node}}
 		case !c.linked(node, g.elected):
-			f.causes = []cause{{what: cutOff, node: node}}
+			f.causes = known(c.byDirection(g, cause{what: cutOff, node: node}))
 		// Wait half a second before calling the old leader stale, because it will probably hear of the election soon.
 		case n.news.find(f.topic) == nil && n.step.at < g.electedAt+second/2:
 			n.judgeAt(g.electedAt + second/2)
@@ -103,17 +100,14 @@ func (n *Narrator) judgeReplicas(g *group) {
 		g.weakened = true
 	}
 	isCopying := n.judgeCopies(g)
-	count := fact{topic: topic{kind: degraded, group: g.name}, count: len(g.working), of: g.wanted}
 	switch {
 	case g.leader == 0:
 	case len(g.working) < g.wanted:
-		count.peer = g.leader
-		n.confirm(count)
 		n.judgeFailedReplicas(g, isCopying)
 	case g.weakened:
 		g.weakened, g.replaced = false, 0
 		if g != c.main {
-			count.kind = healthy
+			count := fact{topic: topic{kind: healthy, group: g.name}, count: len(g.working), of: g.wanted}
 			n.announce(count, n.whileWorking(g))
 		}
 	}
@@ -231,6 +225,7 @@ func (n *Narrator) judgeMemories() {
 			continue
 		}
 		f := fact{topic: topic{kind: rebuilding, node: id}, count: len(master.heard)}
+		f.emptyDisk = c.hasLostVote(id) || !c.main.has(id)
 		for _, server := range c.servers {
 			if _, registered := master.heard[server]; registered || c.runs(server) {
 				f.of++

@@ -10,9 +10,10 @@ type kind uint8
 
 const (
 	// These kinds are the user's own actions.
-	fault        kind = iota // the event is a fault, a recovery, or another command
-	request                  // the event is the Invoke or Return of a user's request
-	workloadBack             // a client that had crashed starts its workload again
+	fault         kind = iota // the event is a fault, a recovery, or another command
+	request                   // the event is the Invoke or Return of a user's request
+	workloadBack              // a client that had crashed starts its workload again
+	catalogCopied             // node has got the catalog of peer
 	maintenanceBegins
 	maintenanceEnds
 
@@ -38,13 +39,13 @@ const (
 
 	// These kinds normally appear only in the line of narration below the headline.
 	outage
+	tookEffect // the event is the timeout of a write that was committed
 	staleLeader
 	voteRefused // the event is the refusal, and peer is the leader if there is one
 	leaderless
 	cannotWin
 	rebuilding
 	reported
-	degraded
 )
 
 func (k kind) isMove() bool { return k <= maintenanceEnds }
@@ -80,7 +81,6 @@ type fact struct {
 	count, of int        // how many voters work, or how many servers have reported, and out of how many
 	silence   trace.Time // how long a server was silent before it was given up or presumed dead
 	obstacle  obstacle
-	remedy    remedy
 	referrer  trace.NodeID // the master that sends a client back to a former leader
 	lostWork  bool         // whether the node is a client whose workload has ended with its crash
 	emptyDisk bool         // whether the node has lost its disk since it last ran
@@ -114,6 +114,9 @@ const (
 	paused
 	wiped
 	cutOff
+	deaf           // like cutOff, but the node's own messages arrive
+	awaitedAnswers // a deaf leader of Kudu sends no heartbeat while its last one is unanswered
+	raisedTerm
 	severed // a network cut that leaves no side with a majority, so that no node counts as cut off
 	notStarted
 	opening

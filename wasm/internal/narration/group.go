@@ -17,8 +17,9 @@ type group struct {
 	elected   trace.NodeID // the winner of the highest term
 	term      uint64
 	electedAt trace.Time
-	loss      cause // why the group needs a new leader
-	campaigns int   // how many campaigns there have been since the user's last command
+	loss      cause        // why the group needs a new leader
+	deposedBy trace.NodeID // the node whose higher term has unseated a working leader
+	campaigns int          // how many campaigns there have been since the user's last command
 
 	retry     retry
 	replaced  trace.NodeID // the server that the next copy is to replace
@@ -180,6 +181,15 @@ func (c *cluster) lossOfLeader(g *group) cause {
 		return cause{what: cutOff, node: g.elected}
 	}
 	return cause{}
+}
+
+// byDirection tells a voter that only cannot receive from one that is cut off. It returns other causes unchanged.
+func (c *cluster) byDirection(g *group, why cause) cause {
+	isUnreached := func(v voter) bool { return c.links.Blocked(why.node, v.node) }
+	if why.what == cutOff && !slices.ContainsFunc(g.voters, isUnreached) {
+		why.what = deaf
+	}
+	return why
 }
 
 // replacementObstacle returns why the masters would not replace a server's replica if the tablet's leader asked them

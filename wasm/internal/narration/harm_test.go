@@ -15,7 +15,7 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-func (s sandbox) headline() protocol.Sentence { return s.NewsAt(s.step.last, s.step.at, nil).Main }
+func (s sandbox) headline() protocol.Sentence { return s.NewsAt(s.step.last, nil).Main }
 
 func (s sandbox) hasOutage() bool {
 	return slices.ContainsFunc(s.clients.log.Series, func(series *service.Series) bool {
@@ -23,25 +23,29 @@ func (s sandbox) hasOutage() bool {
 	})
 }
 
-func TestTheEngineBearsOutWhatTheHeadlineSaysMustHappen(t *testing.T) {
-	for _, c := range []struct{ faults, says, cure string }{
-		{"crash ts-1, pause ts-2", "Tablet 1 needs ts-1 or ts-2 back.", "resume ts-2"},
-		{"crash ts-1, wipe-server ts-2, restart ts-2", "Tablet 1 needs ts-1 back.", "restart ts-1"},
-		{"crash M1 M2 M3", "The masters need 2 of M1, M2 and M3 back.", "restart M2, restart M3"},
-		{"split ts-1, crash ts-2", "needs 2 of ts-1, ts-2 and ts-3 running and connected.", "heal"},
-		{"split ts-1, split M1", "The client keeps asking M1", "heal"},
-		{"wipe-server ts-1, wipe-server ts-2, restart ts-1, restart ts-2", "forced repair can bring tablet 1 back.", ""},
-		{"wipe-server ts-2, wipe-server ts-3, restart ts-2, restart ts-3", "forced repair can bring tablets 1 and 2 back.", ""},
+func TestTheEngineBearsOutWhatATroubleSays(t *testing.T) {
+	const noRepair = "this model has neither"
+	for _, c := range []struct{ faults, says string }{
+		{"crash ts-1, pause ts-2", "Tablet 1 has no majority while ts-1 is down and ts-2 is paused."},
+		{"crash ts-1, wipe-server ts-2, restart ts-2", "ts-1 is down and ts-2 has lost its disk"},
+		{"crash M1 M2 M3", "The masters have no majority while M1, M2 and M3 are down."},
+		{"crash M1 M2, wipe M1, wipe M2", "The masters have no majority, as too many disks are lost."},
+		{"split ts-1, crash ts-2", "ts-2 is down and ts-1 is cut off"},
+		{"clog ts-1 ts-2, clog ts-2 ts-3, clog ts-1 ts-3", "Tablet 1 has no majority"},
+		{"split ts-1, split M1", "The client keeps asking M1"},
+		{"wipe-server ts-1, wipe-server ts-2, restart ts-1, restart ts-2", noRepair},
 	} {
 		t.Run(c.faults, func(t *testing.T) {
 			s := openSandbox(t, "kudu-live", "considered-failed=15s", "presumed-dead=10s")
 			s.play(strings.Split(c.faults+", 70s", ", ")...)
-			assert.Contains(t, s.headline().Text, c.says)
+			shown := s.newsAtTime(s.trace.End())
+			assert.Contains(t, shown.text(), c.says)
 			assert.True(t, s.hasOutage(), "waiting does not help")
-			if c.cure != "" {
-				s.play(strings.Split(c.cure+", 40s", ", ")...)
-				assert.False(t, s.hasOutage())
+			for _, trouble := range shown.troubles {
+				s.repair(trouble)
 			}
+			s.play("40s")
+			assert.Equal(t, c.says == noRepair, s.hasOutage())
 		})
 	}
 }
@@ -63,7 +67,7 @@ func TestARestartedClientIsIdleAndSaysSo(t *testing.T) {
 }
 
 func TestWhyExplainsTheHeadlineByTheUsersCommands(t *testing.T) {
-	for _, commands := range [][]string{{"wipe-server ts-1", "wipe-server ts-2"}, {"split ts-1", "split M1"}, {"crash ts-2"}} {
+	for _, commands := range [][]string{{"crash M1", "pause M2"}, {"split M2", "split M1"}, {"crash ts-2"}} {
 		s := openSandbox(t, "kudu-live")
 		s.play("crash M3", "restart M3", "5s")
 		s.play(append(commands, "20s")...)

@@ -177,14 +177,9 @@ func (j *judge) claims() (all []claim) {
 		return slices.ContainsFunc(items(w[1]), func(name string) bool { return j.leads(name, g) })
 	})
 	add(`NODES is elected in term`, func(w []string, g id) bool { return j.leads(w[1], g) })
-	add(`led by NODES`, func(w []string, g id) bool { return j.leads(w[1], g) })
 	add(`keeps asking NODES`, func(w []string, g id) bool { return j.believesItLeads(w[1], g) })
-	add(`can bring GROUPS back`, func(_ []string, g id) bool { return len(j.intactVoters(g)) < j.LatestConfig(g).Majority() })
-	add(`GROUPS needs? (?:\d of )?NODES(?: or NODES)? back`, func(w []string, g id) bool {
-		canReturn := func(name string) bool {
-			return name == "" || !j.is(name, trace.Running) && slices.Contains(j.intactVoters(g), name)
-		}
-		return !j.hasMajority(g) && every(append(items(w[2]), w[3]), canReturn)
+	add(`GROUPS ha\w+ no majority, as too many disks`, func(_ []string, g id) bool {
+		return len(j.intactVoters(g)) < j.LatestConfig(g).Majority()
 	})
 	add(`GROUPS ha\w+ no majority`, func(_ []string, g id) bool { return !j.hasMajority(g) })
 	add(`GROUPS ha\w+ a majority again`, func(_ []string, g id) bool { return j.hasMajority(g) })
@@ -200,8 +195,9 @@ func (j *judge) claims() (all []claim) {
 	add(`NODES campaigns to lead GROUPS`, func(w []string, g id) bool {
 		return j.is(w[1], trace.Running) && !j.hasQuorum(w[1], g)
 	})
-	add(`GROUPS (?:carr\w+ on with|ha\w+) (\d)`, func(w []string, g id) bool { return j.hasWorking(w[2], g) })
-	add(`(\d) of the \d \w+ are still`, func(w []string, g id) bool { return j.hasWorking(w[1], g) })
+	add(`GROUPS ha\w+ (\d)`, func(w []string, g id) bool { return j.hasWorking(w[2], g) })
+	add(`GROUPS lacks? a replica`, func(_ []string, g id) bool { return j.hasMajority(g) })
+	add(`One more lost`, func(_ []string, g id) bool { return j.hasWorking("2", g) })
 	add(`GROUPS \w+ healthy again`, func(_ []string, g id) bool { return j.hasWorking("3", g) })
 	add(`NODES cop(?:y|ies) GROUPS`, func(w []string, g id) bool {
 		return slices.ContainsFunc(j.LatestConfig(g).Members(), func(m vocab.Member) bool {
@@ -209,7 +205,7 @@ func (j *judge) claims() (all []claim) {
 		})
 	})
 	add(`NODES(?: is paused|: a paused server)`, func(w []string, _ id) bool { return j.is(w[1], trace.Paused) })
-	add(`NODES(?: crashes|, which has crashed)`, func(w []string, _ id) bool { return j.is(w[1], trace.Crashed) })
+	add(`NODES(?: crashes| is down|, which has crashed)`, func(w []string, _ id) bool { return j.is(w[1], trace.Crashed) })
 	add(`NODES (?:restarts|wakes|is back|is awake)`, func(w []string, _ id) bool { return j.is(w[1], trace.Running) })
 	add(`NODES crashed`, func(w []string, _ id) bool { return j.hasHappened(trace.Crash, w[1]) })
 	add(`NODES w\w+ paused`, func(w []string, _ id) bool { return j.hasHappened(trace.Pause, w[1]) })
@@ -227,14 +223,32 @@ func (j *judge) claims() (all []claim) {
 	return all
 }
 
-func bothLines(news *protocol.News) string {
-	switch {
-	case news == nil:
-		return ""
-	case news.Aside == nil:
-		return news.Main.Text
+// told is all that a viewer reads at one instant.
+type told struct {
+	news     *protocol.News
+	troubles []protocol.Trouble
+}
+
+func (t told) text() (text string) {
+	if t.news != nil {
+		text = t.news.Main.Text
 	}
-	return news.Main.Text + " " + news.Aside.Text
+	if t.news != nil && t.news.Aside != nil {
+		text += " " + t.news.Aside.Text
+	}
+	for _, trouble := range t.troubles {
+		text += " " + trouble.Text + " " + trouble.Outlook
+	}
+	return text
+}
+
+func (t told) graveText() (text string) {
+	for _, trouble := range t.troubles {
+		if trouble.Grave {
+			text += " " + trouble.Text
+		}
+	}
+	return text
 }
 
 // contradictions returns the parts of a text that are false now.
@@ -297,21 +311,18 @@ func nameOfSeries(series *service.Series) string {
 }
 
 var explainedOutage = regexp.MustCompile(
-	`(?:no majority|a new leader)[^.]*\.[^.]* are (?:waiting|failing)|[^.]* are (?:stuck at|[a-z ]+(?:, because|:))`)
+	`(?:no majority|a new leader|no election will come)[^.]*\.[^.]* are (?:waiting|failing)|[^.]* are (?:stuck at|[a-z ]+(?:, because|:))`)
 
-// neglectedOutages returns the present outages that the headline leaves out, and those whose cause neither line gives.
-func (j *judge) neglectedOutages(news *protocol.News) (all []string) {
-	if news == nil {
-		return nil
-	}
-	explained := strings.Join(explainedOutage.FindAllString(bothLines(news), -1), ". ")
+// neglectedOutages returns the present outages that no grave trouble names, and those whose cause no line gives.
+func (j *judge) neglectedOutages(shown told) (all []string) {
+	explained := strings.Join(explainedOutage.FindAllString(shown.text(), -1), ". ")
 	for _, series := range j.log.Series {
 		outages, name := series.OutagesAt(j.now()), nameOfSeries(series)
 		if len(outages) == 0 || outages[len(outages)-1].Over {
 			continue
 		}
-		if !strings.Contains(sufferingIn(news.Main.Text), name) {
-			all = append(all, fmt.Sprintf("outage of %s is not in the headline %q", name, news.Main.Text))
+		if !strings.Contains(sufferingIn(shown.graveText()), name) {
+			all = append(all, fmt.Sprintf("outage of %s is not a grave trouble", name))
 		}
 		if !strings.Contains(sufferingIn(explained), name) {
 			all = append(all, fmt.Sprintf("outage of %s has no cause", name))

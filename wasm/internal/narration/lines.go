@@ -62,8 +62,6 @@ func (s story) costs() (all []cost) {
 	return all
 }
 
-func (s story) isHarm() bool { return slices.ContainsFunc(s, (*fact).isHarm) }
-
 func appendNew[T comparable](list []T, items ...T) []T {
 	for _, item := range items {
 		if !slices.Contains(list, item) {
@@ -117,30 +115,21 @@ func (l *line) add(sentence string, facts story) {
 
 type layout struct{ headline, aside line }
 
+// mentions reports whether a fact is in one of the two lines, or among the troubles below them.
 func (l *layout) mentions(f *fact) bool {
-	return slices.Contains(l.headline.facts, f) || slices.Contains(l.aside.facts, f)
+	return f.isLastingHarm() || slices.Contains(l.headline.facts, f) || slices.Contains(l.aside.facts, f)
 }
 
-// layOut distributes the narration's sentences over the headline and the line below it. Every ongoing outage is
-// described with its cause, however long that makes the lines. Any remaining space goes to advice on how to recover,
-// and then to one other piece of news.
+// layOut distributes the narration's sentences over the headline and the line below it. That line has the outages that
+// are too young to be troubles, and then one other piece of news.
 func (w wording) layOut(b *bulletin, headline *fact) *layout {
 	l, first := &layout{}, storyOf(headline, b.facts)
 	l.headline.add(w.sentence(first), first)
-	for _, f := range slices.SortedStableFunc(slices.Values(b.facts), compareHarms) {
-		if !f.isHarm() || l.mentions(f) {
-			continue
+	for _, f := range b.facts {
+		if f.isHarm() && !l.mentions(f) {
+			s := slices.DeleteFunc(storyOf(f, b.facts), (*fact).isLastingHarm)
+			l.aside.add(w.sentence(s), s)
 		}
-		s := storyOf(f, b.facts)
-		text := w.sentence(s)
-		if first.isHarm() && l.headline.fits(text) {
-			l.headline.add(text, s)
-		} else {
-			l.aside.add(text, s)
-		}
-	}
-	if first.isHarm() {
-		w.completeHarms(l)
 	}
 	if s := l.otherStory(b, headline); s != nil {
 		text := w.sentence(s)
@@ -151,32 +140,12 @@ func (w wording) layOut(b *bulletin, headline *fact) *layout {
 	return l
 }
 
-// completeHarms extends a headline that tells of an outage. It also names there the requests that only the second line
-// mentions, because a phone shows little but the headline. Then it adds advice on how to recover, to whichever line has
-// room.
-func (w wording) completeHarms(l *layout) {
-	if others := l.aside.facts.costs(); len(others) > 0 {
-		l.headline.add(w.requests(others)+" "+presentCost(others)+" too.", nil)
-	}
-	for _, text := range w.remedies(slices.Concat(l.headline.facts, l.aside.facts)) {
-		if l.aside.text == "" && l.headline.fits(text) {
-			l.headline.add(text, nil)
-		} else if l.aside.fits(text) {
-			l.aside.add(text, nil)
-		}
-	}
-}
-
 // otherStory returns the most urgent story that neither line mentions yet, or nil.
 func (l *layout) otherStory(b *bulletin, headline *fact) story {
-	if b.displaced != nil && !l.mentions(b.displaced) {
-		return storyOf(b.displaced, b.facts)
-	}
 	for _, f := range b.facts {
 		isPastAnswer := f.kind == request && f.event != f.request && headline.kind != request
 		isPastMove := f.kind.isMove() && f.kind != request
-		distracts := f.kind == degraded && (headline.kind == request || l.aside.text != "")
-		isWorthShowing := !isPastAnswer && !isPastMove && !distracts
+		isWorthShowing := !isPastAnswer && !isPastMove
 		if isWorthShowing && !l.mentions(f) {
 			return storyOf(f, b.facts)
 		}

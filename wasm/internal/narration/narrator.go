@@ -42,9 +42,10 @@ type Narrator struct {
 	annotations int  // how many of the trace's annotations have been read
 	lastChanges int  // how many changes of the last event have been read
 
-	cluster cluster
-	clients clients
-	news    news
+	cluster   cluster
+	clients   clients
+	news      news
+	proposals []*proposal
 
 	bulletins  []bulletin
 	changes    []Change
@@ -130,9 +131,11 @@ func (n *Narrator) readStep() {
 		n.cluster.readEvent(id)
 		n.noteEvent(id)
 		n.followRequests(id)
+		n.followProposals(id)
 		n.lastChanges = 0
 		n.readEffects(id)
 	}
+	n.noteCopyOfCatalog()
 	n.markStep()
 	n.judgeIfDue()
 }
@@ -158,11 +161,8 @@ func (n *Narrator) bulletinAt(here trace.EventID) *bulletin {
 
 // NewsAt returns the narration at an instant, or nil if nothing has happened yet. The alarms are the findings that show
 // a failure.
-func (n *Narrator) NewsAt(here trace.EventID, now trace.Time, alarms []check.Finding) *protocol.News {
+func (n *Narrator) NewsAt(here trace.EventID, alarms []check.Finding) *protocol.News {
 	b := n.bulletinAt(here)
-	if b.later != nil && now >= b.expires {
-		b = b.later
-	}
 	if b.headline == nil {
 		return nil
 	}
@@ -175,6 +175,17 @@ func (n *Narrator) NewsAt(here trace.EventID, now trace.Time, alarms []check.Fin
 		}
 	}
 	return out
+}
+
+// TroublesAt lists what is still wrong after an event, the gravest first.
+func (n *Narrator) TroublesAt(here trace.EventID) []protocol.Trouble {
+	b := n.bulletinAt(here)
+	w := wording{trace: n.trace, namesTables: b.hasManyTables}
+	all := []protocol.Trouble{}
+	for _, t := range b.troubles {
+		all = append(all, w.trouble(t))
+	}
+	return all
 }
 
 // TimerAt returns the next long timer at an instant, or nil if there is none that is worth skipping to.

@@ -2,6 +2,7 @@ package narration
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -65,14 +66,15 @@ func (s sandbox) runTo(at trace.Time) {
 
 func (s sandbox) presentTimer() *protocol.Timer { return s.TimerAt(s.step.last, s.trace.End()) }
 
-// transcript returns what a viewer reads, with the second line indented. It leaves out news that lasts less than a
-// frame.
+// transcript returns what a viewer reads, with the second line indented and a star before each new trouble. It leaves
+// out news that lasts less than a frame.
 func (s sandbox) transcript() string {
 	const frame = 16_000
 	var out strings.Builder
 	var headline, aside string
+	var troubles []string
 	for i, b := range s.bulletins {
-		at, news := s.trace.TimeOf(b.since), s.NewsAt(b.since, s.trace.TimeOf(b.since), nil)
+		at, news := s.trace.TimeOf(b.since), s.NewsAt(b.since, nil)
 		if news == nil || i+1 < len(s.bulletins) && s.trace.TimeOf(s.bulletins[i+1].since)-at < frame {
 			continue
 		}
@@ -83,6 +85,15 @@ func (s sandbox) transcript() string {
 		if news.Aside != nil && news.Aside.Text != aside {
 			aside = news.Aside.Text
 			fmt.Fprintf(&out, "%6.1f     %s\n", float64(at)/1e6, aside)
+		}
+		before := troubles
+		troubles = nil
+		for _, t := range s.TroublesAt(b.since) {
+			line := strings.TrimSuffix(fmt.Sprintf("%s %s [%s]", t.Text, t.Outlook, t.Repair), " []")
+			troubles = append(troubles, line)
+			if !slices.Contains(before, line) {
+				fmt.Fprintf(&out, "%6.1f   * %s\n", float64(at)/1e6, line)
+			}
 		}
 	}
 	return out.String()
@@ -186,7 +197,7 @@ func BenchmarkDraggingBack(b *testing.B) {
 	s := openSandbox(b, "kudu-live")
 	s.play("crash ts-2", "10m")
 	for i := 0; b.Loop(); i++ {
-		s.NewsAt(s.step.last-trace.EventID(i*997%len(s.trace.Events)), 0, nil)
+		s.NewsAt(s.step.last-trace.EventID(i*997%len(s.trace.Events)), nil)
 	}
 }
 

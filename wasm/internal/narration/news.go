@@ -48,15 +48,10 @@ type bulletin struct {
 	since         trace.EventID
 	move          trace.EventID
 	headline      *fact
-	displaced     *fact   // the latest news, if a lasting harm has taken the headline from it
+	troubles      []trouble
 	facts         []*fact // the most urgent first
 	timer         timer
 	hasManyTables bool
-
-	// At the time expires, the bulletin later takes this one's place. It is prepared in advance, because a cluster whose
-	// nodes are all down may have no event for many seconds.
-	expires trace.Time
-	later   *bulletin
 }
 
 func always() bool { return true }
@@ -171,7 +166,7 @@ func (n *Narrator) lasts(it *item) bool {
 	}
 	worth := recentTime
 	// Drop these facts sooner, because they would leave no room in the second line for the cluster's present state.
-	if it.kind == deposed || it.kind == truncated {
+	if it.kind == deposed || it.kind == truncated || it.kind == tookEffect {
 		worth = 2 * readingTime
 	}
 	// A user's action never expires, because a later check may find that the answer to a request was wrong.
@@ -179,14 +174,12 @@ func (n *Narrator) lasts(it *item) bool {
 }
 
 // byUrgency orders the items of the news. Those that wait to become the headline come first. Those that have had their
-// turn as the headline come after all others, except for news of a degraded group, which is last.
+// turn as the headline come after all others.
 func byUrgency(a, b *item) int {
 	rank := func(it *item) int {
 		switch {
 		case it.awaits:
 			return 0
-		case it.kind == degraded:
-			return 3
 		case it.isSpent():
 			return 2
 		}
@@ -259,7 +252,10 @@ func (w *news) turnOf(next *item) trace.Time {
 func (w *news) substitute() *item {
 	i := slices.IndexFunc(w.items, func(it *item) bool { return it.kind.makesHeadline() && !it.kind.isMove() })
 	if i < 0 {
-		i = slices.IndexFunc(w.items, func(it *item) bool { return !it.kind.isMove() })
+		i = slices.IndexFunc(w.items, func(it *item) bool { return !it.kind.isMove() && !it.isHarm() })
+	}
+	if i < 0 {
+		i = slices.IndexFunc(w.items, func(it *item) bool { return it.kind.isMove() })
 	}
 	return w.items[max(0, i)]
 }
@@ -285,31 +281,23 @@ func (n *Narrator) holdHeadline() {
 	}
 }
 
-// compose returns the bulletin of the present news, as it is to be shown at the given time.
-func (n *Narrator) compose(at trace.Time) bulletin {
+// publish keeps the present news as a bulletin, unless it is the same as the last.
+func (n *Narrator) publish() {
 	b := bulletin{since: n.step.first, move: n.news.move, timer: n.nextTimer(), hasManyTables: n.cluster.hasManyTables()}
-	b.headline, b.expires = n.shownHeadline(at)
+	if n.step.at > 0 || n.step.action != nil { // The nodes of a new cluster start one after the other.
+		b.troubles = n.troubles()
+	}
 	for _, it := range n.news.items {
+		if it == n.news.headline {
+			b.headline = it.fact
+		}
 		if !it.isSpent() || n.news.isInHeadline(it) {
 			b.facts = append(b.facts, it.fact)
 		}
-		wasDisplaced := it == n.news.headline && it.fact != b.headline
-		if wasDisplaced && (it.kind == request || !it.kind.isMove()) {
-			b.displaced = it.fact
-		}
-	}
-	return b
-}
-
-func (n *Narrator) publish() {
-	b := n.compose(n.step.at)
-	if b.expires != never {
-		n.judgeAt(b.expires)
-		b.later = new(n.compose(b.expires))
 	}
 	last := n.bulletinAt(b.since)
-	sameFacts := b.headline == last.headline && b.displaced == last.displaced && slices.Equal(b.facts, last.facts)
-	if !sameFacts || b.timer != last.timer || b.expires != last.expires || b.hasManyTables != last.hasManyTables {
+	sameFacts := b.headline == last.headline && slices.Equal(b.facts, last.facts) && reflect.DeepEqual(b.troubles, last.troubles)
+	if !sameFacts || b.timer != last.timer || b.hasManyTables != last.hasManyTables {
 		n.bulletins = append(n.bulletins, b)
 	}
 }
@@ -326,7 +314,7 @@ func shareSentence(a, b *fact) bool {
 		return alike
 	case elected, majorityBack, copying, served:
 		return alike && sameCauses
-	case healthy, degraded:
+	case healthy:
 		return alike && sameCount
 	case copied, outage, countedDown, countedUp:
 		return alike && sameCount && a.peer == b.peer && a.referrer == b.referrer

@@ -32,6 +32,21 @@ func (n *Narrator) noteAction() {
 	}
 }
 
+// noteCopyOfCatalog announces that an operator has filled a master's disk. The command's events alone look like a wipe.
+func (n *Narrator) noteCopyOfCatalog() {
+	if n.step.action == nil {
+		return
+	}
+	command := n.step.action.Command
+	isCopy := command.Verb == "restore" || command.Verb == "copy-catalog"
+	wasRefused := n.step.first == n.step.last && len(n.trace.Changes(n.step.first)) == 0
+	if isCopy && !wasRefused {
+		master := n.trace.Lookup(command.Args[0])
+		n.cluster.nodes[master].emptyDisk = false
+		n.announceMove(fact{topic: topic{kind: catalogCopied, node: master}, peer: n.trace.Lookup(command.Args[1])}, always)
+	}
+}
+
 func (n *Narrator) noteFault(id trace.EventID) {
 	c, e := &n.cluster, &n.trace.Events[id]
 	f := fact{topic: topic{kind: fault, node: e.Node, group: c.group(e.Group).name}, event: id}
@@ -141,6 +156,7 @@ func (n *Narrator) noteElection(g *group, id trace.EventID) {
 	f := fact{topic: topic{kind: elected, group: g.name, node: winner}, event: id, again: winner == before}
 	f.causes = known(n.reasonForElection(g, winner))
 	g.elected, g.term, g.electedAt, g.loss = winner, term, e.At, cause{}
+	g.deposedBy = 0
 	for i := range g.members {
 		g.members[i].answered, g.members[i].givenUp = e.At, false
 	}
@@ -160,9 +176,15 @@ func (n *Narrator) reasonForElection(g *group, winner trace.NodeID) cause {
 	case g.loss.what == restarted || g.loss.what == resumed || g.loss.what == reconnected:
 		return cause{what: regainedMajority}
 	case g.loss.what != noCause:
-		return g.loss
+		loss := n.cluster.byDirection(g, g.loss)
+		if loss.what == deaf && g.members[loss.node].leads() && vocab.TraitsOf(n.trace).Catalog {
+			loss.what = awaitedAnswers
+		}
+		return loss
 	case n.cluster.nodes[g.elected].syncsUntil > n.step.at:
 		return cause{what: waitedForDisk, node: g.elected}
+	case g.deposedBy != 0:
+		return cause{what: raisedTerm, node: g.deposedBy}
 	}
 	return cause{}
 }
@@ -177,6 +199,9 @@ func known(c cause) []cause {
 func (n *Narrator) noteStepDown(g *group, id trace.EventID) {
 	node := n.trace.Events[id].Node
 	f := fact{topic: topic{kind: deposed, group: g.name, node: node}, event: id}
+	if send := query.MessageOf(n.trace, id); send != trace.NoEvent && node == g.leader {
+		g.deposedBy = n.trace.Events[send].Node
+	}
 	follows := func() bool { return !g.members[node].leads() }
 	switch {
 	case n.step.action != nil && node == g.elected:

@@ -85,18 +85,21 @@ func (w wording) groupsThat(groups []groupName, singular, plural string) string 
 // causeWords holds the singular and the plural phrase for each cause. Faults are in the past tense, so that they stay
 // true after a recovery.
 var causeWords = map[causeKind][2]string{
-	crashed:       {"crashed", "crashed"},
-	paused:        {"was paused", "were paused"},
-	wiped:         {"lost its disk", "lost their disks"},
-	cutOff:        {"was cut off", "were cut off"},
-	notStarted:    {"has not started", "have not started"},
-	opening:       {"is still starting", "are still starting"},
-	lacksReplica:  {"has no replica", "have no replica"},
-	waitedForDisk: {"was waiting for its disk"},
-	steppedDown:   {"stepped down"},
-	handedOver:    {"handed over"},
-	restarted:     {"is back"},
-	resumed:       {"is awake again"},
+	crashed:        {"crashed", "crashed"},
+	paused:         {"was paused", "were paused"},
+	wiped:          {"lost its disk", "lost their disks"},
+	cutOff:         {"was cut off", "were cut off"},
+	deaf:           {"could not receive", "could not receive"},
+	awaitedAnswers: {"was waiting for answers instead of sending heartbeats"},
+	raisedTerm:     {"deposed the leader with a higher term"},
+	notStarted:     {"has not started", "have not started"},
+	opening:        {"is still starting", "are still starting"},
+	lacksReplica:   {"has no replica", "have no replica"},
+	waitedForDisk:  {"was waiting for its disk"},
+	steppedDown:    {"stepped down"},
+	handedOver:     {"handed over"},
+	restarted:      {"is back"},
+	resumed:        {"is awake again"},
 }
 
 // because returns a clause such as ", because ts-2 and ts-3 crashed", or nothing if no cause is known.
@@ -217,6 +220,9 @@ func (w wording) timer(t timer) string {
 	case copyTimer:
 		return fmt.Sprintf("%s finishes copying %s", w.name(t.server), w.groups([]groupName{t.tablet}))
 	case presumedDeadTimer:
+		if t.alike > 1 {
+			return fmt.Sprintf("%s presumes %d servers dead", w.name(t.master), t.alike)
+		}
 		return fmt.Sprintf("%s presumes %s dead", w.name(t.master), w.name(t.server))
 	case givingUpTimer:
 		return "Kudu gives up on " + replicas

@@ -90,7 +90,7 @@ func (p playground) improvise(t *testing.T, seed uint64) (sandbox, []string) {
 
 // faultsOf returns the errors in a run's narration. It checks twice a second, whenever the news changes, and whenever
 // an outage begins or ends.
-func faultsOf(s sandbox, tell func(at trace.Time) *protocol.News) (all []string) {
+func faultsOf(s sandbox, tell func(at trace.Time) told) (all []string) {
 	j := newJudge(s)
 	var times []trace.Time
 	for at := s.trace.TimeOf(s.options.First); at < s.trace.End(); at += second / 2 {
@@ -110,7 +110,7 @@ func faultsOf(s sandbox, tell func(at trace.Time) *protocol.News) (all []string)
 	neglectedSince := map[string]trace.Time{}
 	for _, at := range slices.Compact(times) {
 		j.moveTo(at)
-		text := bothLines(tell(at))
+		text := tell(at).text()
 		problems := slices.Concat(j.contradictions(text, claims), j.misreportedOutages(text))
 		neglected := j.neglectedOutages(tell(at))
 		maps.DeleteFunc(neglectedSince, func(problem string, _ trace.Time) bool {
@@ -133,7 +133,9 @@ func (s sandbox) hasMoveAt(at trace.Time) bool {
 	return slices.ContainsFunc(s.run.Journal, func(a scenes.Action) bool { return a.At == at })
 }
 
-func (s sandbox) newsAtTime(at trace.Time) *protocol.News { return s.NewsAt(s.trace.At(at), at, nil) }
+func (s sandbox) newsAtTime(at trace.Time) told {
+	return told{news: s.NewsAt(s.trace.At(at), nil), troubles: s.TroublesAt(s.trace.At(at))}
+}
 
 // Run this test with -v to read the transcripts.
 func TestRandomMovesAreToldTruly(t *testing.T) {
@@ -156,7 +158,7 @@ func TestRandomMovesAreToldTruly(t *testing.T) {
 	}
 }
 
-func TestAnOutageIsInTheHeadlineWithItsCause(t *testing.T) {
+func TestAnOutageIsAGraveTroubleWithItsCause(t *testing.T) {
 	for name, c := range map[string]struct {
 		playground playground
 		seed       uint64
@@ -186,15 +188,11 @@ func (s sandbox) checkTimer() {
 func TestTheJudgeCatchesANarratorThatLagsOrLeavesThingsOut(t *testing.T) {
 	for _, p := range playgrounds[:2] { // Cassandra has no workload.
 		s, _ := p.improvise(t, 1)
-		lagging := faultsOf(s, func(at trace.Time) *protocol.News { return s.newsAtTime(at - 2*second) })
+		lagging := faultsOf(s, func(at trace.Time) told { return s.newsAtTime(at - 2*second) })
 		assert.Contains(t, strings.Join(lagging, "\n"), "false: ", p.scene)
 
-		terse := faultsOf(s, func(at trace.Time) *protocol.News {
-			news := s.newsAtTime(at)
-			if news != nil {
-				news.Aside = nil
-			}
-			return news
+		terse := faultsOf(s, func(at trace.Time) told {
+			return told{news: s.newsAtTime(at).news}
 		})
 		assert.Contains(t, strings.Join(terse, "\n"), "lasts: true", p.scene)
 	}
@@ -204,12 +202,12 @@ func TestTheJudgeCatchesAnOutageInSmallTypeOrWithoutItsCause(t *testing.T) {
 	s := openSandbox(t, "kudu-live")
 	s.play("crash ts-1", "crash ts-2", "15s")
 	assert.Empty(t, faultsOf(s, s.newsAtTime))
-	problems := strings.Join(faultsOf(s, func(trace.Time) *protocol.News {
-		return &protocol.News{
+	problems := strings.Join(faultsOf(s, func(trace.Time) told {
+		return told{news: &protocol.News{
 			Main:  protocol.Sentence{Text: "ts-4 now leads tablet 2."},
 			Aside: &protocol.Sentence{Text: "Writes to tablet 1 are failing."},
-		}
+		}}
 	}), "\n")
-	assert.Contains(t, problems, "outage of 1 is not in the headline")
+	assert.Contains(t, problems, "outage of 1 is not a grave trouble")
 	assert.Contains(t, problems, "outage of 1 has no cause")
 }

@@ -19,16 +19,22 @@ func (w wording) sentence(s story) string {
 	case request:
 		text, _ := inspect.RequestSentence(w.trace, f.event, w.alarms)
 		return text
-	case noMajority, majorityBack, leaderless, elected:
+	case tookEffect:
+		return w.lateEffect(f)
+	case noMajority:
+		return w.leadership(s)
+	case majorityBack, leaderless, elected:
 		return strings.TrimSpace(w.leadership(s) + " " + w.cost(s.costs()))
 	case staleLeader, deposed, cannotWin, voteRefused:
 		return w.loser(s)
-	case degraded, givenUp, copying, copyFailed, copied, healthy:
+	case givenUp, copying, copyFailed, copied, healthy:
 		return w.repair(s)
 	case outage:
 		return w.outage(s)
 	case served:
 		return w.endOfOutage(s)
+	case catalogCopied:
+		return fmt.Sprintf("%s gets a copy of the catalog from %s.", node, w.name(f.peer))
 	case workloadBack:
 		return capitalized(node) + " starts its workload again."
 	case maintenanceBegins:
@@ -41,6 +47,9 @@ func (w wording) sentence(s story) string {
 	case rebuilding:
 		return fmt.Sprintf("%s knows a tablet server only once that has registered again: %d of %d so far.", node, f.count, f.of)
 	case rebuilt:
+		if f.emptyDisk {
+			return node + " knows the tablet servers again, but it has no vote among the masters."
+		}
 		return fmt.Sprintf("%s has rebuilt its memory: %s registered with it again.", node,
 			trace.Counted(f.count, "tablet server"))
 	case reported:
@@ -75,6 +84,8 @@ func (w wording) fault(f *fact) string {
 		return capitalized(node) + " restarts, and is idle until you start its workload again."
 	case startsAgain && f.emptyDisk && w.trace.Node(f.node).Kind == trace.TabletServer:
 		return node + " restarts with an empty disk, so it counts as a new server."
+	case startsAgain && f.emptyDisk:
+		return node + " restarts with an empty disk and a new uuid, which the other masters do not know."
 	case startsAgain && w.trace.Node(f.node).Kind != trace.Client:
 		return node + " restarts. Only what was on its disk has survived."
 	case e.Kind == trace.Start && w.trace.Node(f.node).Kind == trace.TabletServer:
@@ -108,15 +119,7 @@ func (w wording) leadership(s story) string {
 	have := w.groupsThat(groups, "has", "have")
 	switch s[0].kind {
 	case noMajority:
-		text := have + " no majority" + because + "."
-		if len(s.costs()) == 0 && groups[0].isTablet() {
-			text += " No write to " + w.groups(groups) + " can succeed."
-		} else if len(s.costs()) == 0 && vocab.TraitsOf(w.trace).Catalog {
-			text += " The catalog cannot change."
-		} else if len(s.costs()) == 0 {
-			text += " No write can succeed."
-		}
-		return text
+		return have + " no majority" + because + "."
 	case majorityBack:
 		return have + " a majority again" + because + "."
 	case leaderless:
@@ -172,7 +175,7 @@ func (w wording) loser(s story) string {
 	}
 	state := "has not heard of the election"
 	if len(f.causes) > 0 {
-		state = map[causeKind]string{paused: "is paused", cutOff: "is cut off"}[f.causes[0].what]
+		state = map[causeKind]string{paused: "is paused", cutOff: "is cut off", deaf: "cannot receive"}[f.causes[0].what]
 	}
 	return fmt.Sprintf("%s %s, and still believes that it leads %s.", node, state, groups)
 }
@@ -189,15 +192,6 @@ func (w wording) repair(s story) string {
 	f, groups, nodes := s[0], s.groups(), s.nodes()
 	have := w.groupsThat(groups, "has", "have")
 	switch f.kind {
-	case degraded:
-		if !f.group.isTablet() {
-			voters := "members"
-			if vocab.TraitsOf(w.trace).Catalog {
-				voters = "masters"
-			}
-			return fmt.Sprintf("%d of the %d %s are still a majority, led by %s.", f.count, f.of, voters, w.name(f.peer))
-		}
-		return fmt.Sprintf("%s on with %d of %d replicas.", w.groupsThat(groups, "carries", "carry"), f.count, f.of)
 	case givenUp:
 		text := "Kudu gives up on " + w.replicasOf(f.node, groups)
 		if f.silence != 0 {

@@ -26,6 +26,7 @@ type timer struct {
 	at     trace.Time
 	server trace.NodeID
 	master trace.NodeID
+	alike  int       // how many servers are presumed dead at about that time
 	tablet groupName // zero if the timer concerns all of the server's replicas
 }
 
@@ -54,6 +55,11 @@ func (n *Narrator) nextTimer() timer {
 	for _, t := range all {
 		if next.kind == noTimer || t.outranks(next) {
 			next = t
+		}
+	}
+	for _, t := range all {
+		if t.kind == presumedDeadTimer && t.at < next.at+second {
+			next.alike++
 		}
 	}
 	n.judgeAt(next.at)

@@ -67,7 +67,7 @@ func TestATimerSaysWhatThenHappens(t *testing.T) {
 			happened := s.firstEvent(asked, vocab.FetchLabel)
 			switch {
 			case strings.Contains(c.want, "replaces"):
-				assert.Contains(t, s.NewsAt(s.step.last, s.step.at, nil).Main.Text, "healthy again")
+				assert.Contains(t, s.NewsAt(s.step.last, nil).Main.Text, "healthy again")
 			case strings.Contains(c.want, "finishes"):
 				happened = s.firstEvent(asked, "is copied")
 			case strings.Contains(c.want, "gives up"):

@@ -15,9 +15,6 @@ import (
 // text and the faults that the headline names. It also points out each cause that was a command of the user's.
 func (n *Narrator) Explain(here trace.EventID, out *protocol.Inspection) {
 	b := n.bulletinAt(here)
-	if b.later != nil && protocol.EventNumber(b.headline.event) != out.Event.Event {
-		b = b.later
-	}
 	isHeadline := b.headline != nil && protocol.EventNumber(b.headline.event) == out.Event.Event
 	if isHeadline && !b.headline.kind.isMove() && out.Message == nil {
 		n.explainHeadline(b, here, out)
@@ -61,7 +58,7 @@ var causeEvents = map[causeKind]trace.Kind{
 
 // eventsOf returns the events, up to the event here, that brought a cause about.
 func (n *Narrator) eventsOf(c cause, here trace.EventID) []trace.EventID {
-	if c.what == cutOff || c.what == severed {
+	if slices.Contains([]causeKind{cutOff, deaf, awaitedAnswers, severed}, c.what) {
 		return n.cutsAt(c.node, here)
 	}
 	kind, hasEvent := causeEvents[c.what]

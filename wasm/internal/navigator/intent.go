@@ -47,6 +47,8 @@ var decoders = map[string]decoder{
 	"keep-logs":    decodeKeepLogs,
 	"course":       func(n *Navigator, x protocol.Intent) error { return n.chooseCourse(x.List, x.Text) },
 	"list-changes": decodeListChanges,
+
+	"resume-sandbox": func(n *Navigator, _ protocol.Intent) error { return n.resumeSandbox() },
 }
 
 // withoutRun lists the intents that are decoded even while no scene is open.
@@ -106,6 +108,9 @@ func (n *Navigator) dispatch(x protocol.Intent) error {
 // forward hands an intent to the session, and shows the screen that follows from it.
 func (n *Navigator) forward(x protocol.Intent) error {
 	before := n.identity()
+	if x.Type == "open" {
+		n.keepSandbox()
+	}
 	if err := n.session.Do(x); err != nil {
 		return err
 	}

@@ -32,6 +32,7 @@ type Navigator struct {
 	// takenWays has the variant that was chosen at a lesson's decision, by the number of the lesson's part in the
 	// course.
 	takenWays map[int]string
+	sandboxes map[sandboxKey]*session.KeptSandbox
 	packed    scenes.PackedCourse // a trainer's course; zero if there is none
 
 	course  syllabus.Course
@@ -64,6 +65,7 @@ func New(s *session.Session) *Navigator {
 		drillTrials: map[drill.Answer]*scenes.Scene{},
 		counter:     seedcache.Counter{},
 		takenWays:   map[int]string{},
+		sandboxes:   map[sandboxKey]*session.KeptSandbox{},
 	}
 }
 

@@ -118,6 +118,7 @@ func (n *Navigator) enter(number int, atEnd bool) error {
 	if number < 1 || number > len(n.packed.Parts) {
 		return fmt.Errorf("there is no part %d: the course has %d", number, len(n.packed.Parts))
 	}
+	n.keepSandbox()
 	p := n.packed.Parts[number-1]
 	open := intent.Opening{Scene: p.Lesson}
 	// Entering a part at its start asks the lesson's decision again. Stepping back into it keeps the earlier choice.
@@ -143,6 +144,8 @@ func (n *Navigator) enter(number int, atEnd bool) error {
 	n.choice.Part = number
 	n.takeCounts()
 	switch stops := n.chosenStops(); {
+	case n.shown.Kind == screen.Live:
+		return n.resumeSandbox()
 	case n.shown.Kind != screen.Stop:
 	case atEnd:
 		return n.showLastScreen()

@@ -82,7 +82,7 @@ func TestAWhatIfTellsOfAMajorityThatCannotMeet(t *testing.T) {
 	for node, isLost := range map[string]bool{"A": true, "C": false} { // C is already cut off.
 		n := learning(t, "etcd-rejoin&at=4")
 		do(t, n, protocol.Intent{Type: "act", Text: "crash " + node})
-		news, err := json.Marshal(n.Place().News)
+		news, err := json.Marshal(n.Place().Live.Troubles)
 		require.NoError(t, err)
 		assert.Equal(t, isLost, strings.Contains(string(news), "no majority"), "%s", news)
 	}
@@ -162,4 +162,16 @@ func TestAnEmbedKeepsToItsPartOfATalk(t *testing.T) {
 		}
 		assert.Equal(t, protocol.NextSlide, n.Do(protocol.Intent{Type: "next"}).Exit, address)
 	}
+}
+
+func TestASandboxOfATalkOpensPlayingAndKeepsItsRun(t *testing.T) {
+	n := withCourse(t, "version 2\nlesson kudu-live\ncard Between\nlesson kudu-live\n", "present", "#part=1")
+	assert.True(t, n.Place().Playing)
+	do(t, n, protocol.Intent{Type: "act", Text: "crash ts-1"})
+	left := n.Place().TraceHash
+	do(t, n, next, next)
+	assert.Empty(t, n.Place().Live.Troubles, "another slide has a cluster of its own")
+	do(t, n, protocol.Intent{Type: "previous"}, protocol.Intent{Type: "previous"})
+	assert.Equal(t, left, n.Place().TraceHash)
+	assert.True(t, n.Place().Playing)
 }

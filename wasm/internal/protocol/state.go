@@ -240,6 +240,10 @@ type Live struct {
 	Stopped   string     `json:"stopped"` // why the run cannot continue; empty if it can
 	Limit     string     `json:"limit"`
 	Timer     *Timer     `json:"timer"` // nil unless a long timer is running at the instant shown
+	// Troubles lists what is still wrong at the instant shown, the gravest first. A challenge has none.
+	Troubles []Trouble `json:"troubles"`
+	Changed  []string  `json:"changed"` // the settings that differ from the scene's, such as "prevote false"
+	WhatIf   *WhatIf   `json:"what_if"` // nil unless the run is compared with a change
 }
 
 // Timer predicts what the cluster will do by itself after a long wait, unless the user acts first.

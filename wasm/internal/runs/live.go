@@ -139,6 +139,7 @@ func (r *Live) Snapshot() {
 	b := r.Branch
 	b.journal, b.present = slices.Clip(r.Engine.Journal), r.Engine.Present()
 	r.Trace, r.Hash, r.Journal, r.End = r.Engine.Trace(), r.Engine.Hash(), b.journal, b.present
+	r.WhatIf = nil // The other run has not grown.
 	r.narrate()
 	if solved := r.Engine.Solved; solved != nil && solved.Event >= 0 {
 		r.Solved, r.Solver = solved.Event, r.Trace.Events[solved.Event].Node
@@ -232,8 +233,20 @@ func (r *Live) DescribePlace(out *protocol.State, p *player.Player) {
 		out.Caption = strings.ToUpper(out.Live.Stopped[:1]) + out.Live.Stopped[1:] + "."
 	}
 	here, now := p.Position()
-	out.News = r.Narrator.NewsAt(here, now, r.alarms())
+	out.News = r.Narrator.NewsAt(here, r.alarms())
 	out.Live.Timer = r.Narrator.TimerAt(here, now)
+	out.Live.Troubles, out.Live.Changed = []protocol.Trouble{}, []string{}
+	if r.Scene.Challenge == nil {
+		out.Live.Troubles = r.Narrator.TroublesAt(here)
+	}
+	if r.WhatIf != nil {
+		out.Live.WhatIf = r.WhatIf.Describe()
+	}
+	for _, set := range r.Changed() {
+		if !strings.HasPrefix(set.Key, "spare-") { // Adding a node changes these.
+			out.Live.Changed = append(out.Live.Changed, set.Key+" "+set.Value)
+		}
+	}
 	if c := r.Scene.Challenge; c != nil {
 		out.Challenge = &protocol.Challenge{
 			Goal: c.Goal, Allowed: c.Verbs, Labels: c.Labels(), Hints: append([]string{}, c.Hints...),

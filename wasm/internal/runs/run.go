@@ -16,6 +16,7 @@ import (
 	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/narration"
 	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/whatif"
 )
 
 // Run is the current branch, ready to be played: a *Scripted, *Live, *Imported, *Recorded or *Drill.
@@ -48,6 +49,8 @@ type Simulation interface {
 // override them.
 type Content struct {
 	*scenes.Run
+	WhatIf *whatif.Trial // the run with a changed setting that the timeline compares; nil for none
+
 	Opening string // the caption before the first stop
 	File    string // the name of an imported run
 	// ViewName is a heading for a picture that hides some of what happened, such as the drill's "Operator's view".

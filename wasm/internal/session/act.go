@@ -112,8 +112,12 @@ func (s *Session) BackToLesson() error {
 func (s *Session) undo() error {
 	b := s.tree.Branch()
 	if last := len(s.earlier) - 1; last >= 0 && (b.Parent < 0 || s.tree.Current == s.earlier[last].became) {
-		stop := s.player.StopNumber()
+		stop, left := s.player.StopNumber(), s.earlier[last].left
 		s.tree, s.earlier = s.earlier[last].tree, s.earlier[:last]
+		if left != nil {
+			s.reenter(*left)
+			return nil
+		}
 		s.player.Stop()
 		s.enter(s.tree.Current)
 		s.resume(s.player, stop)

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"tabletop/engine/sim"
+	"tabletop/engine/trace"
 	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 )
@@ -57,6 +58,12 @@ var decoders = map[string]decoder{
 	"undo":       func(s *Session, _ protocol.Intent) error { return s.undo() },
 	"add-node":   func(s *Session, _ protocol.Intent) error { return s.addNode(sim.AddNode) },
 	"add-server": func(s *Session, _ protocol.Intent) error { return s.addNode(sim.AddServer) },
+
+	"repair":      func(s *Session, x protocol.Intent) error { return s.repair(x.List) },
+	"new-cluster": func(s *Session, _ protocol.Intent) error { return s.newCluster() },
+	"what-if": func(s *Session, x protocol.Intent) error {
+		return s.tryChange(trace.Setting{Key: x.Key, Value: intent.Text(x.Value)})
+	},
 
 	"set":     func(s *Session, x protocol.Intent) error { return s.set(x.Key, intent.Text(x.Value)) },
 	"seed":    decodeSeed,

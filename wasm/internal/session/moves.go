@@ -1,6 +1,7 @@
 package session
 
 import (
+	"errors"
 	"fmt"
 
 	"tabletop/engine/trace"
@@ -23,6 +24,30 @@ func (s *Session) healPartition(a, b string, animate bool) error {
 		if i > 0 {
 			s.tree.JoinWithParent()
 		}
+	}
+	return nil
+}
+
+// repair carries out the commands that end a trouble, as one action for Undo. It waits for the answer to each request.
+func (s *Session) repair(commands []string) error {
+	if len(commands) == 0 {
+		return errors.New("repair: list is missing: the commands of a trouble are expected")
+	}
+	wasPlaying := s.player.Playing() || s.pacing.wasPlaying
+	for i, text := range commands {
+		if err := s.act(text, false); err != nil {
+			return err
+		}
+		if i > 0 {
+			s.tree.JoinWithParent()
+		}
+		journal := s.run.Data().Journal
+		if done := journal[len(journal)-1]; done.After > done.Before && s.Trace().Events[done.Before].Kind == trace.Invoke {
+			s.awaitAnswer(trace.EventID(done.Before))
+		}
+	}
+	if wasPlaying {
+		s.player.Play()
 	}
 	return nil
 }

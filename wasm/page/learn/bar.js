@@ -5,6 +5,7 @@ import { setText } from "../lib/dom.js";
 import { variantName } from "../lib/format.js";
 import { chooseDetails, learning, renderLearn, wantsLearn } from "../lib/learning.js";
 import { currentLayout } from "../lib/look.js";
+import { inSandbox } from "../live/whatif.js";
 import { exampleNamed } from "../open/examples.js";
 import { Reader } from "./reader.js";
 
@@ -67,7 +68,8 @@ export class LearnBar {
     const press = (name, id, key) => ({ name, key, on: true, run: () => element(id).click() });
     const isAtStopOfLesson = state.screen === "stop" && !state.attempt && !this.simulator.lesson.trace;
     return [
-      { name: "Start again", key: "Home", on: true, run: () => this.act({ type: "reset" }) },
+      ...(inSandbox(state) ? [press("New cluster", "new-cluster", "F"), press("Try a change", "try-change")]
+        : [{ name: "Start again", key: "Home", on: true, run: () => this.act({ type: "reset" }) }]),
       ...(isAtStopOfLesson ? [{ name: "Read as one page", on: true, run: () => this.reader.showLesson() }] : []),
       { name: "Glossary", on: true, run: () => this.reader.showGlossary() },
       ...(this.simulator.lesson.editing

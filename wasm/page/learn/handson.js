@@ -155,11 +155,13 @@ export class HandsOn {
   }
 
   /**
-   * Opens another sandbox and starts its workload, so that the first fault has a visible cost.
+   * Opens another sandbox where it was left. A new run gets a workload, so that the first fault has a visible cost.
    * @param {string} id
    */
   async switchTo(id) {
     await this.openScene(id);
+    this.act({ type: "resume-sandbox" });
+    if (this.simulator.query("place").undoable) return;
     const start = this.simulator.query("requests", "", "")?.find((request) => request.verb === "workload");
     if (start) this.actions.command(start.command);
   }

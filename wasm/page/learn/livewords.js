@@ -39,6 +39,7 @@ export function liveWords(state, lesson, hints) {
     const [takeaway, ...note] = [lesson.remember.join(" "), challenge.solution].filter(Boolean);
     return { caption: `✓ Solved. ${takeaway ?? ""}`, note, tone: "good" };
   }
+  if (state.live?.what_if) return { caption: state.live.what_if.sentence, note: [state.live.what_if.note] };
   const more = [marked(news?.aside), step ? `Last step: ${step.text}` : ""].filter(Boolean);
   if (challenge) {
     const stopped = state.playing || state.moving || state.at_end ? "" : "The run is stopped: press ▶ or Step.";
@@ -52,6 +53,7 @@ export function liveWords(state, lesson, hints) {
     : "You have left the lesson, and this run is your own. Click a node to act on it.";
   // The help is shown when the note has nothing else to say. In a sandbox with tablet servers the note comes and goes
   // often, so there the help is left out once there is news, or it would flicker.
-  const needsHelp = !more.length && !(main && state.live?.sandbox && lesson.adds_servers);
+  const hasMore = more.length || state.live?.troubles.length;
+  const needsHelp = !hasMore && !(main && state.live?.sandbox && lesson.adds_servers);
   return { caption, note: [...more, (untouched && lesson.story) || (needsHelp ? help : "")] };
 }

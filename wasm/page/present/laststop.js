@@ -2,6 +2,7 @@
 
 import { writeAddress } from "../lib/address.js";
 import { stopNumber } from "../lib/stops.js";
+import { inSandbox } from "../live/whatif.js";
 import { showsRun } from "../screens/table.js";
 
 /** @import { Tabs } from "../details/tabs.js" */
@@ -12,7 +13,7 @@ import { showsRun } from "../screens/table.js";
 /** The intents with which a speaker leaves the lesson's stops. */
 const improvising = [
   "seek", "play", "act", "command", "variant", "beside", "seed", "set", "branch", "undo", "next-send", "try",
-  "add-node", "add-server", "knob", "drag", "cure",
+  "add-node", "add-server", "knob", "drag", "cure", "repair",
 ];
 
 export class LastStop {
@@ -65,9 +66,16 @@ export class LastStop {
     this.place = { hash, step: stopNumber(lesson, state.step), title: lesson.title };
   }
 
+  // A sandbox that is a slide of a talk has no stop to return to, so it gets a new cluster instead.
+  renewsCluster() {
+    const isOwnSlide = !this.place || !!this.simulator.query("view").talk?.part;
+    return isOwnSlide && inSandbox(this.simulator.query("place"));
+  }
+
   // Returns to the last stop. The improvised run stays in the browser's history.
   async goBack() {
     const { place } = this;
+    if (this.renewsCluster()) return void this.act({ type: "new-cluster" });
     if (!place) return this.toast.say("No lesson has been open yet.", undefined);
     if (location.hash !== place.hash) writeAddress(place.hash, true);
     await this.followLink();

@@ -183,7 +183,7 @@ export class Presenter {
     if (!this.isOpen) return;
     const screenNotes = notesOf({ ...this.services(), state, lesson, view });
     const caption = state.live ? liveWords(state, lesson, 0).caption : (!state.event && lesson.question) || state.caption;
-    const aside = state.news?.aside?.text ?? "";
+    const aside = [state.news?.aside, ...state.live?.troubles ?? []].map((line) => line?.text ?? "").join(" ").trim();
     const shown = JSON.stringify([state.version, state.step, state.moving, caption, aside, screenNotes, view.coming,
       view.talk, view.prompt]);
     if (shown === this.shown) return;
@@ -243,6 +243,7 @@ export class Presenter {
 
   improvising() {
     const { place } = this.lastStop;
+    if (this.lastStop.renewsCluster()) return [el("small", {}, "Improvising"), el("h2", {}, "Backspace starts a new cluster.")];
     return [el("small", {}, "Improvising"),
       place && el("h2", {}, `Page Up or Backspace returns to stop ${place.step} of “${place.title}”.`)];
   }

@@ -21,7 +21,8 @@
  *   census: Census | null, nextJob: Job | null, isTurn: boolean, isAttempt: boolean,
  *   handout: string, guideWorks: boolean, common: Shortcut[],
  *   requests: Shortcut[] | null, previewPlace: State, view: View, results: CourseResults, link: Link,
- *   address: string, sharedAddress: string, stopAddress: string, timelineTime: number, timelineText: string[]}} Answers
+ *   address: string, sharedAddress: string, stopAddress: string, timelineTime: number, timelineText: string[],
+ *   changes: import("../protocol.js").SettingChange[], countChange: boolean}} Answers
  */
 
 export class Simulator {

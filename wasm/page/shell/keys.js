@@ -96,6 +96,7 @@ function table(needs, help, blank) {
     [["P"], "pause or resume the selected node", () => fault({ simulator, toast, actions }, ["pause", "resume"]), "run"],
     [["X"], "crash or restart the selected node", () => fault({ simulator, toast, actions }, ["crash", "restart"]), "run"],
     [["N"], "skip ahead to the next long timer", skip, "run"],
+    [["F"], "new cluster, in a sandbox", send({ type: "new-cluster" }), "run"],
     [["M"], "menu of all actions", () => actions.open({}), "run"],
     [["C"], "command line", () => actions.commandLine(), "run"],
     [["W"], "why did this happen?", () => inspect(), "simulation"],

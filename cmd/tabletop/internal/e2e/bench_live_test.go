@@ -56,6 +56,18 @@ func BenchmarkLiveCluster(b *testing.B) {
 	}
 }
 
+// BenchmarkWhatIf measures how long "Try a change" takes to show both timelines of a two-minute run. The target is 1 s.
+func BenchmarkWhatIf(b *testing.B) {
+	browser := context.WithValue(startBrowser(b), newcomer{}, true)
+	for b.Loop() {
+		p := openTab(b, browser, sharedServer(b), "#scene=kudu-live&do=30s crash ts-1&do=60s pause M1&until=120s", 1280, 720)
+		p.ready()
+		var took float64
+		p.run(chromedp.Evaluate(fmt.Sprintf(untilPainted, `{type: "what-if", key: "prevote", value: "false"}`), &took, awaited))
+		b.ReportMetric(took, "both-timelines:ms")
+	}
+}
+
 // untilPainted measures the milliseconds from an intent to the end of the next paint. That excludes building the full
 // state, which tabletop.do returns to a script but a click never needs.
 const untilPainted = `(async () => {

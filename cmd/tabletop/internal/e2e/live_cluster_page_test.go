@@ -155,3 +155,29 @@ func TestEtcdsSandboxWritesUntilItsClientCrashes(t *testing.T) {
 	p.sees("#hands", "Keep writing")
 	p.quiet()
 }
+
+func TestASpeakerTakesTheFollowUpQuestions(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=kudu-live&do=10s crash ts-1&do=12s crash M2&do=12s wipe M2&until=20s", 1280, 720)
+	p.sees("#troubles", "M2 has lost its disk and its vote")
+	p.press("#try-change")
+	p.press(`#menu [data-key="with heartbeats every 2 s"]`)
+	p.sees("#timeline-text", "with heartbeats every 2 s")
+	p.sees("#note", "of 5 other seeds")
+	p.shot("what if")
+	p.accessible()
+
+	const troubles = `document.querySelectorAll("#troubles li").length`
+	p.press(`[data-key="Replace M2"]`)
+	p.until(troubles + ` === 1`)
+	p.run(chromedp.KeyEvent("f"))
+	p.until(troubles + ` === 0 && tabletop.state().playing`)
+	p.press("#live-undo")
+	p.sees("#troubles", "ts-1 is down")
+
+	p.press(`.switch [data-key="etcd"]`)
+	p.until(troubles + ` === 0`)
+	p.press(`.switch [data-key="Kudu"]`)
+	p.sees("#troubles", "ts-1 is down")
+	p.quiet()
+}

@@ -30,7 +30,7 @@ func TestEachExampleOpensInOneClickAndPlaysWithItsLines(t *testing.T) {
 		p.sees("#incident .taught", "Lesson: ")
 		p.press(`[data-key="Watch it"]`)
 		p.seesStop(1)
-		for range p.state().Steps - 1 {
+		for p.state().Step < p.state().Steps {
 			require.Empty(t, p.do(`{type: "next"}`))
 			p.holds(`tabletop.state().lines.length === document.querySelectorAll("#lines code").length && ` +
 				`tabletop.state().lines.length > 0`)

@@ -51,6 +51,9 @@ func (t *Timeline) frameIn(area draw.Rect) *frame {
 	if f.size.X <= paint.PhoneWidth {
 		names, margin, f.textSize = 88, 16, paint.SizeSmall
 	}
+	if t.compares() && f.size.X > paint.PhoneWidth {
+		names = max(names, paint.Measure(f.text(draw.Text), t.rows[1].name)+2*paint.Edge+16)
+	}
 	f.plot = draw.Box(names, actionsHeight, f.size.X-names-margin, f.size.Y-actionsHeight-clockHeight-2)
 	spare := f.plot.Dy() - (mostPitch*float32(len(t.rows)) + 2*mostPitch)
 	// Remove the spare height, so that the action labels above the rows and the clock below stay close to them.
@@ -140,6 +143,10 @@ func (f *frame) drawActions() {
 		for labelled > 0 && x-f.x(f.run.Actions[labelled-1].At) < paint.Measure(style, label())/2 {
 			labelled--
 		}
+		// A label that covers only a part of a series of crashes would leave no room to name the others.
+		for labelled > 0 && labelled < i && f.areOneSeries(f.run.Actions[labelled-1], f.run.Actions[labelled]) {
+			labelled--
+		}
 		words := label()
 		width := paint.Measure(style, words) + 1
 		right := min(max(x+width/2, width+paint.Edge+1), freeUntil)
@@ -150,6 +157,11 @@ func (f *frame) drawActions() {
 		f.pen.List.Polyline(line, top, draw.Point{X: min(x, right-gap/2), Y: labelHeight + 1})
 		freeUntil = right - width - gap
 	}
+}
+
+func (f *frame) areOneSeries(earlier, later Action) bool {
+	const mostApart = 60
+	return earlier.continuesWith(later) && f.x(later.At)-f.x(earlier.At) < mostApart
 }
 
 func (f *frame) clockBox() draw.Rect {

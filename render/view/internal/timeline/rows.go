@@ -26,6 +26,9 @@ type placedRow struct {
 func (f *frame) arrangeRows() (placed []placedRow) {
 	rows := f.rowsThatFit()
 	pitch := min(mostPitch, f.plot.Dy()/float32(max(1, len(rows))))
+	if f.compares() {
+		pitch = f.plot.Dy() / 3
+	}
 	f.textSize = max(12, min(f.textSize, pitch-2))
 	top := paint.Centre(f.plot).Y - pitch*float32(len(rows))/2
 	for i, r := range rows {
@@ -45,6 +48,9 @@ func (f *frame) drawRows(rows []placedRow) {
 		f.drawName(r.row, r.band)
 		f.drawSuccesses(r.row, r.band)
 		f.drawTroubles(r.row, r.band)
+	}
+	if f.compares() {
+		f.pen.Write(draw.Box(2*paint.Edge, f.plot.Min.Y-6, f.size.X/2, 18), paint.Small(draw.Muted), f.title)
 	}
 	if hidden := len(f.rows) - len(rows); hidden > 0 {
 		box := draw.Box(paint.Edge, f.plot.Max.Y, f.plot.Min.X-paint.Edge, clockHeight)
@@ -75,7 +81,12 @@ func (f *frame) drawName(r row, band draw.Rect) {
 		right = square.Min.X - 5
 	}
 	style := draw.TextStyle{Font: draw.SansMedium, Size: f.textSize, Align: draw.Right, Color: draw.Solid(draw.Muted)}
-	f.pen.List.Text(draw.Point{X: right, Y: paint.Baseline(band.Min.Y, band.Dy(), style.Size)}, f.nameOf(r), style)
+	name := f.nameOf(r)
+	if f.compares() {
+		style.Font, style.Color = draw.SansSemi, draw.Solid(draw.Text)
+		name = paint.Fit(style, right, name, "changed")
+	}
+	f.pen.List.Text(draw.Point{X: right, Y: paint.Baseline(band.Min.Y, band.Dy(), style.Size)}, name, style)
 }
 
 // drawSuccesses draws a tick for each request that succeeded without delay. Ticks that touch become one bar. Requests

@@ -22,7 +22,8 @@ type Timeline struct {
 	faults   processFaults
 	inLesson bool // The timeline is part of a lesson, so its clock cannot be dragged.
 
-	fillsStage bool // The timeline replaces the cluster's picture.
+	fillsStage bool   // The timeline replaces the cluster's picture.
+	title      string // what the rows show, if they are of two runs
 }
 
 // Run is what a timeline shows.
@@ -45,6 +46,7 @@ type Action struct {
 // row is one row of the timeline, and holds all the requests of one kind.
 type row struct {
 	service.Kind
+	name     string // set only where two runs are compared
 	requests []service.Request
 	troubles []service.Outage  // a workload's outages, or each of the user's requests that waited or failed
 	wrong    []service.Request // the requests that got a wrong answer
@@ -52,7 +54,7 @@ type row struct {
 
 // Show loads a run. If the run continues the one shown before, only its new events are read.
 func (t *Timeline) Show(run Run) {
-	t.run = run
+	t.run, t.title = run, ""
 	t.log.Read(run.Trace)
 	t.present = service.Instant{Event: trace.EventID(len(run.Trace.Events) - 1), At: run.Trace.End()}
 	t.rows = t.rows[:0]

@@ -24,6 +24,8 @@ func (t *Timeline) nameOf(r row) string {
 	isOtherClients := func(other row) bool { return other.Verb == r.Verb && other.Client != r.Client }
 	isOtherTables := func(other row) bool { return other.Tablet != 0 && other.Table != r.Table }
 	switch {
+	case r.name != "":
+		return r.name
 	case r.Tablet != 0 && slices.ContainsFunc(t.rows, isOtherTables):
 		return paint.Clip(r.Table, longestName)
 	case r.Tablet != 0:
@@ -64,6 +66,7 @@ func (a Action) words() string {
 func wordsOfActions(actions []Action) []string {
 	const mostLetters, mostNamed = 26, 3
 	counted := trace.Counted(len(actions), "action")
+	actions = joinedByVerb(actions)
 	if len(actions) > mostNamed {
 		return []string{counted}
 	}
@@ -72,6 +75,24 @@ func wordsOfActions(actions []Action) []string {
 		named = append(named, paint.Clip(action.words(), mostLetters))
 	}
 	return []string{strings.Join(named, ", "), counted}
+}
+
+// joinedByVerb makes one action of several that do the same to different nodes, as in "crash M1 M2 M3".
+func joinedByVerb(actions []Action) (joined []Action) {
+	for _, action := range actions {
+		last := len(joined) - 1
+		if last >= 0 && joined[last].continuesWith(action) {
+			joined[last].Args = slices.Concat(joined[last].Args, action.Args)
+		} else {
+			joined = append(joined, action)
+		}
+	}
+	return joined
+}
+
+func (a Action) continuesWith(next Action) bool {
+	verb := fault.Named(a.Verb)
+	return a.Verb == next.Verb && verb != nil && verb.Args.MoreNodes
 }
 
 // troubleWords returns the wordings for the bar of an outage, the longest first.

@@ -1,0 +1,140 @@
+package narration
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/sweeptest"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
+	"tabletop/engine/trace/service"
+	"tabletop/wasm/internal/protocol"
+)
+
+// These tests hold what the troubles say against what the engine does next.
+
+// copied returns a run that has the same past, and a future of its own.
+func (p playground) copied(s sandbox) sandbox {
+	twin := openSandbox(s.t, p.scene, p.settings...)
+	for _, action := range s.run.Journal[len(twin.run.Journal):] {
+		twin.run.Redo(action)
+	}
+	twin.runTo(s.trace.End())
+	return twin
+}
+
+// comesTrue runs on until a condition holds, but at most for the time that a few replacements of a replica take.
+func (s sandbox) comesTrue(holds func() bool) bool {
+	for end := s.trace.End() + 240*second; !holds() && s.trace.End() < end; {
+		s.play("500ms")
+	}
+	return holds()
+}
+
+// hasSucceededSince reads the clients' own record, so that it does not depend on the narrator's model.
+func (s sandbox) hasSucceededSince(at trace.Time, kind service.Kind) bool {
+	succeeded := func(r service.Request) bool { return r.Return >= at && r.OutcomeAt(s.now()) != service.Failed }
+	return slices.ContainsFunc(s.clients.log.Series, func(series *service.Series) bool {
+		return series.Kind == kind && slices.ContainsFunc(series.Requests, succeeded)
+	})
+}
+
+// isOverSoon reports whether the cost or the risk of a trouble ends without a further command.
+func (s sandbox) isOverSoon(t trouble) bool {
+	since := s.trace.End()
+	isServed := func(c cost) bool {
+		return s.comesTrue(func() bool { return s.hasSucceededSince(since, c.series.Kind) })
+	}
+	recovers := func(name groupName) bool {
+		g := s.cluster.group(name.id)
+		if t.effect == votersMissing {
+			return s.comesTrue(func() bool { return len(g.working) >= g.wanted })
+		}
+		return s.comesTrue(func() bool { return g.leader != 0 })
+	}
+	return every(t.waits.costs(), isServed) && every(t.groups, recovers)
+}
+
+// repair gives a trouble's commands, and waits for the answer to each request as the page does.
+func (s sandbox) repair(t protocol.Trouble) {
+	isOperators := func(c *call) bool { return c.workload == nil }
+	for _, command := range t.Commands {
+		s.play(command)
+		s.comesTrue(func() bool { return !slices.ContainsFunc(s.clients.calls, isOperators) })
+	}
+}
+
+func (p playground) checkTroubles(t *testing.T, s sandbox) {
+	for i, listed := range s.bulletinAt(s.step.last).troubles {
+		said := s.TroublesAt(s.step.last)[i]
+		if said.Passes || said.Grave && listed.outlook == stays {
+			assert.Equal(t, said.Passes, p.copied(s).isOverSoon(listed), "left alone: %+v", said)
+		}
+		if said.Repair == "" {
+			continue
+		}
+		repaired := p.copied(s)
+		repaired.repair(said)
+		repaired.play("3s")
+		assert.NotContains(t, repaired.TroublesAt(repaired.step.last), said)
+		assert.True(t, !said.Grave || repaired.isOverSoon(listed), "repaired: %+v", said)
+	}
+}
+
+// checkWorkingGroups has a new client write to each group that is said to work, if the client can find and reach it.
+func (p playground) checkWorkingGroups(t *testing.T, s sandbox) {
+	c, nodes := &s.cluster, s.trace.Nodes()
+	client, name := trace.NodeID(len(nodes)), nodes[len(nodes)-1].ID
+	for _, g := range c.groups {
+		if !c.exists(g) || g.leader == 0 || !c.linked(client, g.leader) {
+			continue
+		}
+		kind := service.Kind{Routine: true, Client: client, Verb: label.Put}
+		command := fmt.Sprintf("workload z at=%s by=%s", s.trace.Node(g.leader).ID, name)
+		if len(c.servers) > 0 {
+			kind.Verb, kind.Table, kind.Tablet = label.Write, g.name.table, g.name.number
+			command = "workload orders by=" + name
+			if g == c.main || !c.willGetThrough(&fact{topic: topic{kind: outage, series: &service.Series{Kind: kind}}}) {
+				continue
+			}
+		}
+		twin := p.copied(s)
+		twin.play(command)
+		assert.True(t, twin.comesTrue(func() bool { return twin.hasSucceededSince(s.trace.End(), kind) }), "%+v", g.name)
+	}
+}
+
+func TestTroublesHoldAgainstTheFuture(t *testing.T) {
+	kudu := []string{"clients=2", "considered-failed=25s"}
+	etcd, opening := []string{"clog NODE ANY", "cut ANY NODE", "slow-disk NODE 200ms"}, []string{"3s", "workload x"}
+	for i, p := range []playground{
+		{scene: "kudu-live", settings: kudu, moves: []string{"clog NODE ANY", "wipe-server NODE", "enter-maintenance NODE"}},
+		{scene: "kudu-live", settings: kudu, moves: slices.Repeat([]string{"crash NODE", "wipe NODE", "wipe NODE"}, 4)},
+		{scene: "sandbox-etcd", settings: []string{"client-count=2"}, opening: opening, moves: etcd},
+		{scene: "sandbox-etcd", settings: []string{"client-count=2", "check-quorum=false"}, opening: opening, moves: etcd},
+	} {
+		for seed := range sweeptest.Size[uint64](5, 100) {
+			t.Run(fmt.Sprint(i, "/", seed), func(t *testing.T) {
+				s, script := p.improvise(t, seed)
+				t.Log(strings.Join(script, ", "))
+				p.checkTroubles(t, s)
+				p.checkWorkingGroups(t, s)
+			})
+		}
+	}
+}
+
+func TestTheFutureRefutesAPromiseThatLacksASpareServer(t *testing.T) {
+	s := openSandbox(t, "kudu-live", "considered-failed=25s")
+	s.play("crash ts-1", "5s")
+	promised := s.bulletinAt(s.step.last).troubles[0]
+	require.Equal(t, passes, promised.outlook)
+	s.play("enter-maintenance ts-4", "1s")
+	assert.False(t, s.TroublesAt(s.step.last)[0].Passes)
+	assert.False(t, s.isOverSoon(promised))
+}

@@ -1,0 +1,258 @@
+package narration
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/internal/quorum"
+)
+
+// This file works out what is still wrong. It reads only the present state, never the news of earlier events.
+
+// lastingTime is how long an outage must last to be listed as a trouble. An ordinary failover is over sooner.
+const lastingTime = 2 * second
+
+// isHarm reports whether a fact says that requests cannot succeed now.
+func (f *fact) isHarm() bool {
+	return f.kind == noMajority || slices.ContainsFunc(f.costs, func(c cost) bool { return !c.over })
+}
+
+// isLastingHarm reports whether a fact belongs among the troubles.
+func (f *fact) isLastingHarm() bool {
+	return f.kind == noMajority || slices.ContainsFunc(f.costs, func(c cost) bool { return c.lasting })
+}
+
+// trouble is one line in the list of what is still wrong.
+type trouble struct {
+	effect  effect
+	defects []defect
+	groups  []groupName
+	costs   []cost
+	waits   story // the facts of a trouble with the effect requestsWait
+	// spare is how many more voters the weakest of the groups can lose.
+	spare    int
+	outlook  outlook
+	obstacle obstacle // why Kudu does not replace the missing replicas
+}
+
+// effect is what a trouble costs or risks, the gravest first.
+type effect uint8
+
+const (
+	dataLost effect = iota // Too few voters have their disks.
+	majorityLost
+	electionPrevented
+	requestsWait
+	votersMissing
+	serversUnheard // The leading master gets no heartbeats from some running servers.
+	noEffectOnGroups
+)
+
+// outlook says what becomes of a trouble if the user does nothing.
+type outlook uint8
+
+const (
+	stays outlook = iota
+	passes
+	undecided
+)
+
+// troubles lists what is wrong now, the gravest first.
+func (n *Narrator) troubles() []trouble {
+	c := &n.cluster
+	defects := c.defects()
+	all := n.stoppedGroups(defects)
+	all = append(all, n.waitingRequests()...)
+	for _, d := range defects {
+		isListed := slices.ContainsFunc(all, func(t trouble) bool { return slices.ContainsFunc(t.defects, d.equals) })
+		t := c.troubleOf(d)
+		onlyOfLostGroups := d.kind == disksLost && len(t.groups) == 0
+		if !isListed && !onlyOfLostGroups {
+			all = append(all, t)
+		}
+	}
+	if t := c.weakenedGroups(func(g *group) bool { return c.isWeakWithout(defects, g) }); len(t.groups) > 0 {
+		all = append(all, t)
+	}
+	slices.SortStableFunc(all, func(a, b trouble) int { return cmp.Compare(a.effect, b.effect) })
+	return all
+}
+
+func (d defect) equals(other defect) bool {
+	return d.kind == other.kind && slices.Equal(d.nodes, other.nodes)
+}
+
+// stoppedGroups returns the troubles of the groups that cannot commit. Tablets with the same defects share one.
+func (n *Narrator) stoppedGroups(defects []defect) (all []trouble) {
+	c := &n.cluster
+	for _, g := range c.groups {
+		if !c.exists(g) || !g.isStopped() {
+			continue
+		}
+		t := c.stoppageOf(g, defects)
+		i := slices.IndexFunc(all, func(other trouble) bool {
+			alike := other.effect == t.effect && other.outlook == t.outlook && other.groups[0].isTablet() == g.name.isTablet()
+			return alike && slices.EqualFunc(other.defects, t.defects, defect.equals)
+		})
+		if i < 0 {
+			i, all = len(all), append(all, t)
+		}
+		all[i].groups = append(all[i].groups, g.name)
+		for _, it := range n.news.items {
+			if it.group == g.name && it.isLastingHarm() {
+				all[i].costs = append(all[i].costs, it.costs...)
+			}
+		}
+	}
+	return all
+}
+
+// isStopped reports whether a group cannot commit, and no election will change that.
+func (g *group) isStopped() bool { return g.lacksMajority || g.heldByLeader }
+
+func (c *cluster) stoppageOf(g *group, defects []defect) trouble {
+	t := trouble{effect: majorityLost}
+	if g.heldByLeader {
+		t.effect = electionPrevented
+	}
+	var intact []trace.NodeID
+	for _, v := range g.voters {
+		switch c.absence(g, v) {
+		case wiped:
+			continue
+		case opening, lacksReplica: // Even a tombstoned replica votes, and a leader would send it a copy.
+			t.outlook = undecided
+		}
+		intact = append(intact, v.node)
+	}
+	if len(intact) < quorum.Majority(len(g.voters)) {
+		t = trouble{effect: dataLost}
+		if g == c.main && len(intact) > 0 {
+			t.defects = []defect{c.lastMaster(intact[0])}
+		}
+		return t
+	}
+	for _, d := range defects {
+		if c.hurts(d, g) || g.heldByLeader && d.kind == linksBlocked {
+			t.defects = append(t.defects, d)
+		}
+	}
+	return t
+}
+
+// waitingRequests returns the lasting outages of requests whose groups are not stopped.
+func (n *Narrator) waitingRequests() (all []trouble) {
+	c := &n.cluster
+	var lasting []*fact
+	for _, it := range n.news.items {
+		isOfStopped := it.kind != outage && c.group(it.group.id).isStopped()
+		if it.isLastingHarm() && !isOfStopped {
+			lasting = append(lasting, it.fact)
+		}
+	}
+	for len(lasting) > 0 {
+		t := trouble{effect: requestsWait, waits: storyOf(lasting[0], lasting), outlook: passes}
+		if slices.ContainsFunc(t.waits, func(f *fact) bool { return !c.willGetThrough(f) }) {
+			t.outlook = undecided
+		}
+		lasting = slices.DeleteFunc(lasting, func(f *fact) bool { return slices.Contains(t.waits, f) })
+		all = append(all, t)
+	}
+	return all
+}
+
+// willGetThrough reports whether a client's retries are sure to end an outage.
+func (c *cluster) willGetThrough(f *fact) bool {
+	if f.kind != outage || f.obstacle == tableMissing || c.clientKeepsServer || c.isErratic() {
+		return false
+	}
+	g, client, master := c.groupOf(f.series), f.series.Client, c.main.leader
+	isReported := c.linked(g.leader, master) && len(c.serversUnawareOf(master)) == 0
+	return g.leader != 0 && c.linked(client, g.leader) && c.findsMaster(client) && isReported
+}
+
+// isErratic reports whether the cluster has a fault whose effect depends on luck or timing, so that nothing is promised.
+func (c *cluster) isErratic() bool {
+	isWeak := func(d defect) bool { return d.kind == linksWeak }
+	isSlowed := func(n node) bool { return n.syncTime != 0 || n.clockRate != "" }
+	return slices.ContainsFunc(c.linkDefects(), isWeak) || slices.ContainsFunc(c.nodes, isSlowed)
+}
+
+// troubleOf returns the trouble of a defect that stops no group.
+func (c *cluster) troubleOf(d defect) trouble {
+	t := c.weakenedGroups(func(g *group) bool { return c.hurts(d, g) })
+	t.defects = []defect{d}
+	if len(t.groups) > 0 {
+		return t
+	}
+	t.effect, t.outlook = noEffectOnGroups, stays
+	isUnheard := func(server trace.NodeID) bool { return c.runs(server) && c.links.Blocked(server, c.main.leader) }
+	if d.kind == linksBlocked && slices.ContainsFunc(c.servers, isUnheard) {
+		t.effect = serversUnheard
+	}
+	return t
+}
+
+// isWeakWithout reports whether a tablet lacks a replica for a reason other than the given defects, such as an eviction.
+func (c *cluster) isWeakWithout(defects []defect, g *group) bool {
+	isExplained := slices.ContainsFunc(defects, func(d defect) bool { return c.hurts(d, g) })
+	return g != c.main && len(g.working) < g.wanted && !isExplained
+}
+
+// weakenedGroups returns one trouble for the chosen groups that still have a majority.
+func (c *cluster) weakenedGroups(isChosen func(*group) bool) trouble {
+	t := trouble{effect: votersMissing, spare: len(c.nodes), outlook: passes}
+	for _, g := range c.groups {
+		if !c.exists(g) || g.isStopped() || !isChosen(g) {
+			continue
+		}
+		t.groups = append(t.groups, g.name)
+		t.spare = min(t.spare, len(g.working)-quorum.Majority(len(g.voters)))
+		if g == c.main {
+			t.outlook = stays
+			continue
+		}
+		hindrance := c.recoveryObstacle(g)
+		t.obstacle = cmp.Or(t.obstacle, hindrance)
+		switch {
+		case hindrance != noObstacle:
+			t.outlook = stays
+		case t.outlook == passes && !c.isSureToRecover(g):
+			t.outlook = undecided
+		}
+	}
+	return t
+}
+
+// recoveryObstacle returns what keeps a tablet from getting all its replicas back.
+func (c *cluster) recoveryObstacle(g *group) obstacle {
+	if len(g.missing) == 0 {
+		return c.replacementObstacle(g, 0)
+	}
+	for _, missing := range g.missing {
+		hindrance := c.replacementObstacle(g, missing.node)
+		needsNoMaster := missing.what == opening || missing.what == lacksReplica
+		isItsOwnSpare := hindrance == noSpareServer && missing.what == wiped && c.runs(missing.node)
+		if hindrance != noObstacle && !needsNoMaster && !isItsOwnSpare {
+			return hindrance
+		}
+	}
+	return noObstacle
+}
+
+// isSureToRecover reports whether the leading master and some server for a new replica are in touch with all of a
+// tablet's working voters, whichever of them leads.
+func (c *cluster) isSureToRecover(g *group) bool {
+	reachesAll := func(n trace.NodeID) bool {
+		return !slices.ContainsFunc(g.working, func(voter trace.NodeID) bool { return !c.linked(n, voter) })
+	}
+	master := c.main.leader
+	if master == 0 || !reachesAll(master) || len(c.serversUnawareOf(master)) > 0 || c.isErratic() {
+		return false
+	}
+	return slices.ContainsFunc(c.servers, func(server trace.NodeID) bool {
+		isFree := !slices.Contains(g.working, server) && !slices.Contains(c.maintained, server)
+		return isFree && c.reaches(master, server) && reachesAll(server)
+	})
+}

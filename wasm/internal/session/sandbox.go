@@ -1,0 +1,130 @@
+package session
+
+import (
+	"errors"
+
+	"tabletop/engine/trace"
+	"tabletop/render/player"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/live"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
+	"tabletop/wasm/internal/whatif"
+)
+
+// This file has what a user can do with a sandbox's run as a whole: compare it with a change, replace it, and keep it.
+
+// sandbox returns the run of a sandbox that is no challenge.
+func (s *Session) sandbox() (*runs.Live, error) {
+	r, isLive := s.run.(*runs.Live)
+	if !isLive || !r.Scene.Sandbox || r.Scene.Challenge != nil {
+		return nil, errors.New("this works only in a sandbox")
+	}
+	return r, nil
+}
+
+// SettingChanges lists what "Try a change" offers.
+func (s *Session) SettingChanges() []protocol.SettingChange {
+	r, err := s.sandbox()
+	if err != nil {
+		return []protocol.SettingChange{}
+	}
+	return whatif.Offers(r.Run, r.OwnActions())
+}
+
+// tryChange stops the run, and compares it with one in which a setting differs. An empty key ends the comparison.
+func (s *Session) tryChange(change trace.Setting) error {
+	r, err := s.sandbox()
+	if err != nil {
+		return err
+	}
+	if change.Key == "" {
+		r.WhatIf = nil
+		return nil
+	}
+	if r.LeftScriptAt() != "" {
+		return errors.New("you have acted before the cluster was set up: begin with a new cluster")
+	}
+	actions := r.OwnActions()
+	if len(actions) > 0 {
+		s.grow(func(r *runs.Live) bool { return r.RunToTime(actions[len(actions)-1].At + whatif.Aftermath) })
+	}
+	trial, err := whatif.Try(whatif.Original{Run: r.Run, Options: s.tree.Options, Engine: r.Engine, Actions: actions}, change)
+	if err != nil {
+		return err
+	}
+	s.Stop()
+	s.player.SeekTime(s.Trace().End())
+	r.WhatIf = trial
+	return nil
+}
+
+// CountChange works a little on the other seeds of a tried change, and reports whether more remains to be done.
+func (s *Session) CountChange() bool {
+	trial := s.run.Data().WhatIf
+	if trial == nil {
+		return false
+	}
+	trial.Count()
+	return trial.Counting()
+}
+
+// newCluster returns to the state in which the sandbox was opened, and plays. Undo brings the old run back.
+func (s *Session) newCluster() error {
+	r, err := s.sandbox()
+	if err != nil {
+		return err
+	}
+	was, opened := s.KeepSandbox(), s.tree.Options
+	if len(s.earlier) > 0 {
+		opened = s.earlier[0].tree.Options
+	}
+	if err := s.openScene(s.tree.Scene, opened); err != nil {
+		return err
+	}
+	// A sandbox whose script has no workload begins with the one that the page or the user has started.
+	if own := r.OwnActions(); len(own) > 0 && own[0].Command.Verb == "workload" {
+		own := []scenes.Action{{Position: r.Script().End, Command: own[0].Command}}
+		fresh, _ := s.sandbox()
+		s.redoActions(fresh.Script(), fresh.From(), own, own[0].Position)
+	}
+	s.earlier = append(was.earlier, replaced{tree: was.tree, became: s.tree.Current, left: &was.cursor})
+	s.player.Play()
+	return nil
+}
+
+// KeptSandbox is the run of a sandbox while something else is shown.
+type KeptSandbox struct {
+	tree    runs.Tree
+	earlier []replaced
+	cursor  live.Cursor
+}
+
+// KeepSandbox returns what ResumeSandbox needs, or nil if no sandbox is shown.
+func (s *Session) KeepSandbox() *KeptSandbox {
+	if _, err := s.sandbox(); err != nil {
+		return nil
+	}
+	return &KeptSandbox{tree: s.tree, earlier: s.earlier, cursor: s.cursor()}
+}
+
+// ResumeSandbox plays a sandbox that has just been opened. If a kept run is given, it goes on from there.
+func (s *Session) ResumeSandbox(kept *KeptSandbox) {
+	if _, err := s.sandbox(); err != nil {
+		return
+	}
+	if kept != nil {
+		s.tree, s.earlier = kept.tree, kept.earlier
+		s.reenter(kept.cursor)
+	}
+	s.player.Play()
+}
+
+// reenter shows the current branch of a tree that has just been put back.
+func (s *Session) reenter(at live.Cursor) {
+	tree, earlier := s.tree, s.earlier
+	s.start(tree.Branch().Source, tree.Options)
+	s.tree, s.earlier = tree, earlier
+	s.player.SetUnit(player.UnitStop)
+	seekCursor(s.player, protocol.EventID(at.Events), at.At)
+}

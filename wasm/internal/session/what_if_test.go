@@ -1,0 +1,93 @@
+package session
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/wasm/internal/protocol"
+)
+
+func sandboxAfter(t *testing.T, scene string, do ...string) *Session {
+	t.Helper()
+	s := New()
+	s.SetLearn(true)
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: scene, Do: do}))
+	return s
+}
+
+func triedChange(t *testing.T, s *Session, key, value string) protocol.WhatIf {
+	t.Helper()
+	require.NoError(t, s.Do(protocol.Intent{Type: "what-if", Key: key, Value: value}))
+	for counting := true; counting; {
+		counting = s.CountChange()
+	}
+	return *s.Place().Live.WhatIf
+}
+
+func TestAChangeIsComparedWithTheRunWithoutIt(t *testing.T) {
+	s := sandboxAfter(t, "kudu-live", "10s crash ts-1")
+	first := s.SettingChanges()[0]
+	result := triedChange(t, s, first.Key, first.Value)
+	assert.Regexp(t, `^With heartbeats every 2 s, the same faults stop writes to tablet 1 for [4-8]\S* s instead of 1`, result.Sentence)
+	assert.Contains(t, result.Note, "raises that figure in 5 of 5")
+	rows := s.Display.TimelineText()
+	require.Len(t, rows, 2)
+	assert.Contains(t, rows[0], "as it was: waited")
+	assert.Contains(t, rows[1], first.Label)
+	assert.Empty(t, s.Place().Live.Changed, "the user's own run keeps its settings")
+
+	result = triedChange(t, s, "heartbeat-interval", "500ms")
+	assert.Contains(t, result.Note, "no clear difference in 5 of 5", "that is the value which it has")
+	require.NoError(t, s.Do(protocol.Intent{Type: "act", Text: "restart ts-1"}))
+	assert.Nil(t, s.Place().Live.WhatIf)
+}
+
+func TestAFaultHitsTheSameRoleInEverySeed(t *testing.T) {
+	ofLeader := sandboxAfter(t, "sandbox-etcd", "0s workload x", "15s crash A")
+	assert.Contains(t, triedChange(t, ofLeader, "election-timeout", "5s").Note, "raises that figure in 5 of 5")
+}
+
+func TestEveryOfferedChangeCanBeTried(t *testing.T) {
+	for scene, do := range map[string][]string{
+		"kudu-live":         {"10s pause ts-1"},
+		"sandbox-etcd":      {"0s workload x", "4s split A", "9s heal"},
+		"sandbox-cassandra": {"3s pause node2", "4s insert 0 red"},
+	} {
+		s := sandboxAfter(t, scene, do...)
+		require.NotEmpty(t, s.SettingChanges())
+		for _, change := range s.SettingChanges() {
+			require.NoError(t, s.Do(protocol.Intent{Type: "what-if", Key: change.Key, Value: change.Value}), change.Label)
+			t.Log(s.Place().Live.WhatIf.Sentence)
+		}
+		assert.Error(t, s.Do(protocol.Intent{Type: "what-if", Key: "no-such-setting", Value: "1"}))
+	}
+	untouched := sandboxAfter(t, "kudu-live")
+	assert.ErrorContains(t, untouched.Do(protocol.Intent{Type: "what-if", Key: "prevote", Value: "false"}), "break something first")
+}
+
+func TestANewClusterIsHealthyAndCanBeUndone(t *testing.T) {
+	s := sandboxAfter(t, "kudu-live", "20s crash ts-1 ts-2")
+	require.NoError(t, s.Do(protocol.Intent{Type: "set", Key: "prevote", Value: "false"}))
+	broken := s.Place()
+	assert.Equal(t, []string{"prevote false"}, broken.Live.Changed)
+	assert.Equal(t, "with prevote true", s.SettingChanges()[0].Label)
+
+	require.NoError(t, s.Do(protocol.Intent{Type: "new-cluster"}))
+	assert.Equal(t, sandboxAfter(t, "kudu-live").Place().TraceHash, s.Place().TraceHash)
+	assert.Empty(t, s.Place().Live.Troubles)
+	require.NoError(t, s.Do(protocol.Intent{Type: "undo"}))
+	assert.Equal(t, broken.Live, s.Place().Live)
+	assert.Equal(t, broken.TraceHash, s.Place().TraceHash)
+}
+
+func TestARepairOfSeveralCommandsIsUndoneAtOnce(t *testing.T) {
+	s := sandboxAfter(t, "kudu-live", "10s crash M2", "11s wipe M2")
+	troubles := s.Place().Live.Troubles
+	require.Len(t, troubles, 1)
+	require.NoError(t, s.Do(protocol.Intent{Type: "repair", List: troubles[0].Commands}))
+	assert.Empty(t, s.Place().Live.Troubles)
+	require.NoError(t, s.Do(protocol.Intent{Type: "undo"}))
+	assert.Equal(t, troubles, s.Place().Live.Troubles)
+}

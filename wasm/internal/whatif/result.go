@@ -1,0 +1,113 @@
+package whatif
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/service"
+	"tabletop/wasm/internal/live"
+)
+
+// result is what the clients got in a run since the user's first fault.
+type result struct {
+	kinds     []service.Kind
+	stoppages map[service.Kind]stoppage
+	wrong     map[trace.EventID]bool
+	elections int
+}
+
+// stoppage is the time for which one kind of request has waited or failed.
+type stoppage struct {
+	length trace.Time
+	lasts  bool // whether it has not ended when the run does
+}
+
+func resultOf(run *live.Run, since trace.Time) result {
+	t := run.Trace()
+	r := result{stoppages: map[service.Kind]stoppage{}, wrong: check.Illegal(t, run.Check().Findings)}
+	var log service.Log
+	log.Read(t)
+	now := service.Instant{Event: trace.EventID(len(t.Events) - 1), At: t.End()}
+	for _, series := range log.Series {
+		if series.Requests[len(series.Requests)-1].Until(now) >= since {
+			r.kinds, r.stoppages[series.Kind] = append(r.kinds, series.Kind), stoppageOf(series, since, now)
+		}
+	}
+	for i := range t.Events {
+		if e := &t.Events[i]; e.Kind == trace.Elected && e.At >= since {
+			r.elections++
+		}
+	}
+	return r
+}
+
+func stoppageOf(series *service.Series, since trace.Time, now service.Instant) (s stoppage) {
+	for _, o := range series.OutagesAt(now) {
+		if o.To > since {
+			s.length, s.lasts = s.length+o.Length(), !o.Over
+		}
+	}
+	if series.Routine {
+		return s
+	}
+	for _, request := range series.Requests {
+		if waited := request.Until(now) - request.Call; waited >= service.SlowFrom && request.Until(now) > since {
+			s.length, s.lasts = s.length+waited, !request.EndedBy(now)
+		}
+	}
+	return s
+}
+
+// compare ignores differences that are small enough to come from random timeouts.
+func (s stoppage) compare(other stoppage) int {
+	longer, shorter := max(s.length, other.length), min(s.length, other.length)
+	if longer-shorter < max(service.SlowFrom, longer/5) {
+		return 0
+	}
+	return cmp.Compare(s.length, other.length)
+}
+
+// pair is the results without and with a change.
+type pair struct{ before, after result }
+
+// measure is something by which two runs can differ, the most important first.
+type measure int
+
+const (
+	wrongAnswers measure = iota
+	waiting
+	elections
+)
+
+// effect returns +1 if the change has raised a measure, -1 if it has lowered it, and otherwise 0.
+func (p pair) effect(m measure, kind service.Kind) int {
+	switch m {
+	case wrongAnswers:
+		return cmp.Compare(len(p.after.wrong), len(p.before.wrong))
+	case elections:
+		return cmp.Compare(p.after.elections, p.before.elections)
+	}
+	return p.after.stoppages[kind].compare(p.before.stoppages[kind])
+}
+
+// mostAffected returns the kind of request whose stoppage the change has altered most, or else the one that suffered most.
+func (p pair) mostAffected() service.Kind {
+	difference := func(kind service.Kind) trace.Time {
+		return trace.Time(p.effect(waiting, kind)) * (p.after.stoppages[kind].length - p.before.stoppages[kind].length)
+	}
+	return slices.MaxFunc(p.before.kinds, func(a, b service.Kind) int {
+		return cmp.Or(cmp.Compare(difference(a), difference(b)), cmp.Compare(p.before.stoppages[a].length, p.before.stoppages[b].length))
+	})
+}
+
+// tellingMeasure returns the most important measure that the change has altered, or else the waiting.
+func (p pair) tellingMeasure(kind service.Kind) measure {
+	for _, m := range []measure{wrongAnswers, waiting, elections} {
+		if p.effect(m, kind) != 0 {
+			return m
+		}
+	}
+	return waiting
+}

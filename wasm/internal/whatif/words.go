@@ -1,0 +1,77 @@
+package whatif
+
+import (
+	"fmt"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
+	"tabletop/wasm/internal/protocol"
+)
+
+// Describe puts the result into words.
+func (t *Trial) Describe() *protocol.WhatIf {
+	out := &protocol.WhatIf{Counting: t.Counting(), Note: "One run can be luck, so other seeds are being tried…"}
+	out.Sentence = strings.ToUpper(t.Change.Label[:1]) + t.Change.Label[1:] + ", " + t.outcome() + "."
+	if !out.Counting {
+		count, of := t.agreeing()
+		direction := [...]string{"lowers that figure", "makes no clear difference", "raises that figure"}[1+t.effect(t.measure, t.Kind)]
+		out.Note = fmt.Sprintf("The change %s in %d of %d other seeds.", direction, count, of)
+		if 2*count <= of {
+			out.Note += " So this result may be luck."
+		}
+	}
+	if t.cameEarly {
+		out.Note += " The changed cluster had no leader yet when you first acted, so act later for a fair comparison."
+	}
+	if t.refused > 0 {
+		out.Note += fmt.Sprintf(" %s could not be repeated.", trace.Counted(t.refused, "action"))
+	}
+	return out
+}
+
+func (t *Trial) outcome() string {
+	before, after := t.before.stoppages[t.Kind], t.after.stoppages[t.Kind]
+	requests := t.Requests()
+	switch {
+	case t.measure == wrongAnswers:
+		return fmt.Sprintf("clients get %s instead of %d", trace.Counted(len(t.after.wrong), "wrong answer"), len(t.before.wrong))
+	case t.measure == elections:
+		return fmt.Sprintf("the same faults lead to %s instead of %d", trace.Counted(t.after.elections, "election"), t.before.elections)
+	case before.length == 0 && after.length == 0:
+		return "no request has to wait, as before"
+	case after.length == 0:
+		return fmt.Sprintf("%s do not stop, instead of stopping for %s", requests, before)
+	case before.length == 0:
+		return fmt.Sprintf("the same faults stop %s for %s, instead of not at all", requests, after)
+	case after.compare(before) == 0:
+		return fmt.Sprintf("%s stop about as long: for %s, against %s", requests, after, before)
+	}
+	return fmt.Sprintf("the same faults stop %s for %s instead of %s", requests, after, before)
+}
+
+func (s stoppage) String() string {
+	const tenth = second / 10
+	length := trace.Duration((s.length + tenth/2) / tenth * tenth)
+	if s.lasts {
+		return "at least " + length
+	}
+	return length
+}
+
+// Requests names the requests that are compared.
+func (t *Trial) Requests() string {
+	name := "writes"
+	switch {
+	case t.Kind.Tablet != 0:
+		return fmt.Sprintf("writes to tablet %d", t.Kind.Tablet)
+	case t.Kind.Verb == label.Open:
+		return "table opens"
+	case t.Kind.Reads:
+		name = "reads"
+	}
+	if !t.Kind.Routine {
+		return "your " + name
+	}
+	return name
+}
