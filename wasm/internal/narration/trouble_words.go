@@ -218,8 +218,10 @@ func (w wording) outlook(t trouble) string {
 	switch {
 	case t.effect == dataLost && len(t.defects) == 0:
 		return "That takes a backup or a forced repair, and this model has neither."
-	case t.effect == requestsWait && t.outlook == passes:
+	case t.effect == requestsWait && t.outlook == passes && t.waits[0].obstacle == noObstacle:
 		return "This will pass by itself."
+	case t.effect == requestsWait && t.outlook == passes:
+		return "A later try will get through."
 	case t.effect == requestsWait && t.waits[0].kind == leaderless:
 		return "That lasts until a candidate wins."
 	case t.effect == requestsWait:
@@ -233,5 +235,5 @@ func (w wording) outlook(t trouble) string {
 	case len(t.defects) == 1 && len(t.defects[0].repair) == 0:
 		return "It can be replaced once it and the client reach a working leader."
 	}
-	return "This needs a repair."
+	return "This lasts until you act."
 }
