@@ -41,8 +41,8 @@ func (s CardSpan) font() draw.Font {
 	return draw.Sans
 }
 
-// CardWithBody returns a slide with a heading at the top and the body below it. An image goes beside the text, and the
-// text gets the largest font size that fits.
+// CardWithBody returns a slide with a heading at the top and the body below it. An image goes beside or below the
+// text, which gets the largest font size that fits.
 func CardWithBody(title, subtitle string, body CardBody, p assets.Palette) *image.RGBA {
 	const margin, gap, titleSize, subtitleSize, lineHeight = 56, 28, 36, 22, 1.3
 	var l draw.List
@@ -58,12 +58,9 @@ func CardWithBody(title, subtitle string, body CardBody, p assets.Palette) *imag
 	ofText := draw.Box(margin, top+gap, Width-2*margin, Height-margin/2-top-gap)
 	ofImage := ofText
 	if body.Image != nil && len(body.Lines) > 0 {
-		ofText.Max.X, ofImage.Min.X = (Width-gap)/2, (Width+gap)/2
+		ofText, ofImage = body.divide(ofText, gap)
 	}
-	size := float32(28)
-	for size > 10 && writeLines(&draw.List{}, body.Lines, ofText, size) > ofText.Max.Y {
-		size--
-	}
+	size, _ := fitLines(body.Lines, ofText)
 	writeLines(&l, body.Lines, ofText, size)
 	picture := raster.Render(&l, p, Width, Height, scale)
 	if body.Image != nil {
@@ -71,6 +68,34 @@ func CardWithBody(title, subtitle string, body CardBody, p assets.Palette) *imag
 		scaling.CatmullRom.Scale(picture, pixelsFor(bounds, ofImage), body.Image, bounds, scaling.Over, nil)
 	}
 	return picture
+}
+
+// divide shares an area between the text and the image. The image goes below the text if it is larger there than beside
+// it, and if the text stays easy to read.
+func (b CardBody) divide(area draw.Rect, gap float32) (ofText, ofImage draw.Rect) {
+	const readable = 20
+	left, right, above, below := area, area, area, area
+	left.Max.X = area.Min.X + (area.Dx()-gap)/2
+	right.Min.X = left.Max.X + gap
+	above.Max.Y = area.Min.Y + area.Dy()/2
+	size, bottom := fitLines(b.Lines, above)
+	below.Min.Y = bottom
+	isLargerBelow := pixelsFor(b.Image.Bounds(), below).Dx() > pixelsFor(b.Image.Bounds(), right).Dx()
+	if isLargerBelow && size >= readable {
+		return above, below
+	}
+	return left, right
+}
+
+// fitLines returns the largest font size at which the lines fit into a box, and the y coordinate below the last one.
+func fitLines(lines []CardLine, box draw.Rect) (size, bottom float32) {
+	const largest, smallest = 28, 10
+	for size = largest; ; size-- {
+		bottom = writeLines(&draw.List{}, lines, box, size)
+		if bottom <= box.Max.Y || size == smallest {
+			return size, bottom
+		}
+	}
 }
 
 // pixelsFor returns the largest rectangle inside box that has the image's aspect ratio, in pixels of the slide.
