@@ -26,6 +26,10 @@ type Waking struct {
 	Invoke trace.EventID // the request that waited, or else the first one that came later; NoEvent for none
 	Answer trace.EventID // the event that ended that request; NoEvent for none
 
+	// Checked is when a leader read a client's request, and began to ask its followers whether it still leads. That
+	// request may be an earlier one than Invoke, such as a workload's. It is NoEvent if the node has not asked.
+	Checked trace.EventID
+
 	askedWhoLeads trace.EventID // when the node first read a client's "who leads?"; NoEvent if it has not
 }
 
@@ -34,7 +38,7 @@ func Wake(t *trace.Trace, resume, by trace.EventID) Waking {
 	c := t.Cursor()
 	c.Seek(resume)
 	w := Waking{Inbox: At(c, t.Events[resume].Node), Resume: resume, First: t.Events[resume].Peer}
-	w.Invoke, w.Answer, w.askedWhoLeads = trace.NoEvent, trace.NoEvent, trace.NoEvent
+	w.Invoke, w.Answer, w.Checked, w.askedWhoLeads = trace.NoEvent, trace.NoEvent, trace.NoEvent, trace.NoEvent
 	role, _ := roleOf(c, w.Node)
 	w.Leads = role == trace.Leader
 	if request, waits := w.Request(); waits {
@@ -51,6 +55,8 @@ func Wake(t *trace.Trace, resume, by trace.EventID) Waking {
 		switch {
 		case e.Kind == trace.StepDown && e.Group == t.MainGroup():
 			w.noteStepDown(c, id)
+		case e.Kind == trace.Heartbeat && w.Checked == trace.NoEvent && readsClient(t, e.Cause):
+			w.Checked = e.Cause
 		case e.Kind != trace.Receive || vocab.RoutineOf(t, e.Cause) == vocab.Handshake:
 		case t.Node(e.Peer).Kind == trace.Client:
 			w.noteRequest(c, id)
@@ -62,6 +68,10 @@ func Wake(t *trace.Trace, resume, by trace.EventID) Waking {
 		w.Answer = AnswerOf(t, w.Invoke, by)
 	}
 	return w
+}
+
+func readsClient(t *trace.Trace, id trace.EventID) bool {
+	return id != trace.NoEvent && t.Events[id].Kind == trace.Receive && t.Node(t.Events[id].Peer).Kind == trace.Client
 }
 
 func (w Waking) hasRead(sender trace.NodeID) bool {

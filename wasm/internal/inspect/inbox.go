@@ -61,6 +61,13 @@ func Waking(state query.State, w inbox.Waking, illegal map[trace.EventID]bool) q
 	for _, r := range racers {
 		race.Racers = append(race.Racers, racerOf(state, w.Node, r))
 	}
+	showsOlder := checkedEarlierRequest(t, w, racers[0])
+	if showsOlder {
+		// The node did turn to the client first. Without this request, the news would seem to have won by chance.
+		first := &race.Racers[0]
+		first.Evidence = []trace.EventID{w.Checked}
+		first.Event, first.At, first.Text = w.Checked, t.TimeOf(w.Checked), node+" reads an older request"
+	}
 	if racers[1].Term != 0 && w.Leads {
 		race.Danger = "still believes that it leads"
 	}
@@ -70,9 +77,22 @@ func Waking(state query.State, w inbox.Waking, illegal map[trace.EventID]bool) q
 	if answered && (!request.Discovers || t.Events[w.Answer].Peer == w.Node) {
 		ended := requestAt(t, w.Answer)
 		outcome := query.RaceOutcome{Text: ended.outcome(), Bad: illegal[w.Answer], Fails: ended.claim() == "", Event: w.Answer}
+		if showsOlder {
+			outcome.Text = "“" + ended.Op + "” comes later. " + outcome.Text
+		}
 		race.Outcomes = []query.RaceOutcome{outcome}
 	}
 	return race
+}
+
+// checkedEarlierRequest reports whether a leader began to check that it leads because of another request of the same
+// client, before it came to the one that raced.
+func checkedEarlierRequest(t *trace.Trace, w inbox.Waking, raced inbox.Reading) bool {
+	if w.Checked == trace.NoEvent || raced.Kind != inbox.Request {
+		return false
+	}
+	read := &t.Events[w.Checked]
+	return read.Peer == raced.Sender && read.Cause < raced.Invoke
 }
 
 // racerOf describes the moment at which a node reads an item of its inbox.

@@ -68,7 +68,14 @@ func read(d *Diagram) content {
 		return own.content
 	}
 	own.readHandle(d.Handle)
+	var redirected []trace.EventID
+	if d.Race.GoesOn { // The runs of a lesson share one axis, which must keep its length.
+		redirected, own.length = own.redirection()
+	}
 	own.readRun()
+	for _, send := range redirected {
+		own.add(send, toClient, 0)
+	}
 	own.readExpiredLease()
 	own.readSecondTry()
 	own.readOutcomeWithout(d.Without)
@@ -186,6 +193,14 @@ func (r *reader) readElections() {
 // same made-up time, with only the messages that lead directly to them.
 func (r *reader) readUndecided() {
 	const length, sent, decided = 100, 38, 62
+	r.readDowntimes()
+	// Only a node that is down when the race is decided keeps its bar, since the ends of a bar would not be to scale.
+	winner, _ := r.Winner()
+	won := r.Racers[winner].At - r.Began
+	r.bars = slices.DeleteFunc(r.bars, func(b bar) bool { return b.from > won || b.to <= won })
+	for i := range r.bars {
+		r.bars[i].from, r.bars[i].to, r.bars[i].open = 0, length, true
+	}
 	r.length = length
 	for i, racer := range r.Racers {
 		r.marks = append(r.marks, mark{lane: r.racerLanes[i], at: decided, text: racer.Text, racer: i, order: "?"})

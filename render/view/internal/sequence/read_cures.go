@@ -93,6 +93,36 @@ func (r *reader) readSecondTry() {
 	}
 }
 
+// redirection applies if the risky event reads a client's request, which is refused. If the client soon takes it to
+// another node, redirection returns that second request and its answer, and the length of an axis that fits them.
+func (r *reader) redirection() (sends []trace.EventID, length trace.Time) {
+	const mostTimesLonger = 4
+	t, risky := r.Trace, r.Racers[0]
+	if !risky.Happens() || t.Events[risky.Event].Kind != trace.Receive {
+		return nil, r.length
+	}
+	longer := reader{Race: r.Race, content: content{length: mostTimesLonger * r.length}}
+	send := t.Events[risky.Event].Cause
+	first, refusal := &t.Events[send], longer.replyTo(send)
+	if !r.isClient(first.Node) || refusal == trace.NoEvent || t.Events[refusal].Kind != trace.Refusal {
+		return nil, r.length
+	}
+	for id := refusal; id <= longer.lastEvent(); id++ {
+		e := &t.Events[id]
+		isRepeated := e.Kind == trace.Request && e.Node == first.Node && e.Text == first.Text
+		if !isRepeated || e.Peer == first.Peer {
+			continue
+		}
+		answer := longer.replyTo(id)
+		if answer == trace.NoEvent || longer.readingOf(answer) == trace.NoEvent {
+			break
+		}
+		end := r.timeOf(longer.readingOf(answer))
+		return []trace.EventID{id, answer}, max(r.length, end+end/6)
+	}
+	return nil, r.length
+}
+
 // lastSend returns the last message from one node to another between two events, or NoEvent.
 func (r *reader) lastSend(from, to trace.NodeID, after, before trace.EventID) trace.EventID {
 	for id := before - 1; id > after; id-- {
