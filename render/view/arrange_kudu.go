@@ -71,6 +71,9 @@ func (m *Model) layOutKudu(l *Layout, footnote bool) {
 	r := kudulayout.Request{Area: withinMargin(l.Size), Masters: masters, Footnote: footnote, Rank: m.rank}
 	r.View = m.tabletsView()
 	r.CloseUp, r.DisksOnly = m.closeUp(), m.Opened == 0 && m.Focus.Diagram != query.MapDiagram
+	if r.CloseUp == nil && m.comparesDisks(masters) {
+		r.CloseUp, r.DisksOnly = masters, true
+	}
 	r.Servers, r.Tablets = m.serversAndTablets(l.cluster)
 	r.Clients, r.Crowd = m.clientsOnStage(l.choices, kudulayout.MostClients)
 	writer := m.request().History.WritingClient()
@@ -108,6 +111,20 @@ func (m *Model) closeUp() []trace.NodeID {
 		return m.Focus.Nodes
 	}
 	return nil
+}
+
+// comparesDisks reports whether the masters' disks are drawn large, to follow a change of a table. That hides their
+// memories, so it is not done if the viewer has asked for a master, or if a master's memory is lost or stale.
+func (m *Model) comparesDisks(masters []trace.NodeID) bool {
+	r := m.request()
+	memoryMatters := func(n trace.NodeID) bool {
+		role, _, known := r.State.Role(n, r.Group)
+		isStaleLeader := known && role == trace.Leader && r.State.LaterTerm(n, r.Group) != 0
+		process := r.State.Node(n).Process
+		isSpare := Absent(r.Trace(), trace.Process(process.V), r.Trace().TimeOf(process.Source))
+		return isStaleLeader || trace.Process(process.V) == trace.Crashed && !isSpare
+	}
+	return r.FollowsChange() && len(m.Focus.Nodes) == 0 && !slices.ContainsFunc(masters, memoryMatters)
 }
 
 // showsTablets reports whether a layout has the matrix of tablet servers by tablets.

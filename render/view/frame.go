@@ -97,7 +97,7 @@ func (m *Model) paint(l *draw.List, layout Layout) {
 			CutOff: cutOff}
 		picture.Matrix, picture.Instant = m.matrixOf(layout), m.matrixInstant(layout)
 		picture.Instant.Versions, picture.Walls = k.world.Versions, k.walls
-		picture.Instant.Copies = k.world.Copies
+		picture.Instant.Copies, picture.Instant.Altered = k.world.Copies, f.AlteredTable()
 		picture.Timeline = m.writesSoFar(layout.kudu.View)
 		picture.Paint()
 		point(picture)

@@ -65,6 +65,9 @@ type Model struct {
 	Since *trace.EventID
 	// About is the event that the viewer is told about. The picture shows its message, also one of upkeep. Nil is none.
 	About *trace.EventID
+	// Narrated is the Invoke or Return event of the request that the viewer reads about, in a run without stops. Its
+	// client is drawn with that request, and a change of a table is followed to the disks. Nil is none.
+	Narrated *trace.EventID
 	// Targets are the nodes that the learner is asked to act on, and Pointed is the one whose name they point at. The picture
 	// marks both.
 	Targets []trace.NodeID
@@ -169,6 +172,7 @@ func (m *Model) request() viewmodel.Request {
 		ReducedMotion: m.ReducedMotion,
 		Playback:      m.playback,
 	}
+	r.Narrated = viewmodel.NarratedAt(r.State, orNone(m.Narrated))
 	r.Logged = r.Logged || r.State.Logged()
 	if m.HasTabletServers() {
 		r.Rerank = content.Rerank

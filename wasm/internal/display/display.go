@@ -142,6 +142,7 @@ func (d *Display) Show(r *runs.Content, p *player.Player) {
 	d.run, d.player = r, p
 	d.beside, d.seen = nil, 0
 	d.lastDescribed = nil
+	d.picture.landings, d.picture.landedUpTo = nil, p.Cursor().Event()
 	if d.selectedID() == "" {
 		d.model.Selected = 0
 	}
@@ -222,6 +223,7 @@ func (d *Display) Follow() {
 
 // FollowAtOnce is Follow without the nodes gliding to their places.
 func (d *Display) FollowAtOnce() {
+	d.picture.landings, d.picture.landedUpTo = nil, d.player.Cursor().Event()
 	d.Follow()
 	d.picture.glided = 1
 }

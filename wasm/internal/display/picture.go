@@ -32,6 +32,9 @@ type picture struct {
 	from    view.Layout // where the nodes glide from
 	glided  float32     // how much of the glide is done, from 0 to 1
 	beganAt int64       // the wall-clock time at which the glide began; 0 before its first frame
+
+	landings   []landing
+	landedUpTo trace.EventID // the last event whose landings have been started
 }
 
 const (
@@ -59,7 +62,9 @@ func (d *Display) compose() {
 		d.markTargets(m)
 		d.player.SetPace(d.slowsFor)
 		d.player.SetLingering(d.lingers)
-		d.picture.layOut(d.placeLanes(d.player.StopInSight()))
+		size := d.placeLanes(d.player.StopInSight())
+		d.picture.startLandings(size)
+		d.picture.layOut(size)
 	case d.beside == nil:
 		d.picture.layOut(d.size)
 	default:
@@ -79,7 +84,7 @@ func (d *Display) pictureModel(p *Pane) *view.Model {
 	m.AllMessages, m.LeastLabel = !d.Learning(), d.leastLabel
 	m.Brief = d.half.brief
 	if d.Learning() { // The caption says what is shown, so the picture needs no name.
-		m.Name = ""
+		m.Name, m.Narrated = "", p.narratedRequest()
 	}
 	m.Pointed, m.ActiveClientsOnly = p.picture.pointed, !p.run.Scene.Sandbox
 	hasNoDiagram := d.chosen == nil && m.Focus.Diagram == query.NoDiagram
@@ -231,8 +236,10 @@ func (p *picture) layOut(size draw.Point) {
 
 func (p *picture) shown() view.Layout { return p.layout.Glide(p.from, p.glided) }
 
-// Gliding reports whether nodes are on their way to new places.
-func (d *Display) Gliding() bool { return !d.isEmpty() && d.picture.glided < 1 }
+// Gliding reports whether nodes or values are on their way to new places.
+func (d *Display) Gliding() bool {
+	return !d.isEmpty() && (d.picture.glided < 1 || len(d.picture.landings) > 0)
+}
 
 // Glide moves the nodes on, and reports whether any moved; now is the wall clock in microseconds.
 func (d *Display) Glide(now int64) bool {
@@ -240,6 +247,10 @@ func (d *Display) Glide(now int64) bool {
 		return false
 	}
 	p := &d.picture
+	p.advanceLandings(now)
+	if p.glided >= 1 {
+		return true
+	}
 	if p.beganAt == 0 {
 		p.beganAt = now
 	}
@@ -255,6 +266,9 @@ func (p *picture) draw(l *draw.List) {
 	first := len(l.Ops)
 	p.model.Stage(l, p.shown())
 	l.Scale(first, p.scale)
+	for _, x := range p.landings {
+		x.Draw(l, x.done)
+	}
 }
 
 func (d *Display) drawPicture(l *draw.List) {

@@ -77,6 +77,8 @@ func (r request) sentence(findings []check.Finding) string {
 		return begun + ", and " + w.done + ". It needed no master: it already knew where the tablets are."
 	case !wrong && w.done != "" && r.succeeded():
 		return begun + ", and " + w.done + "."
+	case r.metOwnChange():
+		return fmt.Sprintf("%s, and was told that %s: its first attempt survived, but was never confirmed.", begun, r.claim())
 	case !wrong:
 		return fmt.Sprintf("%s, and was told that %s.", begun, r.claim())
 	case other.End < r.Invoke:
@@ -256,6 +258,8 @@ func (r request) claim() string {
 		return "there is no " + w.object
 	case r.Result == vocab.ResultAlreadyPresent && r.what.Verb == label.Rename:
 		return "the new name is taken"
+	case r.Result == vocab.ResultAlreadyPresent && r.what.Verb == label.Alter:
+		return w.object + " has that already"
 	case r.Result == vocab.ResultAlreadyPresent:
 		return w.object + " exists already"
 	case otherRow:

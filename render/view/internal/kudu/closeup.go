@@ -40,6 +40,10 @@ func (s *shelf) addDiskSections(m content.Master) {
 		s.addLostSections(d)
 		return
 	}
+	if s.showsOnlyChange(m) {
+		s.addChangeSections(d)
+		return
+	}
 	s.addStoredTables(d)
 	comparesVoters := s.Frame.Focus.Diagram == query.MembersDiagram
 	if !comparesVoters {

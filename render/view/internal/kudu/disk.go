@@ -26,6 +26,9 @@ func (s *shelf) addDisk(m content.Master) {
 	case !m.Started:
 		s.placeholder = ""
 		return
+	case s.showsOnlyChange(m):
+		s.addChangeInBrief(d)
+		return
 	case m.SameDiskAs != nil:
 		other := m.SameDiskAs.Name
 		s.placeholder = paint.Fit(paint.Small(draw.Muted), s.width-4, "same as "+other, "as "+other, "same")

@@ -51,12 +51,8 @@ func (k *Picture) drawElection() {
 }
 
 // tallyReplacesOwnVote reports whether the vote count is written in place of the label of the candidate's own vote.
-// This saves room when a client with a write workload occupies the free space. It is not done in a narrow sideways
-// layout, where the client is too close to the votes.
-func (k *Picture) tallyReplacesOwnVote() bool {
-	const narrow = 300
-	return k.Layout.Writing && (k.Layout.Upright || k.Layout.Space.Dx() > narrow)
-}
+// That is done when a client with a write workload occupies the free space, where the count would seem to be its own.
+func (k *Picture) tallyReplacesOwnVote() bool { return k.Layout.Writing }
 
 // placeVerdict positions the tally next to the candidate's own ballot, or next to the first master if there is no
 // candidate.
@@ -166,8 +162,12 @@ func (k *Picture) ballotWordings(m content.Master, ballot content.Ballot) []stri
 	switch {
 	case ballot == content.Granted && m.ID == e.Candidate && k.tallyReplacesOwnVote():
 		tally, _ := k.verdict()
-		count := fmt.Sprintf("%d of %d", e.Votes, e.Voters)
-		return []string{tally, fmt.Sprintf("%s, %d needed", trace.Counted(e.Votes, "vote"), e.Needed), count}
+		return []string{
+			tally,
+			fmt.Sprintf("%s, %d needed", trace.Counted(e.Votes, "vote"), e.Needed),
+			fmt.Sprintf("%d of %d", e.Votes, e.Voters),
+			fmt.Sprintf("%d/%d", e.Votes, e.Voters),
+		}
 	case ballot == content.Granted && m.ID == e.Candidate:
 		return []string{"votes for itself", "own vote"}
 	case ballot == content.Granted && e.PreVote:

@@ -47,7 +47,9 @@ func (s *shelf) addSection(headings ...string) {
 func (s *shelf) fillSections(area draw.Rect, collect func()) (rest draw.Rect, fits bool) {
 	const roomyPitch, widestPitch = 21, 31
 	first := listed
-	if area.Dx() >= wideShelf && area.Dx() > 2*area.Dy() {
+	// During a change the items come and go, and the arrangement should stay the same.
+	isWide := area.Dx() >= wideShelf || s.Frame.FollowsChange()
+	if isWide && area.Dx() > 2*area.Dy() {
 		first = tabled
 	}
 	for s.arrangement = first; s.arrangement <= crowded; s.arrangement++ {

@@ -80,6 +80,19 @@ func New(before, after *Picture, motion Motion) *Transition {
 	return t
 }
 
+// Over returns a transition that only moves values, for a picture that goes on changing meanwhile. See DrawOver.
+func Over(before *Picture, motion Motion) *Transition {
+	return &Transition{Motion: motion, before: before}
+}
+
+// DrawOver is like Draw, for a list that has the later picture already. It takes the values out of their places.
+func (t *Transition) DrawOver(l *draw.List, part float32) {
+	later := Picture{List: *l}
+	later.Erase(t.Values())
+	*l = later.List
+	t.Draw(l, part)
+}
+
 // remove adds a range of the earlier picture's shapes, which the later picture lacks.
 func (t *Transition) remove(first, end int) {
 	for i := first; i < end; i++ {

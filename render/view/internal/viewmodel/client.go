@@ -24,6 +24,10 @@ func (f *Frame) readClient(id trace.NodeID) Client {
 	if c.Stranger() || c.Process == trace.Paused && f.Lens {
 		c.Process = trace.Running
 	}
+	if f.Narrated.Client == id {
+		c.Invoke, c.Return = f.Narrated.Invoke, f.Narrated.Return
+		return c
+	}
 	for _, call := range slices.Backward(f.History.UpTo(id, f.callsShown(id), f.State.Event())) {
 		e := &f.Trace().Events[call]
 		switch {
@@ -109,8 +113,12 @@ func (c *Client) Before() (Client, bool) {
 	return before, false
 }
 
-// LastClient returns whichever of the clients most recently began or ended an operation, or 0 if none has.
+// LastClient returns whichever of the clients most recently began or ended an operation, or 0 if none has. The
+// client of the narrated request comes before all others.
 func (r *Request) LastClient(clients []trace.NodeID) (client trace.NodeID) {
+	if slices.Contains(clients, r.Narrated.Client) {
+		return r.Narrated.Client
+	}
 	latest := trace.NoEvent
 	for _, id := range clients {
 		if call := r.History.Last(id, r.callsShown(id), r.State.Event()); call > latest {
@@ -121,11 +129,14 @@ func (r *Request) LastClient(clients []trace.NodeID) (client trace.NodeID) {
 }
 
 // HasNews reports whether the client's latest operation is worth showing while a workload runs. That is so if the
-// operation is still open, has just ended, or got a wrong answer.
+// operation is narrated, is still open, has just ended, or got a wrong answer.
 func (c *Client) HasNews() bool {
 	const answerShown = 5_000_000
 	if c.Invoke == trace.NoEvent {
 		return false
+	}
+	if c.Frame.Narrated.Client == c.ID {
+		return true
 	}
 	return c.Return == trace.NoEvent || c.Wrong() || c.Frame.Now()-c.Frame.Trace().TimeOf(c.Return) < answerShown
 }

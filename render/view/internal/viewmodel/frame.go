@@ -26,6 +26,7 @@ type Request struct {
 	// Inspected is the send event of the message that the viewer has clicked. Each is NoEvent if there is none.
 	About, Since, Inspected trace.EventID
 	Selected                trace.NodeID
+	Narrated                Narrated
 	// Lens says that only what the selected node believes is shown.
 	Lens bool
 	// Flights lists the messages whose animation lasts longer than their real flight.

@@ -19,6 +19,8 @@ type Disk struct {
 	// Changes lists the table changes that are in the master's log, but not yet applied. An entry is marked as
 	// committed as soon as any master knows that it is.
 	Changes []query.Entry
+	// Newest is the last entry that was stored during the narrated change of a table, or nil.
+	Newest *query.Entry
 
 	// The remaining fields describe details that are drawn only when the picture is about them.
 	Servers     []Server
@@ -68,6 +70,9 @@ func (r masterReader) readDisk() Disk {
 	d.LogExtent = d.ShowsVote || r.showsCell(vocab.KeyLastEntry)
 	if !d.LogEntries {
 		d.Changes = r.unappliedChanges(d)
+	}
+	if f.FollowsChange() {
+		d.Newest = r.newestEntry(d.Log)
 	}
 	if len(d.Changes) == 0 {
 		d.Lacks = r.lacks(trace.Disk)

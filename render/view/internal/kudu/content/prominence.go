@@ -19,6 +19,8 @@ func Rerank(r *viewmodel.Request, send trace.EventID, p query.Prominence) query.
 	from, to := t.Node(e.Node).Kind, t.Node(e.Peer).Kind
 	var matters bool
 	switch {
+	case p == query.Shown && spreadsChange(r, send):
+		return query.Shown
 	case from == trace.TabletServer && to == from && (p != query.Shown || r.History.HasWriters()):
 		return query.Hidden
 	case p == query.Hidden:

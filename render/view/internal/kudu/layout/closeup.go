@@ -83,11 +83,12 @@ func share(r Request, length, folded, least float32) []float32 {
 
 // closeUpRows lays out the masters from top to bottom, or returns nil if the area has no close-up.
 func closeUpRows(r Request, area draw.Rect) (all []Master) {
-	const folded, least, highest = 36, 72, 420
+	const folded, highest = 36, 420
+	least := float32(72)
 	area = paint.Around(paint.Centre(area), area.Dx(), min(area.Dy(), highest))
 	top, heading := area.Min.Y, float32(HeadingHeight)
 	if r.DisksOnly {
-		heading = 0
+		heading, least = 0, 58
 	}
 	for i, height := range share(r, area.Dy(), folded, least) {
 		box := between(area.Min.X, top, area.Max.X, top+height)

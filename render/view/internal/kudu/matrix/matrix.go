@@ -28,6 +28,7 @@ type Instant struct {
 	Catalog  trace.GroupID // the group of the masters
 	Selected trace.NodeID  // The selected server keeps its own row, even if it is healthy.
 	Versions bool          // Versions makes the replicas show their schema versions.
+	Altered  string        // The replicas of this table show their versions even during a workload.
 	// Writing is true if a workload keeps adding rows. Replicas then show their tablet's number, because their rows
 	// would flicker.
 	Writing bool

@@ -134,7 +134,11 @@ func (m *Matrix) drawStored(p *paint.Pen, in Instant, c *column, server trace.No
 		rowColor, ink = draw.Solid(color), draw.Muted
 	}
 	text := paint.Centred(paint.Strong(ink))
-	if in.Versions && !in.Writing {
+	isAltered := in.Altered != "" && in.Altered == c.first.Table
+	if in.Versions && (!in.Writing || isAltered) {
+		if isAltered { // On a phone, a version is a little wider than its replica.
+			box = paint.Around(paint.Centre(box), m.pitch, box.Dy())
+		}
 		p.Write(box, text, data.Version.String(), "")
 		return
 	}

@@ -1,0 +1,154 @@
+package session
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/render/draw"
+	"tabletop/render/view"
+	"tabletop/wasm/internal/protocol"
+)
+
+func sandboxOnStage(t *testing.T, scene string, settings map[string]any) viewer {
+	v := open(t, protocol.Intent{Scene: scene, Settings: settings})
+	v.SetLearn(true)
+	v.Display.Arrange(draw.Point{X: 1280, Y: 240}, draw.Rect{})
+	v.wait(10_000_000 - v.player.At())
+	return v
+}
+
+// stepUntil presses Step until the sentence about the last step has some words.
+func (v viewer) stepUntil(words string) {
+	v.t.Helper()
+	for range 30 {
+		v.do(protocol.Intent{Type: "step", Unit: UnitChange})
+		if latest := v.State().Latest; latest != nil && strings.Contains(latest.Text, words) {
+			return
+		}
+	}
+	require.Fail(v.t, "no step says "+words)
+}
+
+// holders returns a node's id for each time that a text is drawn inside that node.
+func (v viewer) holders(text string) (nodes []string) {
+	for _, op := range frameOf(v.Session).Ops {
+		if op.String != text {
+			continue
+		}
+		if node := v.Display.Hit(op.At.X, op.At.Y).Node; node != "" {
+			nodes = append(nodes, node)
+		}
+	}
+	return nodes
+}
+
+func TestANewTableIsDrawnOnEachDiskWhenItGetsThere(t *testing.T) {
+	v := sandboxOnStage(t, "kudu-live", nil)
+	v.script("create-table sales")
+	v.stepUntil("M1 appends")
+	assert.Equal(t, []string{"M1"}, v.holders("create sales"))
+	v.stepUntil("M3 stores")
+	assert.Equal(t, []string{"M1", "M3"}, v.holders("create sales"))
+	assert.Empty(t, v.holders("sales"), "nobody has applied the entry")
+	v.stepUntil("M1 commits")
+	assert.Equal(t, []string{"M1"}, v.holders("sales"))
+	v.script("1s")
+	assert.Equal(t, []string{"M1", "M2", "M3"}, v.holders("sales"))
+	v.script("crash ts-1", "5s")
+	assert.Contains(t, drawnWords(v.Session), "memory", "the close-up ends when something else is narrated")
+}
+
+func TestANewColumnReachesTheMastersAndThenTheReplicas(t *testing.T) {
+	v := sandboxOnStage(t, "kudu-live", nil)
+	v.script("alter-table orders add-column price INT32")
+	v.stepUntil("M1 commits")
+	assert.Equal(t, []string{"M1"}, v.holders("price"))
+	assert.Len(t, v.holders("v0"), 9)
+	v.stepUntil("answers M1")
+	assert.Contains(t, drawnWords(v.Session), "OK")
+	assert.Len(t, v.holders("v1"), 1)
+	v.script("1s")
+	assert.Equal(t, []string{"M1", "M2", "M3"}, v.holders("price"))
+	assert.Len(t, v.holders("v1"), 9)
+}
+
+func TestAnEntryMovesFromItsMessageToTheDisk(t *testing.T) {
+	v := sandboxOnStage(t, "kudu-live", nil)
+	v.script("create-table sales")
+	v.stepUntil("M1 appends")
+	v.do(protocol.Intent{Type: "step", Unit: UnitChange, Animate: true})
+	var places []float32
+	for now := int64(1); v.Moving(); now += 20_000 {
+		v.Tick(now)
+		for _, op := range frameOf(v.Session).Ops {
+			if op.String == "create sales" && v.Display.Hit(op.At.X, op.At.Y).Node == "M3" {
+				places = append(places, -op.At.X)
+			}
+		}
+	}
+	assert.True(t, slices.IsSorted(places), "it is drawn once, and moves to the left: %v", places)
+	assert.Greater(t, len(slices.Compact(places)), 5)
+}
+
+func TestOnlyARequestThatMeetsItsOwnChangeIsSaidToHaveSurvived(t *testing.T) {
+	for _, command := range []string{"create-table sales", "alter-table orders add-column price INT32"} {
+		v := sandboxOnStage(t, "kudu-live", nil)
+		v.script(command)
+		v.stepUntil("M1 appends")
+		v.script("crash M1")
+		v.secondsUntil(t, "already")
+		assert.Contains(t, v.headline(), "its first attempt survived")
+		v.script("5s", command, "100ms")
+		assert.Contains(t, v.headline(), "already")
+		assert.NotContains(t, v.headline(), "survived")
+	}
+}
+
+func TestOfOverlappingRequestsTheNarratedOneIsDrawn(t *testing.T) {
+	v := sandboxOnStage(t, "sandbox-etcd", nil)
+	v.script("crash B C", "put early 1 within=1s", "500ms", "put late 2 within=5s")
+	var narrated int
+	for range 30 {
+		v.wait(200_000)
+		drawn := strings.Join(drawnWords(v.Session), "|")
+		if strings.Contains(v.headline(), "set late to 2, and waits") {
+			narrated++
+			assert.Contains(t, drawn, "waits: put late")
+		}
+	}
+	assert.Greater(t, narrated, 5, "it is still narrated after the earlier request has timed out")
+}
+
+func TestWithReadIndexAWokenLeaderStillReadsTheClientFirst(t *testing.T) {
+	v := sandboxOnStage(t, "kudu-live", map[string]any{"read": "read-index"})
+	v.script("pause M1", "4s", "create-table sales", "3s", "ask-master M1 sales", "300ms")
+	race, found := v.WakingRace()
+	require.True(t, found)
+	winner, _ := race.Winner()
+	assert.Equal(t, 0, winner)
+	text := strings.Join((&view.RaceDiagram{Race: race}).Sentences(), "\n")
+	assert.Contains(t, text, "Do I still lead?")
+	assert.Regexp(t, `Client.*(open orders.*M3|M3.*open orders)`, text)
+}
+
+func TestATallyStandsBesideItsCandidateOnANarrowStage(t *testing.T) {
+	v := sandboxOnStage(t, "kudu-live", nil)
+	v.Display.SetScreen(720)
+	v.Display.Arrange(draw.Point{X: 1280, Y: 360}, draw.Rect{})
+	v.script("crash M1 ts-1", "1400ms")
+	nodes, ops := v.State().Nodes, frameOf(v.Session).Ops
+	leader := slices.IndexFunc(nodes, func(n protocol.Node) bool { return n.Role == "leader" })
+	tally := slices.IndexFunc(ops, func(op draw.Op) bool { return strings.HasPrefix(op.String, "2 votes") })
+	require.NotContains(t, []int{leader, tally}, -1)
+	assert.InDelta(t, nodes[leader].Y, ops[tally].At.Y, 25)
+}
+
+func TestAnUndecidedRaceShowsTheNodeThatIsPaused(t *testing.T) {
+	s := learning(t, "kudu-3266")
+	s.Display.SetRace(&view.RaceDiagram{Race: s.Run().Sequence(), Undecided: true}, 0)
+	assert.Subset(t, drawnWords(s), []string{"B", "leads term 2, but is paused"})
+}
