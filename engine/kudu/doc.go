@@ -96,6 +96,7 @@
 //     before KUDU-1034. The Java client of 1.17 is not modelled: it matches this setting for a tablet's frozen leader,
 //     but took longer when the leading master was frozen or cut off too.
 //   - A write that has timed out may still take effect.
+//   - A scan begins at the cached leader too, but any running replica answers it, with the rows that it has applied.
 //   - A scan, or a call to a master, waits for at most the setting "rpc-timeout", which is 10 s by default. If the
 //     operation has time left, the client then looks for another server.
 //

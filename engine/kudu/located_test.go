@@ -60,7 +60,9 @@ func TestAClientAsksAnewWhenATabletHasMoved(t *testing.T) {
 	old.Process.Resume(trace.NoEvent)
 	r.until(r.k.Now() + 2_000_000)
 	require.NotEqual(t, old, leads())
-	require.Equal(t, "5 rows", r.done("scan", "t"), "a follower has refused it first")
+	require.Equal(t, "5 rows", r.done("scan", "t"))
+	require.Equal(t, old.ID, r.last().Server, "a follower answers a scan")
+	require.Equal(t, "OK", r.done("write", "t", "5"), "a follower has refused it first")
 	require.Equal(t, leads().ID, r.last().Server)
 
 	require.Equal(t, "OK", r.done("delete-table", "t", "by=other"))

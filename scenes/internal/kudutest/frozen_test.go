@@ -82,6 +82,9 @@ func TestAFreezeLateInTheLifeOfTheCacheCostsOnlySeconds(t *testing.T) {
 func TestNoRowPassesThroughTheMaster(t *testing.T) {
 	lesson, err := scenes.Find("kudu-tablets")
 	require.NoError(t, err)
+	withScan := strings.Replace(lesson.Text, "\n-- notes --", "read-rows orders\nwait 1s\n-- notes --", 1)
+	lesson, err = scenes.Parse("with-scan.scene", []byte(withScan))
+	require.NoError(t, err)
 	for seed := uint64(1); seed <= max(9, seeds()); seed++ {
 		tr := runAsDocumented(t, lesson, scenes.Options{Seed: seed, Details: true}).Trace
 		master, rows := tr.Lookup("M1"), 0
@@ -93,6 +96,6 @@ func TestNoRowPassesThroughTheMaster(t *testing.T) {
 			assert.False(t, carried > 0 && (e.Node == master || e.Peer == master), "seed %d, event %d", seed, id)
 			rows += carried
 		}
-		assert.GreaterOrEqual(t, rows, 18, "seed %d: nine rows are written and read", seed)
+		assert.GreaterOrEqual(t, rows, 20, "seed %d: ten rows are written and read", seed)
 	}
 }

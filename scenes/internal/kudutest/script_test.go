@@ -82,6 +82,17 @@ expect tablets unavailable : Its rows are lost.
 delete-table orders
 wait for answered delete orders OK and tablets healthy`,
 
+		"the last running replica answers a scan, but takes no write": `write orders 9
+wait 2s
+read-rows orders
+wait for answered scan orders 9 rows
+mark down
+crash ts-1 ts-2
+read-rows orders
+wait for answered scan orders 9 rows since down
+may-time-out write orders 1 within=10s
+wait for answered write orders TimedOut since down within 11s`,
+
 		"a master steps down": `mark asked
 step-down leader
 wait for steps-down M1 since asked and ready leader since asked`,

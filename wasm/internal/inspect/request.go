@@ -116,7 +116,7 @@ func (r request) failedStep() string {
 	case step == vocab.AskingTablet && r.what.Verb == label.Write:
 		return fmt.Sprintf("tablet %d did not confirm it in time, so it may or may not have happened", tablet.Number)
 	case step == vocab.AskingTablet:
-		return fmt.Sprintf("no leader of tablet %d answered in time", tablet.Number)
+		return fmt.Sprintf("tablet %d did not answer in time", tablet.Number)
 	}
 	return ""
 }

@@ -44,7 +44,8 @@ var corrected = map[string]string{
 	"t1-d8ad24c53a63ecbe5e9c0e895c9898050df0a6a2accfede34f923535f5832c8b": "t1-6265c95ea47cbd69f07d4e7deb311914a3b92a3abf075e1af7132181253787cf",
 	"t1-e8be57112689b90f02a4fd3955cb15a63344cb3845f088d0ee1362daa6b23db5": "t1-2d003531a75f6e775eaad5e9c7b26264e6ca6701ef455cadc435d5e01bca7eef",
 	"t1-a37fd9d4adbd67255d0fd08bdcaf034c965499f8d1f61d6cf154ae0aa58a48ee": "t1-027c78d1dd6976ab0dcbea992d86d47c7d65a314b17dd68ee02e3c6d8d0a9b03",
-	"t1-26684aa8d81dcaf583f55ee418cf8ebfbb843a5c9deb739cfdc3d0b6cdc7085d": "t1-66a65c24c9992fee18fff061665e06ebad093f0975ce2832644d41a6f759ea0f",
+	// This run also has a scan that a follower refused, and now answers.
+	"t1-26684aa8d81dcaf583f55ee418cf8ebfbb843a5c9deb739cfdc3d0b6cdc7085d": "t1-2f83d5e72573a76f0f12ad59a0bc89b8495a084335b9d9af72cb50b09aa07bf5",
 }
 
 // releasedNumber is the value that a release gave to a field.
@@ -58,7 +59,7 @@ var recounted = map[releasedNumber]float64{
 	{"events", 9694}: 9700, {"at_us", 73774185}: 73774828,
 	{"events", 22327}: 22354, {"at_us", 73761496}: 73762809,
 	{"events", 12291}: 12318, {"at_us", 73773485}: 73773434,
-	{"event", 6351}: 6414,
+	{"event", 6351}: 6402,
 }
 
 // reworded maps the released texts of one question about a race to today's. Its options keep their order, so old

@@ -294,14 +294,11 @@ func (s *TabletServer) running(in *netsim.Message, tablet string, at trace.Event
 	return nil
 }
 
-// scan counts the rows of a replica that leads, without asking the others.
+// scan counts the rows that a replica has applied. Kudu does not check leadership for a scan, so a follower answers too,
+// even if it is behind or has lost its majority.
 func (s *TabletServer) scan(in *netsim.Message, q wire.ScanRows, at trace.EventID) {
 	r := s.running(in, q.Tablet, at)
-	switch {
-	case r == nil:
-	case !r.leading:
-		s.refuse(in, catalog.NotTheLeader, at)
-	default:
+	if r != nil {
 		s.RPC.Reply(in, trace.Answer, "OK", 0, wire.Reply{Text: strconv.Itoa(len(r.Rows)), Scanned: q.Tablet}, at)
 	}
 }

@@ -227,10 +227,11 @@ func TestRowsAreThereAfterTheirLeaderCrashed(t *testing.T) {
 	c.after(3_000_000)
 	first := c.leader(tabletID)
 	require.Equal(t, catalog.OK, c.order(first, wire.WriteRows{Tablet: tabletID, Keys: []int64{1, 2, 2}}).Status)
+	c.after(600_000) // The next heartbeat tells the followers of the commit.
 	for _, s := range c.servers {
 		if s != first {
 			require.Equal(t, catalog.NotTheLeader, c.order(s, wire.WriteRows{Tablet: tabletID, Keys: []int64{9}}).Status)
-			require.Equal(t, catalog.NotTheLeader, c.order(s, wire.ScanRows{Tablet: tabletID}).Status)
+			require.Equal(t, wire.Reply{Text: "2", Scanned: tabletID}, c.order(s, wire.ScanRows{Tablet: tabletID}))
 		}
 	}
 	first.Process.Crash(trace.NoEvent)

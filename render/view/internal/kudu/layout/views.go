@@ -62,12 +62,15 @@ func (l *Layout) tabletsBesideServers(area draw.Rect) {
 
 // catalogBesideServers lays out a single master, whose disk fills its box, next to the tablet servers.
 func (l *Layout) catalogBesideServers(r Request) {
-	const widest, uprightHeight = 900, 150
+	const widest = 900
+	const lowest, highest = 132, 150 // heights of the master's box in the upright layout
 	area := centred(r.Area, widest)
 	var box draw.Rect
 	clients := float32(len(r.Clients)) * (clientHeight + padding)
 	if l.Upright {
-		box = between(area.Min.X, area.Min.Y, area.Max.X, area.Min.Y+uprightHeight)
+		// On a low stage the master shrinks, so that each server keeps a row of its own.
+		spare := area.Dy() - clients - matrixHeadings - leastRow*float32(r.Servers) - padding
+		box = between(area.Min.X, area.Min.Y, area.Max.X, area.Min.Y+max(lowest, min(highest, spare)))
 		l.Space = between(area.Min.X, box.Max.Y, area.Min.X+0.3*area.Dx(), area.Max.Y-clients)
 		l.serversBesideSpace(r, area)
 		l.clientsBelowServers(r, area)

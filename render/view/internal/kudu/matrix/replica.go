@@ -170,8 +170,9 @@ func (m *Matrix) drawStored(p *paint.Pen, in Instant, c *column, server trace.No
 // drawRows draws a line for each table row in a replica, dashed until the row is committed. It reports false if the
 // lines do not fit.
 func drawRows(p *paint.Pen, box draw.Rect, committed, waiting int, color draw.Color) bool {
+	const leastPitch = 2.5 // Four lines fit into a replica on a small phone.
 	pitch := min(7, (box.Dy()-4)/float32(max(1, committed+waiting)))
-	if pitch < 3 {
+	if pitch < leastPitch {
 		return false
 	}
 	for i := range committed + waiting {
