@@ -74,16 +74,24 @@ func TestHeartbeatAcceptedByAnyMaster(t *testing.T) {
 	}
 }
 
-// The list of masters on a master's disk and the one that it is started with must be the same.
+// A master must be started with the list of masters on its disk. Since 1.16, the list may have one more.
 func TestMasterPeerSetsDontMatch(t *testing.T) {
-	c := newReplication(t)
-	c.do("crash M1", "master-addresses M1 M1 M2 M3 bogus", "restart M1")
-	c.wait(100_000)
-	require.Equal(t, "crashed", c.process("M1"))
-	require.Equal(t, "InvalidArgument: the masters on disk are M1 M2 M3, those to start with M1 M2 M3 bogus", c.note("M1"))
-	c.do("master-addresses M1 M1 M2 M3", "restart M1")
-	c.wait(100_000)
-	require.Equal(t, "running", c.process("M1"))
+	for _, row := range []struct{ version, refused, accepted string }{
+		{"1.17", "M1 M2 M3 M4 M5", "M1 M2 M3 M4"},
+		{"1.17", "M1 M2 M4 M5", "M1 M2 M3 M5"},
+		{"1.17", "M1 M2", "M1 M2 M3"},
+		{"0.10", "M1 M2 M3 M4", "M1 M2 M3"},
+	} {
+		cluster := Config{Masters: masters(3), Servers: servers(3), Joining: []string{"M4", "M5"}}
+		c := newItest(t, 1, cluster, setting("version", row.version))
+		c.do("crash M1", "master-addresses M1 "+row.refused, "restart M1")
+		c.wait(100_000)
+		require.Equal(t, "crashed", c.process("M1"), row)
+		require.Equal(t, "InvalidArgument: the masters on disk are M1 M2 M3, those to start with "+row.refused, c.note("M1"))
+		c.do("master-addresses M1 "+row.accepted, "restart M1")
+		c.wait(100_000)
+		require.Equal(t, "running", c.process("M1"), row)
+	}
 }
 
 // KUDU-2200: a client that knows one master alone is told so, unless that one leads.

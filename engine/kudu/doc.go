@@ -126,6 +126,7 @@
 // mode can still be evicted if they cannot recover, or if a tablet has too many. After "wipe-server" and a restart,
 // every tablet that still has a majority replaces the old replica at once.
 //
-// The list that "master-addresses" gives a master must match the one on its disk. A wiped master exits instead of
-// joining, until "remove-master" has removed its old identity. A wiped master that is alone creates an empty catalog.
+// The list that "master-addresses" gives a master must match the one on its disk, except that Kudu 1.17 allows one
+// additional address. A wiped master exits instead of joining, until "remove-master" has removed its old identity. A
+// wiped master that is alone creates an empty catalog.
 package kudu

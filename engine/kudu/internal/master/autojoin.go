@@ -54,7 +54,7 @@ func (m *Master) namesOf(ids []trace.NodeID) string {
 	return strings.Join(names, " ")
 }
 
-// mistake says why the master cannot start: its list of masters is not that on its disk, or the disk is formatted and has no
+// mistake says why the master cannot start: its list of masters does not fit its disk, or the disk is formatted and has no
 // configuration. It is empty for one that can.
 func (m *Master) mistake() string {
 	if m.disk.blank {
@@ -68,10 +68,17 @@ func (m *Master) mistake() string {
 		on = append(on, v.Node())
 	}
 	slices.Sort(on)
-	if slices.Equal(on, slices.Sorted(slices.Values(m.given))) {
+	if slices.Equal(on, slices.Sorted(slices.Values(m.given))) || m.expectsOneMore(on) {
 		return ""
 	}
 	return fmt.Sprintf("InvalidArgument: the masters on disk are %s, those to start with %s", m.namesOf(on), m.namesOf(m.given))
+}
+
+// expectsOneMore reports whether the master's list has all the voters on its disk and one other master. Since 1.16, Kudu
+// allows that, so that the masters can be restarted with the address of one that is about to join (KUDU-3311).
+func (m *Master) expectsOneMore(voters []trace.NodeID) bool {
+	lacksVoter := slices.ContainsFunc(voters, func(voter trace.NodeID) bool { return !slices.Contains(m.given, voter) })
+	return !m.options.StaticMasters && !lacksVoter && len(m.given) == len(voters)+1
 }
 
 // joinsByItself reports whether the master is to join by itself.
