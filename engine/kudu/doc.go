@@ -122,9 +122,9 @@
 // the tables in turn, with a pause of 1 s and a deadline of 30 s. "keep-creating" first asks the masters who leads,
 // like a new client, whereas "keep-opening" asks the master that it last knew as leader. Both pause for 1 s.
 //
-// Maintenance mode is stored in the catalog, so it takes effect only once a master leads. Replicas of a server in that
-// mode can still be evicted if they cannot recover, or if a tablet has too many. After "wipe-server" and a restart,
-// every tablet that still has a majority replaces the old replica at once.
+// Maintenance mode is stored in the catalog, so the command fails if no master stores it within 60 s. Replicas of a
+// server in that mode can still be evicted if they cannot recover, or if a tablet has too many. After "wipe-server" and
+// a restart, every tablet that still has a majority replaces the old replica at once.
 //
 // The list that "master-addresses" gives a master must match the one on its disk, except that Kudu 1.17 allows one
 // additional address. A wiped master exits instead of joining, until "remove-master" has removed its old identity. A

@@ -6,14 +6,40 @@ import (
 
 	"tabletop/engine/catalog"
 	"tabletop/engine/kudu/internal/tserver"
+	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // Maintenance mode is a row of the sys catalog (KUDU-2069). Tablet servers do not know about it: a tablet's leader
 // reports a silent replica as usual, and the master ignores the report.
 //
 // In the model, the operator's request is not a message. It waits in Roster.UnstoredStates until a leading master has
-// stored it, as if the operator repeated the command until it succeeded.
+// stored it, or until the operator's tool gives up.
+
+// toolTimeout is how long Kudu's command-line tool tries to get an answer from a leading master (--timeout_ms).
+const toolTimeout = 60_000_000
+
+// maintenanceTool ends the operator's requests at their deadlines.
+type maintenanceTool struct {
+	system   *System
+	proc     sim.Proc
+	requests []*catalog.ServerState // those whose deadlines are still to come, the oldest first
+}
+
+// Handle gives up on the oldest request, unless a master has stored it. As in Kudu, a request that is already in a master's log
+// may still be committed later.
+func (t *maintenanceTool) Handle(deadline sim.Event) {
+	s, request := t.system, t.requests[0]
+	t.requests = t.requests[1:]
+	i := slices.Index(s.roster.UnstoredStates, request)
+	if i < 0 {
+		return
+	}
+	s.roster.UnstoredStates = slices.Delete(s.roster.UnstoredStates, i, i+1)
+	note := trace.Event{At: deadline.At, Kind: trace.Note, Peer: s.serverNamed(request.Server).ID, Cause: trace.NoEvent}
+	s.record.EmitText(note, vocab.MaintenanceTimedOutNote)
+}
 
 func (s *System) enterMaintenance(server *tserver.TabletServer, _ trace.EventID) error {
 	if s.isMeantToBeInMaintenance(server.Name) {
@@ -44,6 +70,8 @@ func (s *System) isMeantToBeInMaintenance(server string) bool {
 
 func (s *System) requestState(state catalog.ServerState) {
 	s.roster.UnstoredStates = append(s.roster.UnstoredStates, &state)
+	s.tool.requests = append(s.tool.requests, &state)
+	s.kernel.Schedule(sim.Event{At: s.kernel.Now() + toolTimeout, Proc: s.tool.proc})
 	for _, m := range s.masters {
 		m.StoreRequestedStates()
 	}

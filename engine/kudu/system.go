@@ -27,6 +27,7 @@ type System struct {
 	lenient bool // what clients are asked to do now may end without an answer
 	kernel  *sim.Kernel
 	chooser *leaderChooser
+	tool    *maintenanceTool
 	keys    rowKeys
 }
 
@@ -66,6 +67,8 @@ func New(k *sim.Kernel, record *trace.Builder, o Options) *System {
 	}
 	s.chooser = &leaderChooser{system: s}
 	s.chooser.proc = k.Own(s.chooser)
+	s.tool = &maintenanceTool{system: s}
+	s.tool.proc = k.Own(s.tool)
 	return s
 }
 

@@ -92,3 +92,7 @@ const Unknown = "unknown"
 
 // InMaintenance is the text of a ServerState cell. A server in no special state has no such cell.
 const InMaintenance = "maintenance"
+
+// MaintenanceTimedOutNote is the note with which a simulated operator's tool gives up changing the maintenance mode of
+// the server that is the event's peer. The event has no node.
+const MaintenanceTimedOutNote = "the maintenance command has timed out"

@@ -65,6 +65,17 @@ expect cell M3 state/* absent : Nothing is stored without a majority.
 restart M2
 wait for cell M2 state/ts-1 maintenance and cell M3 state/ts-1 maintenance`,
 
+		"maintenance fails without a master, and can be asked for again": `crash M1 M2 M3
+enter-maintenance ts-1
+wait 61s
+mark back
+restart M1 M2 M3
+wait for ready leader since back
+wait 5s
+expect cell leader state/* absent : The command has given up.
+enter-maintenance ts-1
+wait for cell leader state/ts-1 maintenance`,
+
 		"a copy is not needed while the log is whole": `mark down
 crash ts-4
 write orders 9

@@ -120,6 +120,8 @@ func Happened(t *trace.Trace, id trace.EventID) string {
 	_, slow := query.SlowSync(t, id)
 	switch text := vocab.WithoutVerb(t.Text(e.Text)); {
 	case slow:
+	case e.Kind == trace.Note && text == vocab.MaintenanceTimedOutNote:
+		return "The command to change " + nameOf(t, e.Peer) + "'s maintenance mode has timed out: no master confirmed it."
 	// The note's text does not begin with a node's name, so put the name of the node that recorded it in front.
 	case e.Kind == trace.Note && t.Lookup(strings.Split(text, " ")[0]) == 0:
 		return nameOf(t, e.Node) + " " + text + "."

@@ -14,6 +14,7 @@ const (
 	request                   // the event is the Invoke or Return of a user's request
 	workloadBack              // a client that had crashed starts its workload again
 	catalogCopied             // node has got the catalog of peer
+	maintenanceTimesOut
 	maintenanceBegins
 	maintenanceEnds
 

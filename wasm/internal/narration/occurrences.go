@@ -236,6 +236,8 @@ func (n *Narrator) noteNote(g *group, id trace.EventID) {
 		n.announce(about(slowSync), n.until(e.At+write.Takes))
 	case hasFailed && attempt.Obstacle == vocab.NoLeaderKnown:
 		n.announce(about(taskWithoutLeader), n.until(e.At+attempt.Backoff()+second))
+	case text == vocab.MaintenanceTimedOutNote && e.Peer != 0:
+		n.announceMove(fact{topic: topic{kind: maintenanceTimesOut, node: e.Peer}, event: id}, always)
 	case text == vocab.CopyFailedNote:
 		f := about(copyFailed)
 		f.group = g.name
