@@ -132,7 +132,7 @@ func TestRemoveMaster(t *testing.T) {
 	for _, row := range []struct {
 		n    int
 		dead bool
-	}{{2, false}, {3, false}, {2, true}, {3, true}} {
+	}{{2, false}, {3, false}, {3, true}} {
 		t.Run(fmt.Sprintf("%d masters, dead %t", row.n, row.dead), func(t *testing.T) {
 			c := newDynamic(t, 1, row.n, setting("considered-failed", "4s"))
 			victim := masters(row.n)[row.n-1]
@@ -144,10 +144,6 @@ func TestRemoveMaster(t *testing.T) {
 			if row.dead {
 				c.do("crash " + victim)
 				c.wait(6_000_000)
-			}
-			if row.n == 2 && row.dead {
-				c.stuck(victim)
-				return
 			}
 			c.ok("remove-master " + victim)
 			rest := masters(row.n - 1)
@@ -187,20 +183,20 @@ func TestRecoverDeadMasterSysCatalogCopy(t *testing.T) {
 	})
 }
 
-func TestRecoverDeadMasterOfTwo(t *testing.T) {
-	c := newDynamic(t, 1, 2, setting("considered-failed", "4s"))
-	dead := c.follower(masters(2))
-	c.do("crash "+dead, "wipe "+dead)
-	c.wait(6_000_000)
-	c.stuck(dead)
-}
-
-// stuck is where ours differs from Kudu: the dead one of two masters cannot be removed. Kudu's change is in force when it is
-// appended; raft's is when the old configuration has committed it, which needs the dead one.
-func (c itest) stuck(dead string) {
-	c.t.Helper()
-	require.Equal(c.t, "TimedOut", c.result("remove-master "+dead))
-	require.Equal(c.t, 2, c.voters())
+// Kudu's TestRemoveMaster removes the dead one of two masters, and so does its recovery of a lost disk. Kudu's change is in
+// force when it is appended; raft's is when the old configuration has committed it, which needs the dead one.
+func TestRealKuduCanRemoveTheDeadOneOfTwoMastersButTheModelCannot(t *testing.T) {
+	for _, losesDisk := range []bool{false, true} {
+		c := newDynamic(t, 1, 2, setting("considered-failed", "4s"))
+		dead := c.follower(masters(2))
+		c.do("crash " + dead)
+		if losesDisk {
+			c.do("wipe " + dead)
+		}
+		c.wait(6_000_000)
+		require.Equal(t, "TimedOut", c.result("remove-master "+dead))
+		require.Equal(t, 2, c.voters())
+	}
 }
 
 // buried has a master, which leads no more, die with its disk and leave the configuration.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/trace"
 	"tabletop/scenes"
 )
 
@@ -49,4 +50,26 @@ func TestKudusOwnTests(t *testing.T) {
 			}
 		})
 	}
+}
+
+// In etcd's raft, a removal needs a majority of the old voters. Kudu counts only those that remain.
+func TestRealKuduCanRemoveTheDeadOneOfTwoMastersButTheModelCannot(t *testing.T) {
+	const file = "testdata/differences/remove-dead-of-two.scene"
+	text, err := os.ReadFile(file)
+	require.NoError(t, err)
+	scene, err := scenes.Parse(file, text)
+	require.NoError(t, err)
+	run, err := scene.Run(scenes.Options{})
+	require.NoError(t, err)
+	require.False(t, run.AsDocumented)
+	results := map[string]string{}
+	for _, operation := range trace.Operations(run.Trace) {
+		results[operation.Op] = operation.Result
+	}
+	require.Equal(t, "TimedOut", results["remove-master M2"])
+
+	// The same scene passes while the follower runs, so its death is the only obstacle.
+	twin, err := scenes.Parse(file, []byte(strings.Replace(string(text), "crash M2\n", "", 1)))
+	require.NoError(t, err)
+	runAsDocumented(t, twin, scenes.Options{})
 }

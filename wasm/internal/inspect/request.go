@@ -67,7 +67,7 @@ func (r request) sentence(findings []check.Finding) string {
 	}
 	begun := fmt.Sprintf("%s asked %s %s", client, r.asked(), w.goal())
 	if failure := r.failure(w); failure != "" {
-		return begun + ", but " + failure + "."
+		return begun + ", but " + failure + "." + r.differenceFromKudu()
 	}
 	other, wrong := r.contradicted(findings)
 	switch {
@@ -87,6 +87,23 @@ func (r request) sentence(findings []check.Finding) string {
 	}
 	return fmt.Sprintf("%s, and was told that %s, which cannot be: %s has just said that %s.",
 		begun, r.claim(), other.asked(), other.claim())
+}
+
+// differenceFromKudu returns a further sentence if the request timed out only because the model runs etcd's raft. There a
+// removal needs a majority of the old voters, whereas Kudu counts only those that remain.
+func (r request) differenceFromKudu() string {
+	if r.what.Verb != label.RemoveMaster {
+		return ""
+	}
+	if step, _ := query.UnfinishedStep(r.t, r.End); step != vocab.AskingMaster {
+		return ""
+	}
+	cursor := r.t.Cursor()
+	cursor.Seek(r.End)
+	if len(new(query.Index).At(cursor).LatestConfig(r.t.MainGroup()).Voters) != 2 {
+		return ""
+	}
+	return " Unlike this model, real Kudu can remove the dead follower of two masters."
 }
 
 func (r request) usesRows() bool {
