@@ -51,12 +51,9 @@ func (s *System) requests() []sim.Verb {
 			Help: "a client changes a table: rename-to NAME, add-column NAME TYPE, drop-column NAME, rename-column NAME NAME, add-range FROM:TO or drop-range FROM:TO",
 			Args: [2]int{2, -1}}, alterOrder),
 		s.client(sim.Verb{Name: "delete-table", Usage: "NAME", Help: "a client deletes a table", Args: one}, deleteOrder),
-		s.client(sim.Verb{Name: "open-table", Usage: "NAME", Help: "the clients open a table, or the one that is named", Args: one, Use: openUse},
-			func(a *arguments) (client.Order, error) {
-				what := a.order("open "+a.words[0], wire.OpenTable{Name: a.words[0]})
-				what.Every = a.by == ""
-				return what, nil
-			}),
+		s.client(sim.Verb{Name: "open-table", Usage: "NAME [first=MASTER]", Args: one, Use: openUse,
+			Help: "the clients open a table, or the one that is named; first= is asked alone, and the others only if it does not lead"},
+			s.openTable),
 		s.client(sim.Verb{Name: "open-table-eventually", Usage: "NAME", Help: "a client opens a table, again and again until it is there or 30 s are over",
 			Args: one}, s.eventually),
 		s.client(sim.Verb{Name: "list-tables", Help: "a client lists the tables"},
@@ -114,6 +111,16 @@ func (s *System) client(v sim.Verb, read func(*arguments) (client.Order, error))
 		return s.begin(what, c, cause)
 	}
 	return v
+}
+
+func (s *System) openTable(a *arguments) (what client.Order, err error) {
+	what = a.order("open "+a.words[0], wire.OpenTable{Name: a.words[0]})
+	what.Every = a.by == ""
+	if i := slices.IndexFunc(a.options, func(option [2]string) bool { return option[0] == "first" }); i >= 0 {
+		what.AskedFirst, err = s.known([]string{a.options[i][1]})
+		a.options = slices.Delete(a.options, i, i+1)
+	}
+	return what, err
 }
 
 // begin has a client do what it is told, or every client: a single one at once; of several each 1 to 2 ms after the one

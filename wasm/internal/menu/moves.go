@@ -102,9 +102,9 @@ func (t Table) CreationOf(table string) trace.EventID {
 	return trace.NoEvent
 }
 
-// OpenAt returns the command by which the first client opens a table at one master.
+// OpenAt returns the command by which the first client opens a table at one master, or at the leader if that refuses.
 func (t Table) OpenAt(master, table string) engine.Command {
-	return engine.Command{Verb: t.offerFor(sim.Read).Name, Args: []string{table, "masters=" + master}}
+	return engine.Command{Verb: t.offerFor(sim.Read).Name, Args: []string{table, "first=" + master}}
 }
 
 // withPartitionHeal changes the menu of a link that belongs to a partition, so that Heal heals the whole partition.

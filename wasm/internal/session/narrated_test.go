@@ -133,6 +133,7 @@ func TestWithReadIndexAWokenLeaderStillReadsTheClientFirst(t *testing.T) {
 	text := strings.Join((&view.RaceDiagram{Race: race}).Sentences(), "\n")
 	assert.Contains(t, text, "Do I still lead?")
 	assert.Regexp(t, `Client.*(open orders.*M3|M3.*open orders)`, text)
+	assert.Regexp(t, `asked M[23] .*sales`, v.Place().News.Main.Text, "the user's own read is retried too")
 }
 
 func TestATallyStandsBesideItsCandidateOnANarrowStage(t *testing.T) {

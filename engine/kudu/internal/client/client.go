@@ -117,10 +117,18 @@ func (c *Client) ask(o *operation, cause trace.EventID) {
 func (c *Client) find(o *operation, cause trace.EventID) {
 	o.rounds++
 	o.leader, o.sent, o.turn, o.strange = 0, 0, 0, false
-	for _, m := range c.known(o)[:c.atOnce(o)] {
+	for _, m := range c.candidates(o)[:c.atOnce(o)] {
 		c.discover(o, m, cause)
 	}
 	c.record.annotateAttempt(o)
+}
+
+// candidates returns the masters that the present search for the leader asks.
+func (c *Client) candidates(o *operation) []trace.NodeID {
+	if o.rounds == 1 && len(o.AskedFirst) > 0 {
+		return o.AskedFirst
+	}
+	return c.known(o)
 }
 
 // known returns the masters in the client's configuration.
@@ -135,7 +143,7 @@ func (c *Client) atOnce(o *operation) int {
 	if c.options.SerialDiscovery {
 		return 1
 	}
-	return len(c.known(o))
+	return len(c.candidates(o))
 }
 
 func (c *Client) discover(o *operation, master trace.NodeID, cause trace.EventID) {
@@ -208,8 +216,8 @@ func (c *Client) unled(o *operation, call uint64) {
 	o.asked = slices.DeleteFunc(o.asked, func(id uint64) bool { return id == call })
 	switch {
 	case len(o.asked) > 0:
-	case o.turn < len(c.known(o)):
-		c.discover(o, c.known(o)[o.turn], o.invoke)
+	case o.turn < len(c.candidates(o)):
+		c.discover(o, c.candidates(o)[o.turn], o.invoke)
 	case o.strange:
 		c.finish(o, configurationError, 0)
 	default:

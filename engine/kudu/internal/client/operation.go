@@ -49,9 +49,12 @@ type Order struct {
 	Fresh   bool           // by a new client, which must find the leader first
 	Within  trace.Time     // 0: the client's default
 	Masters []trace.NodeID // that the client knows of; none: all
-	NoWait  bool           // the answer to the request is enough: what it began goes on by itself
-	TimeOut bool           // a time-out is a mere step of the story
-	Until   trace.Time     // tried again until then; 0 for once
+	// AskedFirst, if it is set, has the only masters that the first search for the leader asks.
+	AskedFirst []trace.NodeID
+
+	NoWait  bool       // the answer to the request is enough: what it began goes on by itself
+	TimeOut bool       // a time-out is a mere step of the story
+	Until   trace.Time // tried again until then; 0 for once
 	tries   int
 	Every   bool // by every client
 
