@@ -47,8 +47,6 @@ var decoders = map[string]decoder{
 	"keep-logs":    decodeKeepLogs,
 	"course":       func(n *Navigator, x protocol.Intent) error { return n.chooseCourse(x.List, x.Text) },
 	"list-changes": decodeListChanges,
-
-	"resume-sandbox": func(n *Navigator, _ protocol.Intent) error { return n.resumeSandbox() },
 }
 
 // withoutRun lists the intents that are decoded even while no scene is open.
@@ -123,6 +121,9 @@ func (n *Navigator) forward(x protocol.Intent) error {
 	}
 	if !n.keepsScreen(x) {
 		n.followRun(before)
+	}
+	if x.Type == "open" && x.On {
+		return n.resumeSandbox()
 	}
 	return nil
 }

@@ -117,7 +117,9 @@ func (s *Session) ResumeSandbox(kept *KeptSandbox) {
 		s.tree, s.earlier = kept.tree, kept.earlier
 		s.reenter(kept.cursor)
 	}
-	s.player.Play()
+	if s.Display.Learning() {
+		s.player.Play()
+	}
 }
 
 // reenter shows the current branch of a tree that has just been put back.

@@ -21,6 +21,7 @@ export class HandsOn {
   server = ""; // The server that requests go to, or "" to let the client choose.
   scene = "";
   shown = "";
+  switched = "";
   /** @type {{when: string, list: Shortcut[]}} The cached requests, and the instant for which they were fetched. */
   requests = { when: "", list: [] };
 
@@ -110,8 +111,11 @@ export class HandsOn {
     const labels = state.screen === "live" ? this.requestsAt(state).map((s) => s.label) : [];
     const shown = JSON.stringify([state.scene, state.screen, state.challenge?.solved, this.server, this.text.hints, labels]);
     if (shown !== this.shown) fill(element("hands"), ...(state.screen === "live" ? this.buttons(state) : []));
-    if (shown !== this.shown) fill(element("sandboxes"), state.screen === "live" && this.systems(state));
     this.shown = shown;
+    // The switch must stay while the other buttons change, or a click on it could be lost.
+    const switched = `${state.scene} ${state.screen}`;
+    if (switched !== this.switched) fill(element("sandboxes"), state.screen === "live" && this.systems(state));
+    this.switched = switched;
   }
 
   /**
@@ -160,8 +164,8 @@ export class HandsOn {
    */
   async switchTo(id) {
     await this.openScene(id);
-    this.act({ type: "resume-sandbox" });
-    if (this.simulator.query("place").undoable) return;
+    const { scene, undoable } = this.simulator.query("place");
+    if (scene !== id || undoable) return;
     const start = this.simulator.query("requests", "", "")?.find((request) => request.verb === "workload");
     if (start) this.actions.command(start.command);
   }
@@ -172,8 +176,7 @@ export class HandsOn {
     if (!sandboxes.some((entry) => entry.id === state.scene)) return false;
     const choices = sandboxes.filter((entry) => !entry.unlisted).map(({ id, system_title }) => {
       const isOpen = id === state.scene;
-      // Opening the same sandbox again would discard the user's run.
-      return button(system_title, () => isOpen || this.switchTo(id), { class: "", "aria-pressed": String(isOpen) });
+      return button(system_title, () => this.switchTo(id), { class: "", "aria-pressed": String(isOpen) });
     });
     return el("div", { class: "switch", role: "group", "aria-label": "Sandbox" }, ...choices);
   }

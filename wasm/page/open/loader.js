@@ -50,7 +50,7 @@ export class Loader {
     const left = this.ownLogs;
     await this.attempt(async () => {
       this.archive.cancel();
-      await this.show({ type: "open", scene, logs: await this.logsOf({ scene }) });
+      await this.show({ type: "open", scene, on: true, logs: await this.logsOf({ scene }) });
       if (left) this.toast.say(`Put aside: ${left.name}.`, { name: "Back to it", run: () => this.reopen(left) });
     });
   }
