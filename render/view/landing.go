@@ -10,7 +10,10 @@ import (
 
 // Landing is the motion of a value from the label of a message to the disk that has stored it. It is the part of a Step
 // that a live run can play too, because it needs no knowledge of the future.
-type Landing struct{ transition *transition.Transition }
+type Landing struct {
+	Request    trace.EventID // Request is the message that has brought the value.
+	transition *transition.Transition
+}
 
 // Landings returns the motions for what the disks have stored of the narrated change since an event.
 func (m *Model) Landings(since trace.EventID, size draw.Point) (all []Landing) {
@@ -29,7 +32,7 @@ func (m *Model) Landings(since trace.EventID, size draw.Point) (all []Landing) {
 		before := m.pictureWith(id-1, size, viewmodel.Flight{Send: e.Cause, Progress: 1})
 		after := m.pictureWith(min(now, t.At(e.At)), size)
 		if motion := unpacking(e, before, after); len(motion.Transfers) > 0 {
-			all = append(all, Landing{transition: transition.Over(before, motion)})
+			all = append(all, Landing{Request: e.Cause, transition: transition.Over(before, motion)})
 		}
 	}
 	return all

@@ -915,6 +915,12 @@ export interface Setting {
   help: string;
 }
 
+export interface SettingChange {
+  key: string;
+  value: string;
+  label: string;
+}
+
 export interface Share {
   runs: number;
   bad: number;

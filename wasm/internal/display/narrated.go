@@ -21,8 +21,8 @@ func (p *Pane) narratedRequest() *trace.EventID {
 	return &event
 }
 
-// landingMicros lets a value reach its disk before the next message arrives there.
-const landingMicros = player.TravelMicros
+// landingMicros leaves half of the answer's journey to be seen after the value has reached its disk.
+const landingMicros = player.TravelMicros / 2
 
 // landing is a value of the narrated request on its way to a disk.
 type landing struct {

@@ -264,7 +264,11 @@ func (p *picture) draw(l *draw.List) {
 		return
 	}
 	first := len(l.Ops)
+	for _, x := range p.landings {
+		p.model.Storing = append(p.model.Storing, x.Request)
+	}
 	p.model.Stage(l, p.shown())
+	p.model.Storing = nil
 	l.Scale(first, p.scale)
 	for _, x := range p.landings {
 		x.Draw(l, x.done)

@@ -47,7 +47,8 @@ func (d *Display) currentTimeline() *view.Timeline {
 		// The timeline omits the commands that only set the cluster up. But it marks faults among them, because a saved
 		// sandbox has the user's faults in its script.
 		onlySetsUp := i < d.run.SetUp.Actions && fault.Named(command.Verb) == nil
-		if !onlySetsUp && !isRequest(d.run.Trace, action) {
+		changesMasters := command.Verb == "add-master" || command.Verb == "remove-master"
+		if !onlySetsUp && (changesMasters || !isRequest(d.run.Trace, action)) {
 			run.Actions = append(run.Actions, view.TimelineAction{At: action.At, Verb: command.Verb, Args: command.Args})
 		}
 	}

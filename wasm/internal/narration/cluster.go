@@ -32,6 +32,7 @@ type cluster struct {
 	consideredFailed, presumedDead, callTimeout, copyTime trace.Time
 
 	leaderPersists    bool // see quorum.Group
+	readsLocally      bool // whether a leader answers reads from its memory, and keeps leading without a majority
 	clientKeepsServer bool // whether a client stays with a server that has let a request time out
 }
 
@@ -74,6 +75,7 @@ func newCluster(t *trace.Trace, main trace.GroupID) cluster {
 	}
 	c.main = c.group(main)
 	c.leaderPersists = !vocab.TraitsOf(t).Catalog && setting(t, "check-quorum") == "false"
+	c.readsLocally = setting(t, "read") == "local" && setting(t, "check-quorum") == "false"
 	c.clientKeepsServer = setting(t, "timeout-marks-failed") == "false"
 	return c
 }

@@ -29,6 +29,7 @@ func (n *Narrator) updateHealth(g *group) {
 	g.health = c.healthOf(g)
 	if g == c.main {
 		g.wanted = len(g.voters)
+		n.judgeNewMasters(before)
 	}
 	for _, joining := range g.nonVoters {
 		if !before.has(joining) {
@@ -51,6 +52,17 @@ func (n *Narrator) updateHealth(g *group) {
 		g.loss = cause{}
 	} else if g.loss.what == noCause {
 		g.loss = c.lossOfLeader(g)
+	}
+}
+
+// judgeNewMasters announces the masters that have caught up and got their votes.
+func (n *Narrator) judgeNewMasters(before health) {
+	g := n.cluster.main
+	for _, master := range before.nonVoters {
+		if g.hasVoter(master) {
+			f := fact{topic: topic{kind: masterJoined, node: master}, of: len(g.voters)}
+			n.announce(f, func() bool { return g.hasVoter(master) })
+		}
 	}
 }
 

@@ -138,8 +138,7 @@ func (c *cluster) repairOf(d defect) (commands []string) {
 // replacement returns the commands that make wiped masters members again. It returns none while the operator's requests
 // might fail, and none for tablet servers, whose replicas only Kudu itself replaces.
 func (c *cluster) replacement(wipedNodes []trace.NodeID) (commands []string) {
-	operator := trace.NodeID(1 + slices.IndexFunc(c.trace.Nodes(), func(n trace.Node) bool { return n.Kind == trace.Client }))
-	if c.kindOf(wipedNodes[0]) != trace.Master || !c.findsMaster(operator) {
+	if c.kindOf(wipedNodes[0]) != trace.Master || !c.findsMaster(c.firstClient()) {
 		return nil
 	}
 	for _, master := range wipedNodes {
@@ -157,14 +156,23 @@ func (c *cluster) replacement(wipedNodes []trace.NodeID) (commands []string) {
 	return commands
 }
 
+func (c *cluster) firstClient() trace.NodeID {
+	return trace.NodeID(1 + slices.IndexFunc(c.trace.Nodes(), func(n trace.Node) bool { return n.Kind == trace.Client }))
+}
+
 // findsMaster reports whether a client's next request to the masters gets to a working leader.
 func (c *cluster) findsMaster(client trace.NodeID) bool {
+	return c.main.leader != 0 && c.runs(client) && c.linked(client, c.main.leader) && c.staleMasterFor(client) == 0
+}
+
+// staleMasterFor returns a master that answers a client as the leader although it cannot commit, or 0.
+func (c *cluster) staleMasterFor(client trace.NodeID) trace.NodeID {
 	for i := range c.main.members {
 		if other := trace.NodeID(i); other != c.main.leader && c.answersAsMaster(other, client) {
-			return false
+			return other
 		}
 	}
-	return c.main.leader != 0 && c.runs(client) && c.linked(client, c.main.leader)
+	return 0
 }
 
 // lastMaster returns the defect that most masters have lost their disks. Its repair makes a survivor the only master.

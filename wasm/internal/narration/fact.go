@@ -29,6 +29,7 @@ const (
 	copyFailed // node could not finish a copy
 	givenUp    // the leader counts node's replica as failed
 	healthy
+	masterJoined
 	presumedDead // the master peer presumes node dead
 	rebuilt
 	truncated
@@ -87,9 +88,10 @@ type fact struct {
 	emptyDisk bool         // whether the node has lost its disk since it last ran
 	again     bool         // whether the elected node was also the last leader, or the started node has run before
 	// unnoticed says that a workload ran during a tablet copy, and had no outage.
-	unnoticed bool
-	wasStale  bool        // whether the node still believed that it led when a fault hit it
-	led, held []groupName // the groups that the node led, and those it followed, when a fault hit it
+	unnoticed   bool
+	wasReplaced bool        // whether a starting server has only replicas that their tablets have evicted
+	wasStale    bool        // whether the node still believed that it led when a fault hit it
+	led, held   []groupName // the groups that the node led, and those it followed, when a fault hit it
 }
 
 // groupName is how the picture names a raft group. The group of the masters, or of a store's members, has only an id.

@@ -219,7 +219,7 @@ func (w *news) outranks(next *item) bool {
 		return false
 	}
 	if !w.headline.kind.isFeltByClients() {
-		return w.headline.kind == healthy && next.kind == deposed
+		return w.headline.kind == healthy && next.kind == deposed || w.headline.kind == masterJoined && next.kind == rebuilt
 	}
 	outage := w.headline.longestOutage()
 	isRecovery := next.kind == copying || next.kind == copied || next.kind.isFeltByClients() && !next.isHarm()

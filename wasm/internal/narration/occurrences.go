@@ -59,6 +59,9 @@ func (n *Narrator) noteFault(id trace.EventID) {
 		hit.lostWork = n.clients.runsWorkload(f.node, e.At)
 	}
 	f.again, f.lostWork, f.emptyDisk = hit.started, hit.lostWork, hit.emptyDisk
+	isStored := func(g *group) bool { return c.exists(g) && g.members[f.node].stored }
+	isMember := func(g *group) bool { return c.exists(g) && g.has(f.node) }
+	f.wasReplaced = slices.ContainsFunc(c.groups, isStored) && !slices.ContainsFunc(c.groups, isMember)
 	for _, g := range c.groups {
 		switch {
 		case !c.exists(g) || !g.hasVoter(f.node) || !g.members[f.node].open:

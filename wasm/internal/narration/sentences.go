@@ -35,6 +35,8 @@ func (w wording) sentence(s story) string {
 		return w.endOfOutage(s)
 	case catalogCopied:
 		return fmt.Sprintf("%s gets a copy of the catalog from %s.", node, w.name(f.peer))
+	case masterJoined:
+		return fmt.Sprintf("%s has got the catalog from the leader, and now votes as one of %d masters.", node, f.of)
 	case workloadBack:
 		return capitalized(node) + " starts its workload again."
 	case maintenanceBegins:
@@ -84,6 +86,8 @@ func (w wording) fault(f *fact) string {
 		return capitalized(node) + " restarts, and is idle until you start its workload again."
 	case startsAgain && f.emptyDisk && w.trace.Node(f.node).Kind == trace.TabletServer:
 		return node + " restarts with an empty disk, so it counts as a new server."
+	case startsAgain && f.wasReplaced:
+		return node + " restarts, but its replicas have been replaced, so Kudu deletes them. It gets new ones only for a new table or a repair."
 	case startsAgain && f.emptyDisk:
 		return node + " restarts with an empty disk and a new uuid, which the other masters do not know."
 	case startsAgain && w.trace.Node(f.node).Kind != trace.Client:

@@ -114,7 +114,7 @@ func (n *Narrator) markNews() {
 // another, or that keeps recurring between two actions of the user's.
 func (n *Narrator) isWorthStopping(it *item) bool {
 	switch it.kind {
-	case tookEffect:
+	case tookEffect, masterJoined:
 		return false
 	case outage, served, voteRefused, cannotWin, copyFailed, slowSync, taskWithoutLeader:
 		if slices.Contains(n.news.marked, it.topic) {

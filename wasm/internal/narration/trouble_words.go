@@ -82,11 +82,17 @@ func (w wording) stoppage(t trouble) string {
 func (w wording) weakness(t trouble, state string) string {
 	tablets := slices.DeleteFunc(slices.Clone(t.groups), func(g groupName) bool { return !g.isTablet() })
 	lack := inflect(len(tablets) > 1, " lacks a replica", " lack a replica")
+	so := ", so "
+	if state != "" && len(t.defects[0].nodes) > 1 {
+		so = ", and " // Some of the nodes may have no replica of these tablets.
+	}
 	switch {
+	case t.staleLeader != 0:
+		return fmt.Sprintf("%s. A client that asks %s may get an old answer, and its changes wait in vain.", state, w.name(t.staleLeader))
 	case state == "":
 		return capitalized(w.groups(tablets)) + lack + "."
 	case len(tablets) == len(t.groups):
-		return state + ", so " + w.groups(tablets) + lack + "."
+		return state + so + w.groups(tablets) + lack + "."
 	case len(tablets) > 0:
 		return state + ", so the masters lack a voter, and " + w.groups(tablets) + lack + "."
 	}
@@ -225,7 +231,7 @@ func (w wording) outlook(t trouble) string {
 	case t.effect == requestsWait && t.waits[0].kind == leaderless:
 		return "That lasts until a candidate wins."
 	case t.effect == requestsWait:
-		return "That may last as long as its cause does."
+		return "This may last until you repair the cause."
 	case t.outlook == passes:
 		return "Kudu will restore " + inflect(len(t.groups) > 1, "it", "them") + " by itself."
 	case t.outlook == undecided:

@@ -31,9 +31,10 @@ type trouble struct {
 	costs   []cost
 	waits   story // the facts of a trouble with the effect requestsWait
 	// spare is how many more voters the weakest of the groups can lose.
-	spare    int
-	outlook  outlook
-	obstacle obstacle // why Kudu does not replace the missing replicas
+	spare       int
+	outlook     outlook
+	staleLeader trace.NodeID // a master without a majority that still answers a client as the leader
+	obstacle    obstacle     // why Kudu does not replace the missing replicas
 }
 
 // effect is what a trouble costs or risks, the gravest first.
@@ -167,6 +168,9 @@ func (c *cluster) willGetThrough(f *fact) bool {
 	if f.kind != outage || f.obstacle == tableMissing || c.clientKeepsServer || c.isErratic() {
 		return false
 	}
+	if len(c.defects()) == 0 {
+		return true
+	}
 	g, client, master := c.groupOf(f.series), f.series.Client, c.main.leader
 	isReported := c.linked(g.leader, master) && len(c.serversUnawareOf(master)) == 0
 	return g.leader != 0 && c.linked(client, g.leader) && c.findsMaster(client) && isReported
@@ -183,6 +187,9 @@ func (c *cluster) isErratic() bool {
 func (c *cluster) troubleOf(d defect) trouble {
 	t := c.weakenedGroups(func(g *group) bool { return c.hurts(d, g) })
 	t.defects = []defect{d}
+	if d.kind == linksBlocked && slices.Equal(t.groups, []groupName{c.main.name}) && c.readsLocally {
+		t.staleLeader = c.staleMasterFor(c.firstClient())
+	}
 	if len(t.groups) > 0 {
 		return t
 	}

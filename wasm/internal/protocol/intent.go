@@ -30,6 +30,7 @@ import "tabletop/engine/trace"
 //   - {type: "watch", step}: plays the incident of that number; without "step" it returns to the summary.
 //   - {type: "repair", list}: gives the commands of a trouble.
 //   - {type: "what-if", key, value}: compares a sandbox's run with a changed setting; without "key" it ends that.
+//     With "on" it plays the changed run instead.
 //   - {type: "new-cluster"}: replaces a sandbox's run. With "on", the intent "open" goes on with the run that was left.
 //   - {type: "edit-stop", step, text, value}: gives a stop the sentence "text" and the note "value".
 //   - {type: "drop-stop", step}, {type: "restore-stops"}: drops a stop, or brings all dropped stops back.

@@ -63,7 +63,7 @@ func TestThePagesTypesAreCurrent(t *testing.T) {
 	d := declarations{}
 	for _, v := range []any{Intent{}, State{}, Lesson{}, Target{}, Action{}, Completion{}, Inspection{},
 		DiagramChoice{}, LegendEntry{},
-		CatalogueEntry{}, Census{}, Job{}, Shortcut{}, scenes.Term{}, scenes.HuntReport{},
+		CatalogueEntry{}, Census{}, Job{}, Shortcut{}, SettingChange{}, scenes.Term{}, scenes.HuntReport{},
 		View{}, Link{}, Reply{}, CourseResults{}, workerproto.SearchChoices{}, workerproto.SearchResult{}} {
 		d.typeOf(reflect.TypeOf(v))
 	}

@@ -62,6 +62,9 @@ var decoders = map[string]decoder{
 	"repair":      func(s *Session, x protocol.Intent) error { return s.repair(x.List) },
 	"new-cluster": func(s *Session, _ protocol.Intent) error { return s.newCluster() },
 	"what-if": func(s *Session, x protocol.Intent) error {
+		if x.On {
+			return s.watchChange()
+		}
 		return s.tryChange(trace.Setting{Key: x.Key, Value: intent.Text(x.Value)})
 	},
 

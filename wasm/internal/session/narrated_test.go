@@ -84,6 +84,9 @@ func TestAnEntryMovesFromItsMessageToTheDisk(t *testing.T) {
 	var places []float32
 	for now := int64(1); v.Moving(); now += 20_000 {
 		v.Tick(now)
+		if v.Display.Gliding() {
+			assert.NotContains(t, drawnWords(v.Session), "✓ stored", "the entry has not reached the disk")
+		}
 		for _, op := range frameOf(v.Session).Ops {
 			if op.String == "create sales" && v.Display.Hit(op.At.X, op.At.Y).Node == "M3" {
 				places = append(places, -op.At.X)
@@ -92,6 +95,7 @@ func TestAnEntryMovesFromItsMessageToTheDisk(t *testing.T) {
 	}
 	assert.True(t, slices.IsSorted(places), "it is drawn once, and moves to the left: %v", places)
 	assert.Greater(t, len(slices.Compact(places)), 5)
+	assert.Contains(t, drawnWords(v.Session), "✓ stored")
 }
 
 func TestOnlyARequestThatMeetsItsOwnChangeIsSaidToHaveSurvived(t *testing.T) {

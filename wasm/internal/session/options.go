@@ -17,7 +17,7 @@ type replaced struct {
 	tree runs.Tree
 	// became is the branch of the new tree that was shown right after the switch. Undo from there restores tree.
 	became int
-	// left is where the viewer was when a new cluster replaced the tree. It is nil if the new run repeats the old one.
+	// left is where the viewer was when another run replaced the tree. It is nil if the new run repeats the old one.
 	left *live.Cursor
 }
 

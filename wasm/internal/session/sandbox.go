@@ -3,6 +3,7 @@ package session
 import (
 	"errors"
 
+	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/render/player"
 	"tabletop/scenes"
@@ -59,6 +60,34 @@ func (s *Session) tryChange(change trace.Setting) error {
 	return nil
 }
 
+// watchChange replaces the run with the one that it is compared with, and plays that from shortly before the first
+// fault. Undo brings the old run back.
+func (s *Session) watchChange() error {
+	const leadIn = 1_000_000
+	trial, was := s.run.Data().WhatIf, s.KeepSandbox()
+	if trial == nil {
+		return errors.New("what-if: no change has been tried")
+	}
+	if err := s.replaceSandbox(was, trial.Options(), trial.Actions, engine.Position{At: trial.Trace.End()}); err != nil {
+		return err
+	}
+	s.player.SeekTime(max(0, trial.Since()-leadIn))
+	s.player.Play()
+	return nil
+}
+
+// replaceSandbox opens the sandbox anew, repeats some actions until the given present, and keeps the old run for Undo.
+func (s *Session) replaceSandbox(was *KeptSandbox, o scenes.Options, actions []scenes.Action, present engine.Position) error {
+	if err := s.openScene(s.tree.Scene, o); err != nil {
+		return err
+	}
+	if fresh, isLive := s.run.(*runs.Live); isLive && len(actions) > 0 {
+		s.redoActions(fresh.Script(), fresh.From(), actions, present)
+	}
+	s.earlier = append(was.earlier, replaced{tree: was.tree, became: s.tree.Current, left: &was.cursor})
+	return nil
+}
+
 // CountChange works a little on the other seeds of a tried change, and reports whether more remains to be done.
 func (s *Session) CountChange() bool {
 	trial := s.run.Data().WhatIf
@@ -79,16 +108,14 @@ func (s *Session) newCluster() error {
 	if len(s.earlier) > 0 {
 		opened = s.earlier[0].tree.Options
 	}
-	if err := s.openScene(s.tree.Scene, opened); err != nil {
+	// A sandbox whose script has no workload begins with the one that the page or the user has started.
+	var workload []scenes.Action
+	if own := r.OwnActions(); len(own) > 0 && own[0].Command.Verb == "workload" {
+		workload = []scenes.Action{{Position: r.Script().End, Command: own[0].Command}}
+	}
+	if err := s.replaceSandbox(was, opened, workload, r.Script().End); err != nil {
 		return err
 	}
-	// A sandbox whose script has no workload begins with the one that the page or the user has started.
-	if own := r.OwnActions(); len(own) > 0 && own[0].Command.Verb == "workload" {
-		own := []scenes.Action{{Position: r.Script().End, Command: own[0].Command}}
-		fresh, _ := s.sandbox()
-		s.redoActions(fresh.Script(), fresh.From(), own, own[0].Position)
-	}
-	s.earlier = append(was.earlier, replaced{tree: was.tree, became: s.tree.Current, left: &was.cursor})
 	s.player.Play()
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/trace"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -31,7 +32,7 @@ func TestAChangeIsComparedWithTheRunWithoutIt(t *testing.T) {
 	first := s.SettingChanges()[0]
 	result := triedChange(t, s, first.Key, first.Value)
 	assert.Regexp(t, `^With heartbeats every 2 s, the same faults stop writes to tablet 1 for [4-8]\S* s instead of 1`, result.Sentence)
-	assert.Contains(t, result.Note, "raises that figure in 5 of 5")
+	assert.Contains(t, result.Note, "5 of 5 other seeds agree")
 	rows := s.Display.TimelineText()
 	require.Len(t, rows, 2)
 	assert.Contains(t, rows[0], "as it was: waited")
@@ -39,14 +40,30 @@ func TestAChangeIsComparedWithTheRunWithoutIt(t *testing.T) {
 	assert.Empty(t, s.Place().Live.Changed, "the user's own run keeps its settings")
 
 	result = triedChange(t, s, "heartbeat-interval", "500ms")
-	assert.Contains(t, result.Note, "no clear difference in 5 of 5", "that is the value which it has")
+	assert.Contains(t, result.Sentence, "about as long", "that is the value which it has")
+	assert.Equal(t, "5 of 5 other seeds agree.", result.Note)
+	assert.Regexp(t, `lacks a replica for 1\d\S* s instead of at least 20 s`, triedChange(t, s, "considered-failed", "10s").Sentence)
 	require.NoError(t, s.Do(protocol.Intent{Type: "act", Text: "restart ts-1"}))
 	assert.Nil(t, s.Place().Live.WhatIf)
 }
 
 func TestAFaultHitsTheSameRoleInEverySeed(t *testing.T) {
 	ofLeader := sandboxAfter(t, "sandbox-etcd", "0s workload x", "15s crash A")
-	assert.Contains(t, triedChange(t, ofLeader, "election-timeout", "5s").Note, "raises that figure in 5 of 5")
+	result := triedChange(t, ofLeader, "election-timeout", "5s")
+	assert.Contains(t, result.Sentence, "the same faults stop writes")
+	assert.Contains(t, result.Note, "5 of 5 other seeds agree")
+}
+
+func TestTheChangedRunCanBeWatched(t *testing.T) {
+	s := sandboxAfter(t, "sandbox-etcd", "0s workload x", "5s split C", "20s heal")
+	result := triedChange(t, s, "prevote", "false")
+	assert.Contains(t, result.Sentence+result.Note, "1 election instead of 0")
+	own, changed := s.Place().TraceHash, trace.Hash(s.run.Data().WhatIf.Trace)
+	require.NoError(t, s.Do(protocol.Intent{Type: "what-if", On: true}))
+	assert.Equal(t, changed, s.Place().TraceHash)
+	assert.Equal(t, []string{"prevote false"}, s.Place().Live.Changed)
+	require.NoError(t, s.Do(protocol.Intent{Type: "undo"}))
+	assert.Equal(t, own, s.Place().TraceHash)
 }
 
 func TestEveryOfferedChangeCanBeTried(t *testing.T) {

@@ -6,7 +6,9 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/service"
+	"tabletop/engine/trace/vocab"
 	"tabletop/wasm/internal/live"
 )
 
@@ -16,9 +18,12 @@ type result struct {
 	stoppages map[service.Kind]stoppage
 	wrong     map[trace.EventID]bool
 	elections int
+	failover  trace.Time // how long it took until the first of those elections
+	timedOut  bool       // whether any request has timed out
+	weakened  stoppage   // the longest time for which a tablet lacked a replica
 }
 
-// stoppage is the time for which one kind of request has waited or failed.
+// stoppage is the time for which one kind of request has waited or failed, or a tablet has lacked a replica.
 type stoppage struct {
 	length trace.Time
 	lasts  bool // whether it has not ended when the run does
@@ -36,11 +41,33 @@ func resultOf(run *live.Run, since trace.Time) result {
 		}
 	}
 	for i := range t.Events {
-		if e := &t.Events[i]; e.Kind == trace.Elected && e.At >= since {
+		switch e := &t.Events[i]; {
+		case e.At < since:
+		case e.Kind == trace.Elected:
 			r.elections++
+			r.failover = cmp.Or(r.failover, e.At-since)
+		case e.Kind == trace.Return && t.Text(e.Text) == vocab.ResultTimedOut:
+			r.timedOut = true
+		}
+	}
+	for _, tablet := range new(query.TabletReader).Read(t).All {
+		if weakened := timeWeakened(t, tablet.AcrossCuts(t), since); weakened.length > r.weakened.length {
+			r.weakened = weakened
 		}
 	}
 	return r
+}
+
+func timeWeakened(t *trace.Trace, statuses []query.TabletStatus, since trace.Time) (s stoppage) {
+	until := t.End()
+	for _, status := range slices.Backward(statuses) {
+		from := max(since, t.TimeOf(status.Since))
+		if status.Health == query.UnderReplicated || status.Health == query.Unavailable {
+			s.length, s.lasts = s.length+until-from, s.lasts || until == t.End()
+		}
+		until = from
+	}
+	return s
 }
 
 func stoppageOf(series *service.Series, since trace.Time, now service.Instant) (s stoppage) {
@@ -78,6 +105,7 @@ type measure int
 const (
 	wrongAnswers measure = iota
 	waiting
+	weakness
 	elections
 )
 
@@ -86,6 +114,8 @@ func (p pair) effect(m measure, kind service.Kind) int {
 	switch m {
 	case wrongAnswers:
 		return cmp.Compare(len(p.after.wrong), len(p.before.wrong))
+	case weakness:
+		return p.after.weakened.compare(p.before.weakened)
 	case elections:
 		return cmp.Compare(p.after.elections, p.before.elections)
 	}
@@ -104,7 +134,7 @@ func (p pair) mostAffected() service.Kind {
 
 // tellingMeasure returns the most important measure that the change has altered, or else the waiting.
 func (p pair) tellingMeasure(kind service.Kind) measure {
-	for _, m := range []measure{wrongAnswers, waiting, elections} {
+	for _, m := range []measure{wrongAnswers, waiting, weakness, elections} {
 		if p.effect(m, kind) != 0 {
 			return m
 		}

@@ -15,8 +15,8 @@ import (
 )
 
 const (
-	second     trace.Time = 1_000_000
-	otherSeeds            = 5
+	second     = trace.Time(1_000_000)
+	otherSeeds = 5
 	// Aftermath is how long a run must go on after the last action, so that its effects can be compared.
 	Aftermath = 20 * second
 )
@@ -34,6 +34,8 @@ type Trial struct {
 	Change protocol.SettingChange
 	Trace  *trace.Trace
 	Kind   service.Kind // the requests that show the change's effect best
+	// Actions are the user's actions as they were made in the changed run.
+	Actions []scenes.Action
 
 	pair
 	measure   measure
@@ -72,7 +74,9 @@ func Try(o Original, change trace.Setting) (*Trial, error) {
 	if err != nil {
 		return nil, err
 	}
+	scripted := len(r.run.Journal)
 	r.runTo(t.until)
+	t.Actions = r.run.Journal[scripted:]
 	if r.run.Present().At < t.until {
 		return nil, fmt.Errorf("%s, %w", t.Change.Label, r.run.Stopped())
 	}
@@ -86,6 +90,12 @@ func Try(o Original, change trace.Setting) (*Trial, error) {
 	}
 	return t, nil
 }
+
+// Options returns the options of the changed run.
+func (t *Trial) Options() scenes.Options { return t.options[1] }
+
+// Since returns the time of the user's first fault.
+func (t *Trial) Since() trace.Time { return t.since }
 
 // Wrong returns the Return events of the wrong answers in the changed run.
 func (t *Trial) Wrong() map[trace.EventID]bool { return t.after.wrong }

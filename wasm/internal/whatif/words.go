@@ -15,12 +15,12 @@ func (t *Trial) Describe() *protocol.WhatIf {
 	out.Sentence = strings.ToUpper(t.Change.Label[:1]) + t.Change.Label[1:] + ", " + t.outcome() + "."
 	if !out.Counting {
 		count, of := t.agreeing()
-		direction := [...]string{"lowers that figure", "makes no clear difference", "raises that figure"}[1+t.effect(t.measure, t.Kind)]
-		out.Note = fmt.Sprintf("The change %s in %d of %d other seeds.", direction, count, of)
+		out.Note = fmt.Sprintf("%d of %d other seeds agree.", count, of)
 		if 2*count <= of {
 			out.Note += " So this result may be luck."
 		}
 	}
+	out.Note = strings.TrimSpace(out.Note + " " + t.aboutElections())
 	if t.cameEarly {
 		out.Note += " The changed cluster had no leader yet when you first acted, so act later for a fair comparison."
 	}
@@ -36,6 +36,8 @@ func (t *Trial) outcome() string {
 	switch {
 	case t.measure == wrongAnswers:
 		return fmt.Sprintf("clients get %s instead of %d", trace.Counted(len(t.after.wrong), "wrong answer"), len(t.before.wrong))
+	case t.measure == weakness:
+		return fmt.Sprintf("a tablet lacks a replica for %s instead of %s", t.after.weakened, t.before.weakened)
 	case t.measure == elections:
 		return fmt.Sprintf("the same faults lead to %s instead of %d", trace.Counted(t.after.elections, "election"), t.before.elections)
 	case before.length == 0 && after.length == 0:
@@ -48,6 +50,24 @@ func (t *Trial) outcome() string {
 		return fmt.Sprintf("%s stop about as long: for %s, against %s", requests, after, before)
 	}
 	return fmt.Sprintf("the same faults stop %s for %s instead of %s", requests, after, before)
+}
+
+// aboutElections says how the elections differ, which the timeline does not show. It returns "" if they are alike.
+func (t *Trial) aboutElections() string {
+	before, after := stoppage{length: t.before.failover}, stoppage{length: t.after.failover}
+	switch {
+	case t.measure == elections:
+		return ""
+	case t.after.elections != t.before.elections:
+		return fmt.Sprintf("The changed run has %s instead of %d.", trace.Counted(t.after.elections, "election"), t.before.elections)
+	case after.String() == before.String():
+		return ""
+	}
+	text := fmt.Sprintf("A leader is elected after %s instead of %s", after, before)
+	if t.effect(waiting, t.Kind) == 0 && t.after.timedOut && t.before.timedOut {
+		return text + ", but in both runs the client waits for a request to time out."
+	}
+	return text + "."
 }
 
 func (s stoppage) String() string {

@@ -23,6 +23,10 @@ export function upcoming(act, { live, at_us, at_end }) {
     if (!live.sandbox) return { text, label: "Back to the lesson", run: () => act({ type: "lesson" }) };
     return { text, label: "Start a fresh cluster", run: () => act({ type: "open" }) && playAtNormalSpeed() };
   }
+  if (live?.what_if) {
+    const run = () => act({ type: "what-if", on: true });
+    return { text: "Above is the run as it was.", label: "Watch the changed run", run };
+  }
   const timer = live?.timer;
   if (!timer) return undefined;
   const secondsLeft = Math.max(1, Math.ceil((timer.at_us - at_us) / secondUs));

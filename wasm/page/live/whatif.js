@@ -45,6 +45,7 @@ export class WhatIf {
   /** @param {State} state */
   render(state) {
     element("sandbox-tools").hidden = !inSandbox(state);
+    document.body.classList.toggle("comparing", !!state.live?.what_if);
     const changed = inSandbox(state) ? state.live?.changed ?? [] : [];
     setText(element("changed-settings"), changed.length ? `Changed: ${changed.join(", ")}` : "");
     if (state.live?.what_if?.counting && !this.counting) this.count();

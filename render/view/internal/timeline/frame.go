@@ -144,7 +144,7 @@ func (f *frame) drawActions() {
 			labelled--
 		}
 		// A label that covers only a part of a series of crashes would leave no room to name the others.
-		for labelled > 0 && labelled < i && f.areOneSeries(f.run.Actions[labelled-1], f.run.Actions[labelled]) {
+		for labelled > 0 && f.areOneSeries(f.run.Actions[labelled-1], f.run.Actions[labelled]) {
 			labelled--
 		}
 		words := label()
@@ -160,7 +160,7 @@ func (f *frame) drawActions() {
 }
 
 func (f *frame) areOneSeries(earlier, later Action) bool {
-	const mostApart = 60
+	const mostApart = 80
 	return earlier.continuesWith(later) && f.x(later.At)-f.x(earlier.At) < mostApart
 }
 

@@ -8,6 +8,7 @@ import (
 	"sort"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/service"
 )
 
@@ -61,11 +62,17 @@ func (t *Timeline) Show(run Run) {
 	beginning := t.beginning()
 	for _, series := range t.log.Series {
 		requests := series.Requests[firstCalledFrom(series.Requests, beginning):]
-		if len(requests) > 0 {
+		if slices.ContainsFunc(requests, t.isAboutData) {
 			t.rows = append(t.rows, t.newRow(series, requests))
 		}
 	}
 	t.sortRows()
+}
+
+// isAboutData is false for an operator's change of the masters, which is marked as an action and needs no row.
+func (t *Timeline) isAboutData(r service.Request) bool {
+	verb := label.OperationOf(t.run.Trace, r.Invoke).Verb
+	return verb != label.AddMaster && verb != label.RemoveMaster
 }
 
 // newRow builds a row from the given requests of a series.
