@@ -108,3 +108,12 @@ func TestARepairOfSeveralCommandsIsUndoneAtOnce(t *testing.T) {
 	require.NoError(t, s.Do(protocol.Intent{Type: "undo"}))
 	assert.Equal(t, troubles, s.Place().Live.Troubles)
 }
+
+func TestACureForAStaleAnswerIsNotCalledLuck(t *testing.T) {
+	v := sandboxOnStage(t, "kudu-live", nil)
+	v.script("pause M1", "4s", "create-table sales", "3s", "ask-master M1 sales", "300ms")
+	first := v.SettingChanges()[0]
+	result := triedChange(t, v.Session, first.Key, first.Value)
+	assert.Contains(t, result.Sentence, "0 wrong answers instead of 1")
+	assert.NotContains(t, result.Note, "luck")
+}

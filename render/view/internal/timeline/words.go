@@ -92,7 +92,7 @@ func joinedByVerb(actions []Action) (joined []Action) {
 
 func (a Action) continuesWith(next Action) bool {
 	verb := fault.Named(a.Verb)
-	return a.Verb == next.Verb && verb != nil && verb.Args.MoreNodes
+	return a.Verb == next.Verb && verb != nil && verb.Target == fault.Process
 }
 
 // troubleWords returns the wordings for the bar of an outage, the longest first.

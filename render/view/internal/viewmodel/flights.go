@@ -1,10 +1,12 @@
 package viewmodel
 
 import (
+	"slices"
 	"sort"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 )
 
 // crowdedAbove is the number of messages in flight above which a frame is crowded, and drops paths and labels.
@@ -53,6 +55,9 @@ func (f *Frame) readMessages() {
 		}
 	}
 	f.readArrived()
+	if len(f.Storing) > 0 {
+		f.Messages = slices.DeleteFunc(f.Messages, func(m Message) bool { return slices.Contains(f.Storing, vocab.RequestOf(t, m.Send)) })
+	}
 }
 
 // extendedProgress returns the progress of a message whose animation lasts longer than its real flight. It reports
