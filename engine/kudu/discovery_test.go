@@ -65,3 +65,18 @@ func TestALeaderDoesNotGiveUpOnAMasterThatStartsLate(t *testing.T) {
 	require.Equal(t, "OK", r.done("create-table", "t"))
 	require.Len(t, late.Disk().Rows.Tables, 1)
 }
+
+func TestAClientAsksTheNamedMasterFirstEvenIfItRemembersTheLeader(t *testing.T) {
+	r := newRig(t, func(o *Options) { o.Connected = true })
+	r.until(4_000_000)
+	require.Equal(t, "OK", r.done("create-table", "t"))
+	require.Equal(t, "OK", r.done("open-table", "t"))
+	client, follower, since := r.clients[0].ID, r.another(), r.b.Len()
+
+	require.Equal(t, "OK", r.done("open-table", "t"))
+	require.Empty(t, r.sends(client, follower.ID, since), "the client remembers the leader")
+
+	require.Equal(t, "OK", r.done("open-table", "t", "first="+follower.Name))
+	require.Equal(t, []string{vocab.DiscoveryLabel, vocab.DiscoveryLabel}, r.sends(client, follower.ID, since),
+		"the follower is asked alone, and then with the others")
+}

@@ -18,13 +18,14 @@
 // A master's state is three values, all declared in master/state.go:
 //
 //   - Disk is the hard state: the Raft log and the rows of the sys catalog. It survives a crash.
-//   - processState has the Raft role, the registered tablet servers and the waiting requests. A crash replaces it.
-//   - leaderState, which is part of processState, has the catalog's image in memory, what reports have said about
-//     tablets, and the tasks. Loading the catalog replaces it.
+//   - processState has the Raft role, the registered tablet servers, the replicas that they have reported, and the
+//     waiting requests. A crash replaces it.
+//   - leaderState, which is part of processState, has the catalog's image in memory and the tasks. Loading the catalog
+//     replaces it.
 //
 // To add soft state, add a field to the value that lasts as long as it should. To show it on the page, add a method to
-// the package's recorder, which writes all cells, annotations and reasons. A tablet server has the same three levels in
-// tserver/state.go.
+// the package's recorder, which writes all cells, annotations and reasons. A tablet server has three similar levels in
+// tserver/state.go, but each replica has its own leaderState, and clears it when it steps down.
 //
 // # One CreateTable
 //
@@ -60,7 +61,7 @@
 // the first master that claims to lead, without comparing terms. The example "kudu3266" runs this.
 //
 // In KUDU-1353, an alter never finishes after a failover. In Kudu 0.7, Master.tabletLeader (master/tasks.go) looks for the
-// tablet's leader in leaderState.replicas, which every leadership begins empty. A master that leads for the second time
+// tablet's leader in processState.replicas, which loading the catalog empties. A master that leads for the second time
 // still has the servers in its registry, marked as having reported. So Master.wantsFullReport (master/servers.go) asks for
 // nothing, and the servers report only what changes. The example "kudu1353" runs this.
 //
@@ -79,8 +80,8 @@
 // An evicted replica becomes a tombstone. A tombstone has no rows, but keeps its term, its vote and the position of
 // its last entry. It still votes. It refuses a copy from a leader whose term is below that of its last entry.
 //
-// A failed copy also leaves a tombstone on the receiving server. A copy fails if either of the two servers crashes. It
-// also fails if the sending server is paused or cut off at the time when the copy should end.
+// A copy fails if either of the two servers crashes, or if the sending server is paused or cut off at the time when the
+// copy should end. If the download had begun, that leaves a tombstone on the receiving server.
 //
 // # The long-lived client
 //
@@ -96,9 +97,11 @@
 //     before KUDU-1034. The Java client of 1.17 is not modelled: it matches this setting for a tablet's frozen leader,
 //     but took longer when the leading master was frozen or cut off too.
 //   - A write that has timed out may still take effect.
-//   - A scan begins at the cached leader too, but any running replica answers it, with the rows that it has applied.
 //   - A scan, or a call to a master, waits for at most the setting "rpc-timeout", which is 10 s by default. If the
 //     operation has time left, the client then looks for another server.
+//
+// The model begins a scan at the cached leader, whereas the C++ client asks the closest replica. Any running replica
+// answers a scan, with the rows that it has applied.
 //
 // "write" and "scan" are simpler. They give each call at most "rpc-timeout", and ask a master again after any failure.
 // They never guess a leader, so they wait while the master knows none.

@@ -87,7 +87,7 @@ func (c *Client) Begin(what Order, cause trace.EventID) bool {
 	o := &operation{Order: what, number: c.numbers, deadline: c.Process.Local() + cmp.Or(what.Within, OperationTimeout)}
 	if what.Fresh {
 		o.session = o.number
-	} else {
+	} else if len(what.AskedFirst) == 0 {
 		o.leader = c.memory.leader
 	}
 	o.invoke = c.record.invoked(o, cause)

@@ -20,8 +20,8 @@ type located struct {
 // locationsLimit is how long a client may go by what a master has told it (table_locations_ttl_ms).
 const locationsLimit = vocab.LocationsLast
 
-// firstStep returns an operation's first request. One on rows goes to a tablet server at once where the client still knows
-// the leaders of all the tablets that it needs.
+// firstStep returns an operation's first request. A write or a scan skips the master if the cache has not expired, and
+// has the leader of every tablet that the operation needs.
 func (c *Client) firstStep(o *operation) step {
 	rows, ok := o.Body.(UseRows)
 	known := c.memory.located[rows.Table]

@@ -49,7 +49,8 @@ type Order struct {
 	Fresh   bool           // by a new client, which must find the leader first
 	Within  trace.Time     // 0: the client's default
 	Masters []trace.NodeID // that the client knows of; none: all
-	// AskedFirst, if it is set, has the only masters that the first search for the leader asks.
+	// AskedFirst, if it is set, has the only masters that the first search for the leader asks. The client makes that
+	// search even if it remembers a leader.
 	AskedFirst []trace.NodeID
 
 	NoWait  bool       // the answer to the request is enough: what it began goes on by itself

@@ -132,7 +132,7 @@ func (rec *recorder) returned(o *operation, result string, server trace.NodeID) 
 }
 
 func (rec *recorder) showLeader(leader trace.NodeID) {
-	rec.Trace.SetCell(rec.client.ID, 0, trace.Memory, vocab.KeyLeader, rec.NameOf(leader))
+	rec.Trace.SetCell(rec.client.ID, 0, trace.Memory, vocab.KeyLeader, rec.client.Env.NameOf(leader))
 }
 
 func (rec *recorder) hideLocations(table string) {

@@ -49,7 +49,7 @@ const joinPause = 5_000_000
 func (m *Master) namesOf(ids []trace.NodeID) string {
 	names := make([]string, 0, len(ids))
 	for _, id := range ids {
-		names = append(names, m.record.NameOf(id))
+		names = append(names, m.Env.NameOf(id))
 	}
 	return strings.Join(names, " ")
 }

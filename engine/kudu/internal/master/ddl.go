@@ -242,7 +242,7 @@ func (m *Master) locate(in *netsim.Message, name string, at trace.EventID) {
 	locations, s := m.memory.leader.image.Locations(table.ID)
 	if !m.options.LeaderFromRows {
 		for i := range locations {
-			locations[i].Leader = m.memory.leader.replicas[locations[i].Tablet].Leader
+			locations[i].Leader = m.memory.replicas[locations[i].Tablet].Leader
 		}
 	}
 	m.answer(in, wire.Reply{Status: s, Table: table.ID, Locations: locations}, at)

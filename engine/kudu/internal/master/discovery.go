@@ -22,7 +22,7 @@ type instance struct {
 
 // UUID names the master for as long as it has its disk.
 func (m *Master) UUID() string {
-	return fmt.Sprintf("%08x", uint32(m.random.uuids+uint64(m.disk.generation)*0x9E3779B97F4A7C15>>32))
+	return fmt.Sprintf("%08x", uint32(m.random.uuids+uint64(m.generation)*0x9E3779B97F4A7C15>>32))
 }
 
 // A master that starts for the first time must know the permanent uuids of all others before there is a configuration of
@@ -84,13 +84,13 @@ func (m *Master) acquainted(cause trace.EventID) {
 // undiscovered ends a master that has not learnt in time who the others are.
 func (m *Master) undiscovered() {
 	m.disk.blank = m.joinsByItself()
-	m.memory.doomed = fmt.Sprintf("it has not learnt in 30 s who %s is", m.record.NameOf(m.memory.unmet[0]))
+	m.memory.doomed = fmt.Sprintf("it has not learnt in 30 s who %s is", m.Env.NameOf(m.memory.unmet[0]))
 }
 
 // startRaft starts the master's part in the sys catalog's consensus.
 func (m *Master) startRaft(cause trace.EventID) {
 	o := m.options.Raft
-	o.ID, o.Generation, o.Group = m.ID, m.disk.generation, m.Env.Catalog
+	o.ID, o.Generation, o.Group = m.ID, m.generation, m.Env.Catalog
 	o.Random, o.Phases, o.Clock = m.random.elections, m.random.phases, m.Process
 	m.memory.raft = raftnode.Start(m.disk.Log, o, m, cause)
 }

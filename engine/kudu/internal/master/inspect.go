@@ -26,7 +26,7 @@ func (m *Master) ReadyTerm() uint64 { return m.memory.leader.readyTerm }
 func (m *Master) Image() *catalog.Image { return m.memory.leader.image }
 
 // ReplicaMap returns the reported members and leader of each tablet.
-func (m *Master) ReplicaMap() map[string]catalog.Consensus { return m.memory.leader.replicas }
+func (m *Master) ReplicaMap() map[string]catalog.Consensus { return m.memory.replicas }
 
 // Tasks returns the orders to tablet servers that have not ended.
 func (m *Master) Tasks() (all []catalog.Task) {

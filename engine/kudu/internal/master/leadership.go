@@ -69,6 +69,9 @@ func (m *Master) loaded() {
 	m.memory.leader.tasks.abort(func(*task) bool { return true })
 	before := m.memory.leader.image
 	m.memory.leader = newLeaderState(m, term)
+	if !m.options.FollowersRead { // Under that proposal, the master has kept the map current as a follower.
+		m.memory.replicas = map[string]catalog.Consensus{}
+	}
 	m.record.loaded(term, before)
 	if m.options.HasServers {
 		m.Process.Disarm(proc.Timer{Kind: catchUpTimer})

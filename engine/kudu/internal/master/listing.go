@@ -40,7 +40,7 @@ func (m *Master) listMasters(in *netsim.Message, at trace.EventID) {
 	l := &listing{from: in}
 	m.memory.listings = append(m.memory.listings, l)
 	list := func(member raftnode.Member, kind string) {
-		entry := &listedMaster{name: m.record.NameOf(member.Node()), member: kind}
+		entry := &listedMaster{name: m.Env.NameOf(member.Node()), member: kind}
 		l.masters = append(l.masters, entry)
 		if member == m.Member() {
 			entry.role = m.role()

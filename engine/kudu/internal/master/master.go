@@ -26,6 +26,9 @@ type Master struct {
 	record   recorder
 	random   masterRandom
 	requests uint64 // numbers reads, writes and tasks, so that an entry from before a crash never matches a new write
+
+	// generation counts how often the disk was wiped. Each new disk makes the master a different raft member.
+	generation uint16
 }
 
 type masterRandom struct {
@@ -137,7 +140,7 @@ func (m *Master) because(e trace.EventID) {
 // settle does what waited for the end of a call into raft: the next write of the catalog, or the process's own end.
 func (m *Master) settle() {
 	if m.memory.doomed == "" {
-		m.changed()
+		m.answerMembershipChanges()
 		m.memory.writes.propose()
 	}
 	if m.memory.doomed != "" {

@@ -102,8 +102,9 @@ func (m *Master) change(in *netsim.Message, c raftnode.Change, at trace.EventID)
 	}
 }
 
-// changed answers the changes whose entries are decided.
-func (m *Master) changed() {
+// answerMembershipChanges answers each request to add or remove a master, once the configuration has reached the index
+// of its entry. It refuses the request if another leader has committed a different change instead.
+func (m *Master) answerMembershipChanges() {
 	if m.memory.raft == nil || len(m.memory.changes) == 0 {
 		return
 	}
@@ -154,4 +155,4 @@ func (m *Master) foundIfAlone() {
 }
 
 // Member returns the master's Raft identity, which changes each time its disk is wiped.
-func (m *Master) Member() raftnode.Member { return raftnode.NewMember(m.ID, m.disk.generation) }
+func (m *Master) Member() raftnode.Member { return raftnode.NewMember(m.ID, m.generation) }

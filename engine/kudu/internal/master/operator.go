@@ -12,12 +12,12 @@ import (
 
 // Wipe gives a crashed master an empty disk: what starts there next is another member.
 func (m *Master) Wipe(cause trace.EventID) {
-	m.disk.generation++
+	m.generation++
 	m.empty(cause)
 }
 
 func (m *Master) empty(cause trace.EventID) {
-	m.disk = Disk{Log: raftnode.NewDisk(m.options.Founders), Met: true, generation: m.disk.generation}
+	m.disk = Disk{Log: raftnode.NewDisk(m.options.Founders), Met: true}
 	m.record.wiped(cause)
 }
 

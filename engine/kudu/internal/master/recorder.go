@@ -64,7 +64,7 @@ func (rec *recorder) applied(w catalog.Write) {
 func (rec *recorder) joined(from trace.NodeID, at trace.EventID) {
 	m := rec.master
 	rec.Trace.EmitText(trace.Event{At: m.Now(), Kind: trace.Note, Node: m.ID, Peer: from, Cause: at},
-		"the sys catalog is copied from "+rec.NameOf(from))
+		"the sys catalog is copied from "+m.Env.NameOf(from))
 	rec.showDisk()
 }
 

@@ -11,7 +11,7 @@ import (
 func (rec *recorder) annotateIdentity() {
 	m := rec.master
 	if rec.Trace.Detailed() {
-		member := vocab.Member{Node: m.Name, Generation: int(m.disk.generation)}
+		member := vocab.Member{Node: m.Name, Generation: int(m.generation)}
 		rec.Trace.Annotate(m.ID, m.Env.Catalog, vocab.Identity{Member: member, UUID: m.UUID()})
 	}
 }

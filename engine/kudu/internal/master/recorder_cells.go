@@ -15,7 +15,7 @@ func (rec *recorder) showDisk() {
 	rec.shelve(trace.Disk, catalog.Write{Tables: rows.Tables, Tablets: rows.Tablets, Cluster: rows.Cluster, States: rows.States})
 }
 
-// shelve shows the rows of a write on a shelf.
+// shelve records the catalog rows of a write as cells of the master's disk or memory, whichever s names.
 func (rec *recorder) shelve(s trace.Shelf, w catalog.Write) {
 	m := rec.master
 	if rec.Trace.Outline() {
@@ -87,7 +87,7 @@ func (rec *recorder) showReplicas(tablet string) {
 	m := rec.master
 	if m.options.ReplicaMap && !rec.Trace.Outline() {
 		rec.Trace.SetCell(m.ID, m.Env.Catalog, trace.Memory, vocab.Replicas.Key(m.Env.Tablets.Of(tablet)),
-			placement(m.memory.leader.replicas[tablet]).String())
+			placement(m.memory.replicas[tablet]).String())
 	}
 }
 
@@ -112,7 +112,7 @@ func placement(c catalog.Consensus) vocab.Placement {
 
 func (rec *recorder) showPeer(peer trace.NodeID, uuid string) {
 	m := rec.master
-	rec.Trace.SetCell(m.ID, m.Env.Catalog, trace.Disk, vocab.UUID.Key(rec.NameOf(peer)), uuid)
+	rec.Trace.SetCell(m.ID, m.Env.Catalog, trace.Disk, vocab.UUID.Key(m.Env.NameOf(peer)), uuid)
 }
 
 func (rec *recorder) showStates(states []catalog.ServerState) {

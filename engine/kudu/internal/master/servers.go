@@ -101,8 +101,8 @@ func (m *Master) learn(r *catalog.Report) {
 		if _, ok := m.memory.leader.image.Tablet(t.Tablet); !ok {
 			continue
 		}
-		if have := m.memory.leader.replicas[t.Tablet]; t.Consensus.Leader != "" && t.Consensus.Term >= have.Term {
-			m.memory.leader.replicas[t.Tablet] = t.Consensus
+		if have := m.memory.replicas[t.Tablet]; t.Consensus.Leader != "" && t.Consensus.Term >= have.Term {
+			m.memory.replicas[t.Tablet] = t.Consensus
 		}
 		m.record.showReported(t.Tablet)
 	}
@@ -113,12 +113,9 @@ func (m *Master) learn(r *catalog.Report) {
 
 // learnAsFollower notes the tablets' leaders. A follower has no loaded catalog against which to check the tablets.
 func (m *Master) learnAsFollower(r *catalog.Report) {
-	if m.memory.leader.replicas == nil {
-		m.memory.leader.replicas = map[string]catalog.Consensus{}
-	}
 	for _, t := range r.Tablets {
-		if t.Consensus.Leader != "" && t.Consensus.Term >= m.memory.leader.replicas[t.Tablet].Term {
-			m.memory.leader.replicas[t.Tablet] = t.Consensus
+		if t.Consensus.Leader != "" && t.Consensus.Term >= m.memory.replicas[t.Tablet].Term {
+			m.memory.replicas[t.Tablet] = t.Consensus
 			m.record.showReplicas(t.Tablet)
 		}
 	}

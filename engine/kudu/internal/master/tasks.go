@@ -97,7 +97,7 @@ func (tr *taskRunner) try(k *task, cause trace.EventID) {
 
 func (m *Master) tabletLeader(tablet string) string {
 	if !m.options.LeaderFromRows {
-		return m.memory.leader.replicas[tablet].Leader
+		return m.memory.replicas[tablet].Leader
 	}
 	t, _ := m.memory.leader.image.Tablet(tablet)
 	return t.Consensus.Leader

@@ -22,6 +22,8 @@ type Environment struct {
 	Servers Directory
 	Tablets wire.TabletNames
 	Roster  Roster
+
+	nodeInfo func(trace.NodeID) trace.Node
 }
 
 // NewEnvironment returns the environment for a number of processes.
@@ -35,7 +37,12 @@ func NewEnvironment(k *sim.Kernel, record *trace.Builder, nodes int, o proc.Opti
 		Servers: Directory{},
 		Tablets: wire.TabletNames{},
 		Roster:  Roster{Placements: map[string]TablePlacement{}},
+
+		nodeInfo: record.Info,
 	}
 	env.Network.Describe = wire.Describer{Tablets: env.Tablets, Catalog: env.Catalog}.Describe
 	return env
 }
+
+// NameOf returns the name of a node.
+func (env *Environment) NameOf(id trace.NodeID) string { return env.nodeInfo(id).ID }

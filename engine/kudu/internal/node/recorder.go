@@ -8,9 +8,6 @@ type Recorder struct {
 	Trace *trace.Builder
 }
 
-// NameOf returns the name of a node.
-func (r Recorder) NameOf(id trace.NodeID) string { return r.Trace.Info(id).ID }
-
 // ExplainReply records the rule behind the reply that was just sent.
 func (r Recorder) ExplainReply(request trace.EventID, format string, args ...any) {
 	r.Trace.Explain(trace.EventID(r.Trace.Len()-1), []trace.EventID{request}, format, args...)

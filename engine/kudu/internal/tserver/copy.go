@@ -167,7 +167,7 @@ func (s *TabletServer) abortDownloadsFrom(source trace.NodeID, cause trace.Event
 
 // abortCopy gives a copy up. The leader's next update finds no replica, so the leader offers another copy.
 func (s *TabletServer) abortCopy(c *incomingCopy, cause trace.EventID) {
-	s.record.note(s.record.group(c.tablet), vocab.CopyFailedNote, cause)
+	s.record.note(s.groupOf(c.tablet), vocab.CopyFailedNote, cause)
 	if r := s.memory.byTablet[c.tablet]; r != nil {
 		s.record.showReplica(r)
 	}

@@ -45,7 +45,7 @@ func belief(leader bool) vocab.MasterState {
 }
 
 func (rec *recorder) believe(master trace.NodeID, state vocab.MasterState) {
-	rec.Trace.SetCell(rec.server.ID, 0, trace.Memory, vocab.Master.Key(rec.NameOf(master)), string(state))
+	rec.Trace.SetCell(rec.server.ID, 0, trace.Memory, vocab.Master.Key(rec.server.Env.NameOf(master)), string(state))
 }
 
 // showDirty writes the dirty set down.
@@ -56,7 +56,7 @@ func (rec *recorder) showDirty(b *beat) {
 	}
 	key, text := vocab.DirtyKey(""), s.Env.Tablets.List(slices.Sorted(maps.Keys(b.dirty)))
 	if s.Options.HeartbeatAll {
-		key = vocab.DirtyKey(rec.NameOf(b.master))
+		key = vocab.DirtyKey(s.Env.NameOf(b.master))
 	}
 	if !rec.Trace.HasCell(s.ID, 0, trace.Memory, key, text) {
 		rec.Trace.SetCell(s.ID, 0, trace.Memory, key, text)
@@ -101,7 +101,7 @@ func (rec *recorder) note(tablet trace.GroupID, text string, cause trace.EventID
 func (rec *recorder) started() {
 	s := rec.server
 	for _, m := range s.memory.masters {
-		rec.Trace.SetCell(s.ID, 0, trace.Memory, vocab.Master.Key(rec.NameOf(m)), vocab.Unknown)
+		rec.Trace.SetCell(s.ID, 0, trace.Memory, vocab.Master.Key(s.Env.NameOf(m)), vocab.Unknown)
 	}
 }
 
@@ -142,6 +142,3 @@ func (rec *recorder) wiped(cause trace.EventID) {
 	rec.Trace.Emit(trace.Event{At: s.Process.Now(), Kind: trace.Wipe, Node: s.ID, Cause: cause})
 	rec.Trace.LoseDisk(s.ID)
 }
-
-// group returns the id of a tablet's raft group in the trace.
-func (rec *recorder) group(tablet string) trace.GroupID { return rec.Trace.Group(tablet) }

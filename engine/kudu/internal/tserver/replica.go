@@ -24,10 +24,13 @@ type Replica struct {
 	config     uint64 // index of the last configuration known
 	leading    bool
 	leadership leaderState
-	wiped      []raftnode.Member // in whose place another server has answered
-	ledTerm    uint64            // the last term that it has led since it was opened
+	ledTerm    uint64 // the last term that it has led since it was opened
 	waiting    []proposal
 	applied    uint64
+
+	// wiped has the members whose servers have answered with a new uuid. It is not part of leaderState, because a
+	// candidate learns this too, and it stays true under every later leader.
+	wiped []raftnode.Member
 }
 
 // proposal is a request whose entry is in the log and not yet committed.
@@ -53,7 +56,7 @@ func (r *Replica) raftOptions() raftnode.Options {
 	s := r.server
 	o := s.Options.Raft
 	o.ID, o.Generation, o.Group = s.ID, s.peers.generations[s.ID], r.group
-	o.Random, o.Phases, o.Clock = r.elections, r.phases, s.Process
+	o.Random, o.Phases, o.Clock = s.random[r.Tablet].elections, s.random[r.Tablet].phases, s.Process
 	return o
 }
 
@@ -151,7 +154,8 @@ func (r *Replica) timer(t raftnode.Timer) proc.Timer {
 	return proc.Timer{Kind: replicaTimers + uint8(t.Kind), Arg: r.slot<<peerBits | uint64(t.Peer)}
 }
 
-// Changed notes a leader that has become known, and another configuration. That a leader is lost is not told to anybody.
+// Changed is called when the raft node's state changes. It marks the tablet for the next report if there is a new leader
+// or a new configuration. Losing a leader causes no report.
 func (r *Replica) Changed() {
 	if leads := r.raft.Role() == trace.Leader; leads != r.leading {
 		r.leading, r.leadership = leads, leaderState{}

@@ -5,7 +5,6 @@ import (
 
 	"tabletop/engine/catalog"
 	"tabletop/engine/raftnode"
-	"tabletop/engine/sim"
 	"tabletop/engine/trace"
 )
 
@@ -18,24 +17,22 @@ type diskState struct {
 type TabletDisk struct {
 	Tablet    string
 	group     trace.GroupID
-	Table     catalog.Table // name, schema and version, as last altered
+	Table     catalog.Table // the table's name, schema and version after the last applied alter
 	Log       *raftnode.Disk
-	Rows      map[int64]bool
-	Tombstone bool // the data are gone; the term and the vote stay
-	elections *sim.Stream
-	phases    *sim.Stream
+	Rows      map[int64]bool // the keys of the applied rows
+	Tombstone bool           // whether the rows are deleted; a tombstone keeps its term and its vote
 }
 
 // processState is the soft state that lasts as long as the process. A pause keeps it. A crash drops the whole value, so
 // a new field needs no code to clear it.
 type processState struct {
-	masters  []trace.NodeID // as the roster was at the start
-	replicas []*Replica     // by slot; nil where one was deleted
+	masters  []trace.NodeID // the masters that were configured when the process started
+	replicas []*Replica     // indexed by Replica.slot; nil for a deleted replica
 	byTablet map[string]*Replica
 	byGroup  map[trace.GroupID]*Replica
-	beats    []*beat
-	incoming []*incomingCopy
-	deleted  map[string]bool // tablets that are not to be fetched any more
+	beats    []*beat         // the heartbeat loops that report to the masters
+	incoming []*incomingCopy // the tablet copies that this server is receiving
+	deleted  map[string]bool // deleted tablets, which the server must not copy again
 	cause    trace.EventID   // the event being handled
 }
 
@@ -52,7 +49,7 @@ func newProcessState(masters []trace.NodeID, start trace.EventID) processState {
 // leaderState is the soft state of one leadership of a tablet. A replica drops the whole value when it is elected, and
 // when it steps down.
 type leaderState struct {
-	failed  []string          // members that are silent for too long, to a leader
-	unknown []string          // voters that have not failed, but did not answer its last call
-	behind  []raftnode.Member // that need entries which this leader has collected
+	failed  []string          // members that have been silent for too long, or cannot recover
+	unknown []string          // voters that have not failed, but did not answer the leader's last call
+	behind  []raftnode.Member // members that need entries which the leader has dropped from its log
 }

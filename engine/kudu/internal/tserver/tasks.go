@@ -47,7 +47,7 @@ func (s *TabletServer) create(in *netsim.Message, t catalog.Task, at trace.Event
 		s.refuse(in, catalog.InvalidArgument, at)
 		return
 	}
-	s.keep(&TabletDisk{Tablet: t.Tablet, group: s.record.group(t.Tablet), Table: t.Table, Log: raftnode.NewDisk(voters),
+	s.keep(&TabletDisk{Tablet: t.Tablet, group: s.groupOf(t.Tablet), Table: t.Table, Log: raftnode.NewDisk(voters),
 		Rows: map[int64]bool{}})
 	s.done(in, "", at)
 }

@@ -28,8 +28,13 @@ type TabletServer struct {
 	record   recorder
 	peers    *Peers
 	opening  *sim.Stream
-	instance uint64 // starts so far
+	random   map[string]replicaRandom          // by tablet
+	groupOf  func(tablet string) trace.GroupID // the id by which messages address a tablet's raft group
+	instance uint64                            // starts so far
 }
+
+// replicaRandom has the random streams of a replica's timers. They start anew whenever the replica is created or copied.
+type replicaRandom struct{ elections, phases *sim.Stream }
 
 // Options are a tablet server's constants.
 type Options struct {
@@ -59,7 +64,7 @@ const peerBits = 32
 
 // New returns a tablet server that has not started, and adds it to its peers and to the cluster's directory.
 func New(env *node.Environment, record *trace.Builder, id trace.NodeID, peers *Peers, o Options) *TabletServer {
-	s := &TabletServer{Options: o, peers: peers}
+	s := &TabletServer{random: map[string]replicaRandom{}, groupOf: record.Group, Options: o, peers: peers}
 	s.Endpoint = node.NewEndpoint(env, record, id, rpc.Options{Answered: s.answered, Failed: s.failed})
 	s.record = recorder{Recorder: node.Recorder{Trace: record}, server: s}
 	s.opening = env.Kernel.Stream("open " + s.Name)
@@ -246,7 +251,7 @@ func (s *TabletServer) uuid(id trace.NodeID) string {
 	if id == 0 {
 		return ""
 	}
-	return s.record.NameOf(id)
+	return s.Env.NameOf(id)
 }
 
 // consensus handles an RPC of another member of a tablet's group. The caller of a group that is not here is told so: its
@@ -305,8 +310,10 @@ func (s *TabletServer) scan(in *netsim.Message, q wire.ScanRows, at trace.EventI
 
 // keep puts a new replica on disk and begins to open it.
 func (s *TabletServer) keep(d *TabletDisk) {
-	d.elections = s.Env.Kernel.Stream("elections " + s.Name + " " + d.Tablet)
-	d.phases = s.Env.Kernel.Stream("heartbeats " + s.Name + " " + d.Tablet)
+	s.random[d.Tablet] = replicaRandom{
+		elections: s.Env.Kernel.Stream("elections " + s.Name + " " + d.Tablet),
+		phases:    s.Env.Kernel.Stream("heartbeats " + s.Name + " " + d.Tablet),
+	}
 	s.disk.tablets = append(s.disk.tablets, d)
 	s.host(d, 0)
 }
