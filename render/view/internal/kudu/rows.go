@@ -38,7 +38,7 @@ func (k *Picture) drawSplit(listing content.Listing) {
 	k.drawWholeTable(listing, whole)
 	k.drawTablets(listing, parts)
 	between := draw.Rect{Min: draw.Point{X: whole.Max.X, Y: area.Min.Y}, Max: draw.Point{X: parts.Min.X, Y: area.Max.Y}}
-	k.drawStep(between, "split", "by key")
+	k.drawStep(between, "stored", "as tablets")
 }
 
 func (k *Picture) drawTabletsBesideServers(listing content.Listing) {

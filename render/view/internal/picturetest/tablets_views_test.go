@@ -42,6 +42,22 @@ func TestTheRowsOfATableAreThoseOfTheRun(t *testing.T) {
 	assert.Contains(t, whole.wordsAtStop(9), "ts-3 leads")
 }
 
+func TestAMajorityShowsARowWhenTheClientIsToldOK(t *testing.T) {
+	l := lessonNamed(t, "kudu-tablets")
+	for stop, key := range map[int]string{8: "8", 11: "9"} {
+		m := l.toStop(l.model(), stop)
+		answer := m.Cursor.Event()
+		for l.Story.Trace.Events[answer].Kind != trace.Return {
+			answer--
+		}
+		seek(m, answer)
+		for _, size := range []draw.Point{desktop, upright} {
+			cards := slices.DeleteFunc(pictureOf(m, size).words(), func(word string) bool { return word != key })
+			assert.GreaterOrEqual(t, len(cards), 2, "order %s at %v", key, size)
+		}
+	}
+}
+
 func TestACountdownEndsJustBeforeALeaderGivesUp(t *testing.T) {
 	l := lessonNamed(t, "kudu-server-dies")
 	tr, m := l.Story.Trace, l.toStop(l.model(), 5)

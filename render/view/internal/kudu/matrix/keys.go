@@ -2,8 +2,12 @@ package matrix
 
 import (
 	"iter"
+	"slices"
 	"strconv"
 
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
 )
@@ -30,23 +34,61 @@ func (m *Matrix) TabletColumns() iter.Seq2[int, draw.Rect] {
 	}
 }
 
-// drawKeys draws each table row that a replica stores as a small card with the row's key. It draws nothing and reports
-// false if the cards do not fit.
-func drawKeys(p *paint.Pen, replica draw.Rect, keys []int64) bool {
-	const margin, widest, highest = 4, 30, 24
-	style := paint.Centred(paint.Strong(draw.Text))
-	pitch := min(widest, (replica.Dx()-2*margin)/float32(max(3, len(keys))))
+// drawKeys draws each table row that a replica stores as a small card with the row's key. The card is dashed while the
+// row is only in the replica's log. It draws nothing and reports false if the cards do not fit.
+func drawKeys(p *paint.Pen, replica draw.Rect, applied, unapplied []int64) bool {
+	const widest, highest, lowest = 30, 24, 12
+	margin, gap := float32(4), float32(2)
+	if replica.Dy() < lowest+2*margin || replica.Dx() < 64 {
+		margin, gap = 1.5, 1
+	}
+	keys, style := slices.Concat(applied, unapplied), paint.Centred(paint.Strong(draw.Text))
+	places := float32(max(3, len(keys)))
+	pitch := min(widest, (replica.Dx()-2*margin)/places)
 	height := min(highest, replica.Dy()-2*margin)
 	for _, key := range keys {
-		if paint.Measure(style, strconv.FormatInt(key, 10)) > pitch-4 || height < 14 {
+		if paint.Measure(style, strconv.FormatInt(key, 10)) > pitch-2*gap || height < lowest {
 			return false
 		}
 	}
-	left := paint.Centre(replica).X - pitch*float32(max(3, len(keys)))/2
+	left := paint.Centre(replica).X - pitch*places/2
 	for i, key := range keys {
-		card := paint.Around(draw.Point{X: left + (float32(i)+0.5)*pitch, Y: paint.Centre(replica).Y}, pitch-2, height)
-		p.List.Rect(card, 3, draw.Style{Fill: draw.Solid(draw.Background)})
+		card := paint.Around(draw.Point{X: left + (float32(i)+0.5)*pitch, Y: paint.Centre(replica).Y}, pitch-gap, height)
+		face := draw.Style{Fill: draw.Solid(draw.Background)}
+		if i >= len(applied) {
+			face.Fill = draw.Fade(draw.Background, 0.6)
+			face.Stroke, face.Width, face.Dash = draw.Solid(draw.Text), 1, paint.Dashed
+		}
+		p.List.Rect(card, 3, face)
 		p.Write(card, style, strconv.FormatInt(key, 10))
 	}
 	return true
+}
+
+// unappliedKeys returns the keys of the new rows that a replica has in its log, but has not applied yet.
+func unappliedKeys(state query.State, server trace.NodeID, group trace.GroupID) (keys []int64) {
+	log, applied := state.Log(server, group), state.StoredRows(server, group)
+	for _, e := range log.Entries(log.Applied + 1) {
+		if vocab.RowsOfEntry(e.Name) > 0 {
+			keys = append(keys, keysOfEntry(state, group, e)...)
+		}
+	}
+	slices.Sort(keys)
+	return slices.DeleteFunc(slices.Compact(keys), func(key int64) bool { return slices.Contains(applied, key) })
+}
+
+// keysOfEntry returns the keys that a log entry writes. The trace has them only in the client's request, which made the
+// leader append the entry.
+func keysOfEntry(state query.State, group trace.GroupID, e query.Entry) []int64 {
+	t := state.Trace()
+	for _, host := range state.Hosts(group) {
+		entries := state.LogAt(e.Source, host, group).Entries(e.Index)
+		if len(entries) == 0 || entries[0].EntryID != e.EntryID {
+			continue
+		}
+		if keys := vocab.ContentOf(t, query.MessageOf(t, entries[0].Source)).Keys; len(keys) > 0 {
+			return keys
+		}
+	}
+	return nil
 }

@@ -75,6 +75,7 @@ type cacheKey struct {
 	cluster        int
 	selected       trace.NodeID
 	writing, large bool
+	listsRows      bool
 	commands       int // commands counts the commands so far, since any of them may have cut a link.
 }
 
@@ -92,15 +93,16 @@ const (
 func Arrange(in Instant, area draw.Rect, before *Matrix) *Matrix {
 	tablets := in.AllTablets()
 	key := cacheKey{
-		tablets:  tablets,
-		change:   tablets.LastChange(in.Event()),
-		final:    tablets.LastChange(trace.EventID(len(in.Trace().Events))),
-		nodes:    len(in.Trace().Nodes()),
-		area:     area,
-		cluster:  in.Cluster,
-		selected: in.Selected,
-		writing:  in.Writing,
-		large:    in.View != "",
+		tablets:   tablets,
+		change:    tablets.LastChange(in.Event()),
+		final:     tablets.LastChange(trace.EventID(len(in.Trace().Events))),
+		nodes:     len(in.Trace().Nodes()),
+		area:      area,
+		cluster:   in.Cluster,
+		selected:  in.Selected,
+		writing:   in.Writing,
+		large:     in.View != "",
+		listsRows: in.View.ListsRows(),
 	}
 	key.commands, _ = slices.BinarySearch(in.Trace().Commands(), in.Event()+1)
 	// Recompute at every event, because a deleted tablet's replicas disappear without a change of its status.

@@ -38,6 +38,9 @@ func (m *Matrix) box(c *column, row int) draw.Rect {
 	if m.numbered && m.key.large {
 		width = min(104, m.pitch*0.76)
 	}
+	if m.numbered && m.key.listsRows { // Four keys fit into a replica on a phone.
+		width = max(width, min(54, m.pitch-6))
+	}
 	if m.countsAbove && !m.key.large {
 		height = min(height, max(15, within.Dy()*0.62))
 		width = min(width, max(24, height))
@@ -147,7 +150,7 @@ func (m *Matrix) drawStored(p *paint.Pen, in Instant, c *column, server trace.No
 		return
 	}
 	keys := in.StoredRows(server, c.first.Group)
-	if in.View.ListsRows() && len(keys) == data.Rows && drawKeys(p, box, keys) {
+	if in.View.ListsRows() && len(keys) == data.Rows && drawKeys(p, box, keys, unappliedKeys(in.State, server, c.first.Group)) {
 		return
 	}
 	log, committed, waiting := in.Log(server, c.first.Group), data.Rows, 0
