@@ -70,6 +70,9 @@ func (m *Model) LearnScale(stage draw.Point) float32 {
 		return 1
 	case m.isKudu(cluster):
 		servers, tablets := m.serversAndTablets(cluster)
+		if shrinkage := kudulayout.CatalogShrinkage(withinMargin(stage), servers); shrinkage < 1 && m.tabletsView() == query.CatalogView {
+			return shrinkage
+		}
 		least := kudulayout.Least(stage, members, servers, tablets)
 		if m.request().History.HasWriters() {
 			least = kudulayout.LeastForWriting(stage, m.tabletsView() != "")

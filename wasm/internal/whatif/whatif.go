@@ -54,7 +54,7 @@ type Trial struct {
 
 // Try repeats the actions of a run up to its present, with a setting changed.
 func Try(o Original, change trace.Setting) (*Trial, error) {
-	t := &Trial{Change: describe(o.Run, change), scene: o.Run.Scene, moves: movesOf(o.Run.Trace, o.Actions), until: o.Run.Trace.End()}
+	t := &Trial{Change: describe(change), scene: o.Run.Scene, moves: movesOf(o.Run.Trace, o.Actions), until: o.Run.Trace.End()}
 	first := slices.IndexFunc(o.Actions, func(a scenes.Action) bool { return a.Command.Verb != "workload" })
 	if first < 0 {
 		return nil, errors.New("break something first: a change is tried on the faults that you have made")

@@ -30,7 +30,7 @@ func (l *Layout) arrangeView(r Request) bool {
 		l.grid(r)
 	case r.View == query.TimelineView:
 		const lowest, highest = 104, 140
-		top := r.Area.Max.Y - max(lowest, min(highest, 0.34*r.Area.Dy()))
+		top := r.Area.Max.Y - max(lowestCatalog, min(highestCatalog, 0.34*r.Area.Dy()))
 		l.Figure = between(r.Area.Min.X, top, r.Area.Max.X, r.Area.Max.Y)
 		r.Area.Max.Y = top - gap
 		l.grid(r)
@@ -60,17 +60,30 @@ func (l *Layout) tabletsBesideServers(area draw.Rect) {
 	l.Matrix = between(l.Space.Max.X, area.Min.Y, area.Max.X, area.Max.Y)
 }
 
+// These limit the height of the master's box in the upright layout of the catalog.
+const lowestCatalog, highestCatalog = 132, 150
+
+// CatalogShrinkage returns the factor by which the view of the catalog must shrink so that each server keeps a row of its
+// own. A row for all servers would suggest that each holds the whole table.
+func CatalogShrinkage(area draw.Rect, servers int) float32 {
+	const smallest = 0.8
+	if area.Dx() >= leastSideways {
+		return 1
+	}
+	needed := lowestCatalog + clientHeight + matrixHeadings + 2*padding + leastRow*float32(servers)
+	return max(smallest, min(1, area.Dy()/needed))
+}
+
 // catalogBesideServers lays out a single master, whose disk fills its box, next to the tablet servers.
 func (l *Layout) catalogBesideServers(r Request) {
 	const widest = 900
-	const lowest, highest = 132, 150 // heights of the master's box in the upright layout
 	area := centred(r.Area, widest)
 	var box draw.Rect
 	clients := float32(len(r.Clients)) * (clientHeight + padding)
 	if l.Upright {
 		// On a low stage the master shrinks, so that each server keeps a row of its own.
 		spare := area.Dy() - clients - matrixHeadings - leastRow*float32(r.Servers) - padding
-		box = between(area.Min.X, area.Min.Y, area.Max.X, area.Min.Y+max(lowest, min(highest, spare)))
+		box = between(area.Min.X, area.Min.Y, area.Max.X, area.Min.Y+max(lowestCatalog, min(highestCatalog, spare)))
 		l.Space = between(area.Min.X, box.Max.Y, area.Min.X+0.3*area.Dx(), area.Max.Y-clients)
 		l.serversBesideSpace(r, area)
 		l.clientsBelowServers(r, area)
