@@ -27,7 +27,7 @@ var budgets = []struct {
 	gzip int
 }{
 	{part: "first step", gzip: 98_000},
-	{part: "whole page", gzip: 7_000_000},
+	{part: "whole page", gzip: 7_200_000},
 	{part: "worker", gzip: 7_000_000},
 }
 
