@@ -3,6 +3,7 @@ package narration
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"tabletop/engine/trace"
 	faults "tabletop/engine/trace/fault"
@@ -138,7 +139,8 @@ func (c *cluster) repairOf(d defect) (commands []string) {
 // replacement returns the commands that make wiped masters members again. It returns none while the operator's requests
 // might fail, and none for tablet servers, whose replicas only Kudu itself replaces.
 func (c *cluster) replacement(wipedNodes []trace.NodeID) (commands []string) {
-	if c.kindOf(wipedNodes[0]) != trace.Master || !c.findsMaster(c.firstClient()) {
+	hasFixedMasters := strings.HasPrefix(setting(c.trace, "version"), "0.")
+	if c.kindOf(wipedNodes[0]) != trace.Master || hasFixedMasters || !c.findsMaster(c.firstClient()) {
 		return nil
 	}
 	for _, master := range wipedNodes {

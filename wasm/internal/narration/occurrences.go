@@ -61,7 +61,7 @@ func (n *Narrator) noteFault(id trace.EventID) {
 	f.again, f.lostWork, f.emptyDisk = hit.started, hit.lostWork, hit.emptyDisk
 	isStored := func(g *group) bool { return c.exists(g) && g.members[f.node].stored }
 	isMember := func(g *group) bool { return c.exists(g) && g.has(f.node) }
-	f.wasReplaced = slices.ContainsFunc(c.groups, isStored) && !slices.ContainsFunc(c.groups, isMember)
+	f.wasReplaced = c.main.leader != 0 && slices.ContainsFunc(c.groups, isStored) && !slices.ContainsFunc(c.groups, isMember)
 	for _, g := range c.groups {
 		switch {
 		case !c.exists(g) || !g.hasVoter(f.node) || !g.members[f.node].open:

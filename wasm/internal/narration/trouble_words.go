@@ -163,7 +163,7 @@ func (w wording) links(links []faults.FaultyLink) string {
 	var clauses []string
 	for _, l := range links {
 		switch {
-		case l.Verb.AroundNodes():
+		case l.Verb.AroundNodes() && w.isUnhealed(l.Since, links):
 			cutOffNodes = appendNew(cutOffNodes, l.From)
 		case l.BothWays || l.Verb.Effect != faults.Cuts:
 			ends := w.names([]trace.NodeID{l.From, l.To})
@@ -181,6 +181,13 @@ func (w wording) links(links []faults.FaultyLink) string {
 		clauses = slices.Insert(clauses, 0, w.names(cutOffNodes)+inflect(len(cutOffNodes) > 1, " is cut off", " are cut off"))
 	}
 	return list(clauses)
+}
+
+// isUnhealed reports whether all the links that a command has cut are still among the faulty ones.
+func (w wording) isUnhealed(command trace.EventID, links []faults.FaultyLink) bool {
+	given, _ := faults.ParseLinkCommand(w.trace.Text(w.trace.Events[command].Text))
+	state := faults.State{Faulty: links}
+	return !slices.ContainsFunc(given.Change(w.trace.Nodes()).Links, func(l faults.Link) bool { return !state.Blocked(l.From, l.To) })
 }
 
 // unheardBy returns the nodes whose messages to a receiver are lost in one-way cuts.
@@ -239,7 +246,7 @@ func (w wording) outlook(t trouble) string {
 	case t.obstacle != noObstacle:
 		return obstacleSentences[t.obstacle]
 	case len(t.defects) == 1 && len(t.defects[0].repair) == 0:
-		return "It can be replaced once it and the client reach a working leader."
+		return "This lasts until you replace it, which is not sure to work now."
 	}
 	return "This lasts until you act."
 }

@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/service"
 	"tabletop/engine/trace/vocab"
@@ -18,7 +19,8 @@ type result struct {
 	stoppages map[service.Kind]stoppage
 	wrong     map[trace.EventID]bool
 	elections int
-	failover  trace.Time // how long it took until the first of those elections
+	failover  trace.Time // how long it took from a fault to the first of those elections
+	failedAt  trace.Time // the time of that fault
 	timedOut  bool       // whether any request has timed out
 	weakened  stoppage   // the longest time for which a tablet lacked a replica
 }
@@ -43,9 +45,12 @@ func resultOf(run *live.Run, since trace.Time) result {
 	for i := range t.Events {
 		switch e := &t.Events[i]; {
 		case e.At < since:
-		case e.Kind == trace.Elected:
+		case e.Kind == trace.Elected && e.Term > 1: // A new tablet's first election is no failover.
 			r.elections++
-			r.failover = cmp.Or(r.failover, e.At-since)
+			if r.elections == 1 {
+				r.failedAt = max(since, lastFaultBefore(run, e.At))
+				r.failover = e.At - r.failedAt
+			}
 		case e.Kind == trace.Return && t.Text(e.Text) == vocab.ResultTimedOut:
 			r.timedOut = true
 		}
@@ -56,6 +61,15 @@ func resultOf(run *live.Run, since trace.Time) result {
 		}
 	}
 	return r
+}
+
+func lastFaultBefore(run *live.Run, at trace.Time) (last trace.Time) {
+	for _, action := range run.Journal {
+		if action.At < at && fault.Named(action.Command.Verb) != nil {
+			last = action.At
+		}
+	}
+	return last
 }
 
 func timeWeakened(t *trace.Trace, statuses []query.TabletStatus, since trace.Time) (s stoppage) {

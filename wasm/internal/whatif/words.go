@@ -60,7 +60,7 @@ func (t *Trial) aboutElections() string {
 		return ""
 	case t.after.elections != t.before.elections:
 		return fmt.Sprintf("The changed run has %s instead of %d.", trace.Counted(t.after.elections, "election"), t.before.elections)
-	case after.String() == before.String():
+	case after.String() == before.String(), t.after.failedAt != t.before.failedAt:
 		return ""
 	}
 	text := fmt.Sprintf("A leader is elected after %s instead of %s", after, before)
