@@ -65,11 +65,12 @@ func (p person) readsEachLineInItsLog(t *testing.T) {
 	t.Helper()
 	require.Empty(t, p.do(`{type: "next"}`))
 	opened, captions := 0, ""
-	for stop := 1; stop <= p.state().Steps; stop++ {
-		if stop > 1 {
+	for position := 1; p.state().Step < p.state().Steps; position++ {
+		if position > 1 {
 			p.press("#step")
 		}
-		p.seesStop(stop)
+		p.sees(".bar", fmt.Sprintf("Stop %d of", position))
+		p.until(`!tabletop.state().moving`)
 		captions += p.state().Caption + "\n"
 		if p.is(`tabletop.state().lines.length === 0`) {
 			continue
