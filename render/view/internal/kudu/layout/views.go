@@ -30,7 +30,7 @@ func (l *Layout) arrangeView(r Request) bool {
 		l.grid(r)
 	case r.View == query.TimelineView:
 		const lowest, highest = 104, 140
-		top := r.Area.Max.Y - max(lowestCatalog, min(highestCatalog, 0.34*r.Area.Dy()))
+		top := r.Area.Max.Y - max(lowest, min(highest, 0.34*r.Area.Dy()))
 		l.Figure = between(r.Area.Min.X, top, r.Area.Max.X, r.Area.Max.Y)
 		r.Area.Max.Y = top - gap
 		l.grid(r)
