@@ -87,7 +87,8 @@ func (w wording) fault(f *fact) string {
 	case startsAgain && f.emptyDisk && w.trace.Node(f.node).Kind == trace.TabletServer:
 		return node + " restarts with an empty disk, so it counts as a new server."
 	case startsAgain && f.wasReplaced:
-		return node + " restarts, but its replicas have been replaced, so Kudu deletes them. It gets new ones only for a new table or a repair."
+		return node + " restarts, but its replicas have been replaced, so Kudu deletes them. " +
+			"It gets new ones only for a new table or a repair."
 	case startsAgain && f.emptyDisk:
 		return node + " restarts with an empty disk and a new uuid, which the other masters do not know."
 	case startsAgain && w.trace.Node(f.node).Kind != trace.Client:

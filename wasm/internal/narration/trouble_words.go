@@ -231,6 +231,8 @@ func (w wording) outlook(t trouble) string {
 	switch {
 	case t.effect == dataLost && len(t.defects) == 0:
 		return "That takes a backup or a forced repair, and this model has neither."
+	case t.effect == dataLost:
+		return "A forced repair loses every change that " + w.names(t.defects[0].nodes) + " has not stored."
 	case t.effect == requestsWait && t.outlook == passes && t.waits[0].obstacle == noObstacle:
 		return "This will pass by itself."
 	case t.effect == requestsWait && t.outlook == passes:
