@@ -71,7 +71,9 @@ func (s *System) asMaster(id trace.NodeID) *master.Master {
 }
 
 // offline returns a verb on the disk of a master that does not run.
-func (s *System) offline(resolve sim.Resolver, do func(m, other *master.Master, cause trace.EventID) error) func([]string, trace.EventID) error {
+func (s *System) offline(
+	resolve sim.Resolver, do func(m, other *master.Master, cause trace.EventID) error,
+) func([]string, trace.EventID) error {
 	return func(args []string, cause trace.EventID) error {
 		var all []*master.Master
 		for _, name := range args {

@@ -47,7 +47,7 @@ func (m *Model) pictureWith(event trace.EventID, size draw.Point, messages ...vi
 	return picture
 }
 
-// unpacking returns how the entries or replicas that a node gains by reading a message come out of that message.
+// unpacking returns the motion of new entries or replicas from a message's label to the node that has read it.
 func unpacking(read *trace.Event, before, after *transition.Picture) (motion transition.Motion) {
 	label := query.Subject{Kind: query.MessageSubject, Node: read.Peer, Event: read.Cause}
 	if before.Where(label).Empty() {

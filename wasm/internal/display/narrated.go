@@ -21,7 +21,8 @@ func (p *Pane) narratedRequest() *trace.EventID {
 	return &event
 }
 
-// landingMicros leaves half of the answer's journey to be seen after the value has reached its disk.
+// landingMicros is how long a value takes to reach a disk. The answer is hidden meanwhile, so this must be shorter than
+// the answer's flight.
 const landingMicros = player.TravelMicros / 2
 
 // landing is a value of the narrated request on its way to a disk.

@@ -21,7 +21,7 @@ func sandboxOnStage(t *testing.T, scene string, settings map[string]any) viewer 
 	return v
 }
 
-// stepUntil presses Step until the sentence about the last step has some words.
+// stepUntil presses Step until the sentence about the last step contains the given words.
 func (v viewer) stepUntil(words string) {
 	v.t.Helper()
 	for range 30 {

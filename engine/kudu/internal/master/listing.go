@@ -9,7 +9,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// registration is GetMasterRegistration: in which role is it, as raft sees it.
+// registration is Kudu's GetMasterRegistration, which asks a master for its Raft role.
 type registration struct{}
 
 // registrationTimeout bounds the question to one of the others.

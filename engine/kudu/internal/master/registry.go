@@ -64,10 +64,10 @@ func (r *Registry) alive(now, presumedDead trace.Time) []*descriptor {
 	return all
 }
 
-// never is when a server was heard of that is known from disk alone.
+// never stands for the last heartbeat of a server that the master knows only from its disk.
 const never = trace.Time(-1)
 
-// recentAt is how many replicas were placed on a server lately: half of them count after a minute.
+// recentAt returns how many replicas were recently placed on a server. The count halves every minute.
 func (d *descriptor) recentAt(now trace.Time) int {
 	left, since := d.recent, now-d.placed
 	for ; since >= halfLife && left > 0; since -= halfLife {

@@ -37,7 +37,8 @@ const (
 	tryLimit      = 30_000_000
 )
 
-// start begins a task unless the same one is under way, for no older version of the schema and no older configuration.
+// start begins a task. If the same task is already running, with a schema version and a configuration that are at least
+// as new, it renews that one instead.
 func (tr *taskRunner) start(t catalog.Task) {
 	m := tr.master
 	if i := slices.IndexFunc(tr.running, func(have *task) bool {

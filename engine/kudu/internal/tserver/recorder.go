@@ -48,7 +48,7 @@ func (rec *recorder) believe(master trace.NodeID, state vocab.MasterState) {
 	rec.Trace.SetCell(rec.server.ID, 0, trace.Memory, vocab.Master.Key(rec.server.Env.NameOf(master)), string(state))
 }
 
-// showDirty writes the dirty set down.
+// showDirty records which tablets wait to be reported.
 func (rec *recorder) showDirty(b *beat) {
 	s := rec.server
 	if rec.Trace.Outline() {
