@@ -30,7 +30,7 @@ func TestTheEngineBearsOutWhatATroubleSays(t *testing.T) {
 		{"crash ts-1, wipe-server ts-2, restart ts-2", "ts-1 is down and ts-2 has lost its disk"},
 		{"crash M1 M2 M3", "The masters have no majority while M1, M2 and M3 are down."},
 		{"crash M1 M2, wipe M1, wipe M2", "The masters have no majority, as too many disks are lost."},
-		{"crash M2 M3, wipe M2, wipe M3", "A forced repair loses every change that M1 has not stored."},
+		{"crash M1 M3, wipe M1, wipe M3", "A forced repair loses every change that M2 has not stored."},
 		{"split ts-1, crash ts-2", "ts-2 is down and ts-1 is cut off"},
 		{"clog ts-1 ts-2, clog ts-2 ts-3, clog ts-1 ts-3", "Tablet 1 has no majority"},
 		{"split ts-1, split M1", "The client keeps asking M1"},
