@@ -74,14 +74,14 @@ func etcdMessages() []string {
 
 func cassandraMessages() []string {
 	labels := []string{
-		"gossip", "echo", "stream",
+		"gossip", "echo", "stream", "heartbeat",
 		// These messages pass between clients and coordinators.
 		"insert", "cas", "read", "applied", vocab.ResultNotApplied, vocab.ResultNotApplied + ":", "<not found>",
 		"get", "put", vocab.ResultOK, "timed out", "unavailable", "result unknown",
 		// These messages pass between coordinators and replicas.
 		"prepare", "promise", "refuse to promise", "permit a read", "not a replica", "row",
 		"propose", "accept", "refuse to accept", "commit", "committed", "refresh", "refreshed", "refuse to refresh",
-		vocab.MutationLabel, vocab.MutationDone,
+		vocab.MutationLabel, vocab.MutationDone, "repair", "repaired", "hints",
 	}
 	names := connectionMessages()
 	for _, label := range labels {

@@ -41,7 +41,7 @@ func table() map[string]row {
 	rows := map[string]row{
 		"engine/trace": {0, nil}, "render/draw": {0, nil}, "assets": {0, nil}, "wasm/tune": {0, nil},
 		"engine/trace/vocab": {1, nil}, "engine/trace/query": {2, nil},
-		"engine/trace/service": {2, nil}, "internal/quorum": {1, nil},
+		"engine/trace/service": {2, nil}, "internal/quorum": {1, nil}, "internal/coordination": {1, nil},
 		"engine/trace/fault": {1, nil}, "engine/trace/label": {1, nil}, "engine/internal/inject": {4, nil},
 
 		"engine/catalog": {4, nil}, "engine/check": {4, []string{porcupine}},

@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/coordination"
 )
 
 // operation is the coordinator's state for one client query. An operation goes through phases. Each phase sends a
@@ -22,8 +23,9 @@ type operation struct {
 	ballot      ballot
 	prepared    trace.Time // when the current ballot was made
 	participants
-	phase *phase
-	cause trace.EventID // the event that is recorded as the cause of the next step
+	phase   *phase
+	cause   trace.EventID // the event that is recorded as the cause of the next step
+	detours coordination.Detours
 }
 
 // participants are the replicas that take part in a Paxos round. The coordinator chooses them before the round, from
@@ -38,7 +40,8 @@ type participants struct {
 // phase is one step of an operation, in which the coordinator sends the same request to several replicas and collects
 // their answers.
 type phase struct {
-	awaits       string // names the answers in explanations, such as "promises"
+	step         coordination.Step
+	value        string // what the replicas are asked to accept or store
 	required     int
 	timeout      vocab.Exception
 	sent         []sentRequest
@@ -52,6 +55,8 @@ type phase struct {
 	reportedAsRequired int
 	// noChange is true if the replicas are asked to accept an empty proposal, which leaves the row as it is.
 	noChange bool
+	// hint is the row that the coordinator keeps for each replica that does not acknowledge this phase, or nil.
+	hint *row
 }
 
 type sentRequest struct {
@@ -63,7 +68,7 @@ type sentRequest struct {
 func (p *phase) unreachable() bool { return len(p.sent)-len(p.failed) < p.required }
 
 func (n *node) coordinate(r request, q *query) {
-	o := &operation{node: n, query: q, request: r, start: n.now(), cause: r.at}
+	o := &operation{node: n, query: q, request: r, start: n.now(), cause: r.at, detours: q.asSent.Detours}
 	o.chosen = trace.NoEvent
 	switch {
 	case q.plain:
@@ -82,8 +87,8 @@ func (o *operation) expireAt(when trace.Time) {
 }
 
 // begin starts a new phase. Responses to earlier phases are ignored from now on.
-func (o *operation) begin(awaits string, required int) *phase {
-	o.phase = &phase{awaits: awaits, required: required, reportedAsRequired: required, timeout: vocab.CASWriteTimeout}
+func (o *operation) begin(step coordination.Step, required int) *phase {
+	o.phase = &phase{step: step, required: required, reportedAsRequired: required, timeout: vocab.CASWriteTimeout}
 	if !o.write {
 		o.phase.timeout = vocab.ReadTimeout
 	}
@@ -97,6 +102,9 @@ func (o *operation) poll(to []trace.NodeID, v verb, b body, handle func(response
 	p := o.phase
 	for _, id := range to {
 		sent := o.ask(id, v, b, o.ballot, o.cause, func(r response) {
+			if r.body == nil && p.hint != nil {
+				o.keepHint(r.from, *p.hint)
+			}
 			if o.done || o.phase != p {
 				return
 			}
@@ -109,11 +117,15 @@ func (o *operation) poll(to []trace.NodeID, v verb, b body, handle func(response
 				o.cause = r.at
 			}
 			handle(r)
+			if !r.expired && !o.done {
+				o.recordProgress()
+			}
 		})
 		if !slices.ContainsFunc(p.sent, func(s sentRequest) bool { return s.to == id }) {
 			p.sent = append(p.sent, sentRequest{id, sent})
 		}
 	}
+	o.recordProgress()
 }
 
 // signal ends the phase and wakes the coordinator's thread, which then calls next.
@@ -146,6 +158,7 @@ func (o *operation) choose(quorum func(electorate) int) bool {
 	if len(o.polled) >= o.quorum {
 		return true
 	}
+	o.begin(coordination.Unavailable, o.quorum)
 	o.finish(vocab.Unavailable.With(fmt.Sprintf("%d required, but only %d alive", o.quorum, len(o.polled))), o.markedDown(),
 		"By the ring of %s, key %s belongs to %s. It counts %s as alive, and needs %d.",
 		o.name(), o.key, o.system.electorateText(e), o.system.list(o.polled), o.quorum)
@@ -169,13 +182,13 @@ func (o *operation) newBallot() {
 		text += ", but not " + s.list(down) + " (down)"
 	}
 	o.noteStep(text)
-	o.chosen, s.ballots = o.cause, append(s.ballots, o.cause)
+	o.chosen, s.ballots = o.cause, append(s.ballots, ballotOrigin{event: o.cause, coordinator: o.id, writes: o.write})
 	s.record.Explain(o.chosen, append(o.markedDown(), o.ringChanged),
 		"By the ring of %s, key %s belongs to %s. It asks those that count as alive now, and needs %d.",
 		o.name(), o.key, s.electorateText(o.participants.electorate), o.quorum)
 	round := vocab.Round{Ballot: uint32(o.ballot), Quorum: o.quorum, Asked: s.names(o.polled)}
 	o.setCell(trace.Memory, vocab.Rounds.Key(o.key.String()), round.String())
-	o.begin("promises", o.quorum)
+	o.begin(coordination.Promise, o.quorum)
 }
 
 // proposalFor returns what the operation proposes after reading a row. That is the new value if the query's condition
@@ -207,10 +220,14 @@ func (o *operation) commitQuorum(level consistency) int {
 }
 
 // commitAt sends a decided proposal to all live replicas. It calls then once as many have acknowledged the commit as
-// the consistency level requires.
-func (o *operation) commitAt(level consistency, p proposal, then func()) {
+// the consistency level requires. If hinted is set, the coordinator keeps hints for the replicas that miss the commit.
+func (o *operation) commitAt(level consistency, p proposal, hinted bool, then func()) {
 	required := o.commitQuorum(level)
-	phase := o.begin("acknowledgements of the commit", required)
+	phase := o.begin(coordination.Commit, required)
+	phase.value = p.value
+	if hinted {
+		o.hintIfMissed(row{value: p.value, written: p.written})
+	}
 	commit := &update{step: "commit", key: o.key, proposal: p}
 	o.poll(o.alive(o.participants.electorate.all()), commitRequest, commit, func(r response) {
 		if r.body != nil {
@@ -227,8 +244,11 @@ func (o *operation) commitAt(level consistency, p proposal, then func()) {
 	}
 }
 
-// decided records that a quorum has accepted a proposal.
-func (o *operation) decided(p proposal) {
+// decided records that a quorum has accepted a proposal, which is the client's if own is set.
+func (o *operation) decided(p proposal, own bool) {
+	if !own {
+		o.detours.Completed = p.value
+	}
 	o.noteStep("has a quorum for " + p.String() + ": " + o.system.list(o.phase.agreed))
 	o.system.record.Explain(o.cause, []trace.EventID{o.chosen}, "%s needs %d of %s, the replicas by its own ring.",
 		o.name(), o.quorum, o.system.electorateText(o.participants.electorate))
@@ -272,19 +292,19 @@ func (o *operation) giveUp() {
 	}
 	counts := fmt.Sprintf("received %d of %d required responses and %d failures", len(p.agreed), p.required, failures)
 	o.finish(exception.With(counts),
-		nil, "%s needed %d %s, but %s failed.", o.name(), p.required, p.awaits, o.system.list(p.failed))
+		nil, "%s needed %d %s, but %s failed.", o.name(), p.required, awaitedAnswers[p.step], o.system.list(p.failed))
 }
 
 func (o *operation) timeOut() {
 	p, s := o.phase, o.system
 	result := o.timeoutResult(p.timeout, len(p.agreed))
 	if len(p.refused) > 0 {
-		o.finish(result, []trace.EventID{o.chosen, s.ballots[p.supersededBy-1]},
+		o.finish(result, []trace.EventID{o.chosen, s.ballots[p.supersededBy-1].event},
 			"%s Cassandra reports that as a timeout.", o.refusedInPart())
 		return
 	}
 	rule := fmt.Sprintf("After %s, %s has %d of the %d %s that it needs, from %s.",
-		trace.Duration(o.now()-o.start), o.name(), len(p.agreed), p.required, p.awaits, s.list(p.agreed))
+		trace.Duration(o.now()-o.start), o.name(), len(p.agreed), p.required, awaitedAnswers[p.step], s.list(p.agreed))
 	if down := without(o.participants.electorate.all(), o.polled); len(down) > 0 {
 		rule += " It did not ask " + s.list(down) + ", which counted as down when it chose whom to ask."
 	}
@@ -306,7 +326,7 @@ func (o *operation) timeoutResult(exception vocab.Exception, received int) strin
 // ballot.
 func (o *operation) refusedInPart() string {
 	p, s := o.phase, o.system
-	rival := s.record.Events()[s.ballots[p.supersededBy-1]].Node
+	rival := s.ballots[p.supersededBy-1].coordinator
 	refusal := fmt.Sprintf("%s refused %s, having seen %s of %s.", s.list(p.refused), o.ballot, p.supersededBy, s.name(rival))
 	if p.noChange {
 		return fmt.Sprintf("%s The proposal changes nothing, but %s tries again only if all replicas have refused.",
@@ -346,5 +366,6 @@ func (o *operation) finish(text string, causes []trace.EventID, rule string, arg
 	o.done, o.request.at = true, o.cause
 	o.cancel(o.deadline)
 	o.system.record.Explain(o.respond(o.request, result(text)), causes, rule, args...)
+	o.recordProgress()
 	o.unlock()
 }

@@ -3,6 +3,7 @@ package cassandra
 import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/coordination"
 )
 
 // The constants of the phi accrual failure detector.
@@ -69,6 +70,9 @@ func (n *node) detectFailures() {
 			n.endpoints[e.node-1] = e
 			n.updateRing(trace.NoEvent)
 			n.calculateRanges()
+		case e.alive && silence > longestInterval && n.system.record.Detailed():
+			rounds := (e.arrivals.mean()*convictAfter/1000-silence)/gossipInterval + 1
+			n.system.record.Annotate(n.id, 0, coordination.Suspicion{Peer: e.node, At: now + rounds*gossipInterval})
 		}
 	}
 }

@@ -3,8 +3,8 @@
 //
 // Every node has its own view of the ring, and computes a key's replicas from that view. The bug CASSANDRA-17461 arises
 // when those views differ. A row is one value under an integer key. Ballots are numbered in the order in which they are
-// made, which is also their real order if all clocks agree. Not modelled: clock skew, hints, Paxos repair, virtual
-// nodes and data centres.
+// made, which is also their real order if all clocks agree. Not modelled: clock skew, Paxos repair, virtual nodes
+// and data centres.
 //
 //	s := cassandra.New(kernel, recorder, cassandra.Options{
 //		Nodes: []cassandra.Member{{ID: "node1"}}, Clients: []string{"client"}, ReplicationFactor: 1,
@@ -24,5 +24,8 @@
 //     pending replicas. The quorums of the read and of the commit follow from the replication factor.
 //   - Paxos v2 sends the read and the electorate with the prepare. A quorum is a majority of the known natural replicas,
 //     plus one for each pending replica.
-//   - A crash keeps Paxos state, rows and peers. In real Cassandra a promise may not survive a power loss.
+//   - A quorum read repairs the replicas that it has read before it answers. A coordinator keeps hints for replicas
+//     that miss a write or a commit.
+//   - A client chooses its coordinator by what it has seen on its own connections.
+//   - A crash keeps Paxos state, rows, hints and peers. In real Cassandra a promise may not survive a power loss.
 package cassandra

@@ -12,10 +12,15 @@ import (
 	"tabletop/engine/sim"
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // randomRun has three clients contend for one row while nodes crash and pause and links fail. The ring does not change.
 func randomRun(t testing.TB, seed uint64, o Options) []trace.Operation {
+	return randomRunOf(t, seed, o, false)
+}
+
+func randomRunOf(t testing.TB, seed uint64, o Options, withoutPaxos bool) []trace.Operation {
 	kernel, record := sim.New(seed), trace.NewOutline(trace.Header{})
 	random := kernel.Stream("schedule")
 	pick := func(n int) int { return int(random.Below(int64(n))) }
@@ -37,6 +42,13 @@ func randomRun(t testing.TB, seed uint64, o Options) []trace.Operation {
 	}
 	node := func() trace.NodeID { return trace.NodeID(1 + pick(count)) }
 	ask := func(verb int, args ...string) {
+		const read, get, put = 2, 3, 4
+		switch {
+		case withoutPaxos && (verb == read || pick(3) > 0):
+			verb, args = get, args[:1]
+		case withoutPaxos:
+			verb, args = put, []string{args[0], args[len(args)-2]}
+		}
 		by := pick(3)
 		if len(s.clients[by].calls) < 2 {
 			require.NoError(t, verbs[verb].Do(append(args, "at="+s.name(node()), "by="+o.Clients[by]), trace.NoEvent))
@@ -128,6 +140,38 @@ func TestAPromiseThatIsNotPersistedIsCaught(t *testing.T) {
 		}
 		require.True(t, caught, "v%d", version)
 	}
+}
+
+// readGoesBack reports whether reads that follow each other return a value again after a different one. Every write has
+// a value of its own, so one of them has gone back.
+func readGoesBack(history []trace.Operation) bool {
+	seen, last := []string{vocab.ResultNoRow}, trace.NoEvent
+	for _, o := range history {
+		_, failed := vocab.ParseException(o.Result)
+		if o.Verb != "get" || o.Server == 0 || failed || o.Invoke < last {
+			continue
+		}
+		last = o.End
+		if slices.Contains(seen[:len(seen)-1], o.Result) {
+			return true
+		}
+		seen = slices.Compact(append(seen, o.Result))
+	}
+	return false
+}
+
+func TestQuorumReadsGoBackOnlyWithoutReadRepair(t *testing.T) {
+	caught := 0
+	for seed := range randomRuns() {
+		history := randomRunOf(t, seed+1, Options{Paxos: V2}, true)
+		require.False(t, readGoesBack(history), "seed %d", seed+1)
+		require.Equal(t, new(true), check.Linearizable(history), "seed %d", seed+1)
+		if readGoesBack(randomRunOf(t, seed+1, Options{Paxos: V2, withoutReadRepair: true}, true)) {
+			caught++
+		}
+	}
+	t.Logf("without read repair, reads go back in %d of %d runs", caught, randomRuns())
+	require.Positive(t, caught)
 }
 
 func TestTokensAreCassandras(t *testing.T) {

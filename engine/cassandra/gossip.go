@@ -109,6 +109,9 @@ func (n *node) sendGossip(to trace.NodeID, v verb, g *gossip, cause trace.EventI
 }
 
 func (n *node) receiveGossip(r request, g *gossip) {
+	if r.verb == gossipAck && n.refusesToJoin(g.states, r.at) {
+		return
+	}
 	var news []endpointState
 	for _, own := range n.knownStates() {
 		i := slices.IndexFunc(g.digests, func(d endpointState) bool { return d.node == own.node })

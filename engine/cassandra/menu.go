@@ -14,30 +14,60 @@ import (
 func (s *System) Menus() map[string]sim.Menu {
 	running := sim.While(trace.Running)
 	return map[string]sim.Menu{
-		"insert": {Label: "Insert if absent", Unavailable: running, Suggest: suggest, Shortcut: sim.Write.Always},
-		"cas":    {Label: "Compare and set", Unavailable: running, Suggest: suggest, Shortcut: overwrites},
-		"read":   {Label: "Read", Unavailable: running, Suggest: suggest, Shortcut: sim.Read.Always},
-		"get":    {Label: "Read without Paxos", Unavailable: running, Suggest: suggest},
-		"put":    {Label: "Write without Paxos", Unavailable: running, Suggest: suggest},
-		"filter": {Label: "Drop some messages", Suggest: suggest},
-		"forget": {Label: "Forget a node", Unavailable: running},
-		"learn":  {Label: "Learn of a node", Unavailable: running, Suggest: suggest},
+		"insert":        {Label: "Insert if absent", Unavailable: running, Suggest: suggest, Shortcut: sim.Write.Always},
+		"cas":           {Label: "Compare and set", Unavailable: running, Suggest: suggest, Shortcut: overwrites},
+		"read":          {Label: "Read", Unavailable: running, Suggest: suggest, Shortcut: sim.Read.Always},
+		"get":           {Label: "Read without Paxos", Unavailable: running, Suggest: suggest},
+		"put":           {Label: "Write without Paxos", Unavailable: running, Suggest: suggest},
+		"workload":      {Unavailable: running, Suggest: suggestForWorkload, Shortcut: sim.StartWorkload.Always},
+		"stop-workload": {Shortcut: sim.StopWorkload.Always},
+		"filter":        {Label: "Drop some messages", Suggest: suggest},
+		"forget":        {Label: "Forget a node", Unavailable: running},
+		"learn":         {Label: "Learn of a node", Unavailable: running, Suggest: suggest},
 		"join": {Label: "Join the ring",
 			Unavailable: withStatus(vocab.StatusNew, "it has been started before", nil), Shortcut: sim.AddNode.Always},
 		"decommission": {Label: "Leave the ring", Unavailable: withStatus(vocab.StatusNormal, "it is not NORMAL", running)},
 	}
 }
 
-// overwrites decides whether the page's Write button sends a compare-and-set (the verb cas). It does once a write to
-// the key that the menu suggests has been applied, because a further insert would then fail.
+// overwrites decides whether the page's Write button sends a compare-and-set (the verb cas). It does once the user knows
+// a value of the key that the menu suggests, because a further insert would then fail.
 func overwrites(c *trace.Cursor) sim.Shortcut {
-	key := suggest(c, "KEY")[0]
-	if slices.ContainsFunc(trace.Operations(c.Trace()), func(o trace.Operation) bool {
-		return o.End <= c.Event() && o.Result == vocab.ResultApplied && strings.HasPrefix(o.Target, key+" ")
-	}) {
+	if _, values := usersRequests(c); len(values) > 0 {
 		return sim.Write
 	}
 	return sim.NoShortcut
+}
+
+// usersRequests returns the key of each request that is not a workload's, and the values that answers have shown the
+// last of those keys to have. In both lists the latest comes first.
+func usersRequests(c *trace.Cursor) (keys, values []string) {
+	for _, o := range slices.Backward(trace.Operations(c.Trace())) {
+		if o.Invoke > c.Event() || vocab.FromWorkload(c.Trace(), o.Invoke) {
+			continue
+		}
+		words := strings.Fields(o.Target)
+		keys = append(keys, words[0])
+		if o.Open() || o.End > c.Event() || words[0] != keys[0] {
+			continue
+		}
+		value, _ := vocab.ParseNotApplied(o.Result) // It leaves the result of a read as it is.
+		if len(words) > 1 && (o.Result == vocab.ResultApplied || o.Result == vocab.ResultOK) {
+			value = words[len(words)-1]
+		}
+		if checkValue(value) == nil {
+			values = append(values, value)
+		}
+	}
+	return keys, values
+}
+
+// suggestForWorkload offers key 1 first, so that a workload does not overwrite the user's own experiments on key 0.
+func suggestForWorkload(_ *trace.Cursor, word string) []string {
+	if word == "KEY" {
+		return []string{"1", "0"}
+	}
+	return nil
 }
 
 // condition returns the reason why a verb cannot be used on a node, or "" if it can.
@@ -58,16 +88,7 @@ func withStatus(want vocab.RingStatus, otherwise string, next condition) conditi
 }
 
 func suggest(c *trace.Cursor, word string) []string {
-	// Collect the keys that clients have used and the values that they have written, the latest first.
-	var keys, values []string
-	for _, o := range slices.Backward(trace.Operations(c.Trace())) {
-		if words := strings.Fields(o.Target); o.Invoke <= c.Event() {
-			keys = append(keys, words[0])
-			if len(words) > 1 && o.Result == vocab.ResultApplied {
-				values = append(values, words[len(words)-1])
-			}
-		}
-	}
+	keys, values := usersRequests(c)
 	switch word {
 	case "KEY":
 		return distinct(append(keys, "0", "1", "3"))

@@ -26,7 +26,10 @@ const (
 	mutationRequest
 	echoRequest
 	streamRequest // This verb represents a streaming session, for which Cassandra has no verb.
-	clientQuery   // This verb represents a query in the CQL native protocol.
+	repairRequest
+	hintRequest
+	clientProbe // This verb represents the OPTIONS request of the CQL native protocol.
+	clientQuery // This verb represents a query in the CQL native protocol.
 	gossipSyn
 	gossipAck2
 	failureResponse = gossipAck2 + 1
@@ -53,7 +56,7 @@ func (v verb) String() string {
 	}
 	names := [...]string{
 		"PAXOS_PREPARE", "PAXOS_PROPOSE", "PAXOS_COMMIT", "PAXOS2_PREPARE", "PAXOS2_PREPARE_REFRESH", "PAXOS2_PROPOSE",
-		"PAXOS2_COMMIT_AND_PREPARE", "READ", "MUTATION", "ECHO", "STREAM",
+		"PAXOS2_COMMIT_AND_PREPARE", "READ", "MUTATION", "ECHO", "STREAM", "READ_REPAIR", "HINT", "CQL_OPTIONS",
 	}
 	return names[v/2] + [...]string{"_REQ", "_RSP"}[v%2]
 }
@@ -66,7 +69,7 @@ func (v verb) stage() proc.Executor {
 	switch {
 	case v.isEcho() || v.isGossip():
 		return gossipStage
-	case v == clientQuery:
+	case v == clientQuery || v == clientProbe:
 		return requestThreads
 	case v%2 == 1:
 		return responseStage

@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/coordination"
 )
 
 // ringDelay is how long a joining or leaving node waits for its new status to spread before it streams rows.
@@ -17,6 +18,28 @@ func (n *node) setStatus(status vocab.RingStatus, cause trace.EventID) {
 	own.status, own.version, n.disk.status = status, own.version+1, status
 	n.setView(own, cause)
 	n.recordStatus()
+}
+
+// refusesToJoin checks the first gossip that a new node gets, before that node has announced itself. If another node is
+// joining or leaving, the process exits, as under cassandra.consistent.rangemovement.
+func (n *node) refusesToJoin(states []endpointState, cause trace.EventID) bool {
+	if !n.checksRing {
+		return false
+	}
+	i := slices.IndexFunc(states, func(s endpointState) bool {
+		return s.node != n.id && (s.status == vocab.StatusBoot || s.status == vocab.StatusLeaving)
+	})
+	if i < 0 {
+		n.checksRing = false
+		return false
+	}
+	moving := states[i].node
+	refusal := n.note(moving, 0, cause, "refuses to join while "+n.system.name(moving)+" is joining or leaving")
+	n.system.record.Annotate(n.id, 0, coordination.JoinRefused{Moving: moving})
+	n.disk.status = vocab.StatusNew
+	n.recordStatus()
+	n.process.Crash(refusal)
+	return true
 }
 
 // resumeMovement schedules the streaming of rows after the ring delay, if the node is joining or leaving the ring.

@@ -28,21 +28,24 @@ type disk struct {
 	peers      ring // the contents of the table system.peers
 	paxos      map[key]*acceptor
 	rows       map[key]row
+	hints      []hints // indexed by the replica's NodeID-1
 }
 
 // memory is the state of a node that a crash loses. It is rebuilt at each start.
 type memory struct {
-	endpoints   []endpoint // indexed by NodeID-1
-	ring        ring
-	calculated  ring // the ring from which pending ranges were last calculated
-	ringChanged trace.EventID
-	detector    localPause
-	waiting     []func() bool // coordinators that wait for an echo; each function reports whether its wait is over
-	callbacks   []callback
-	sweeping    bool
-	timers      map[uint64]func()
-	lastTimer   uint64
-	locks       map[key][]*operation // v2's queue of operations for each key, of which only the first runs
+	endpoints     []endpoint // indexed by NodeID-1
+	ring          ring
+	calculated    ring // the ring from which pending ranges were last calculated
+	ringChanged   trace.EventID
+	detector      localPause
+	waiting       []func() bool // coordinators that wait for an echo; each function reports whether its wait is over
+	callbacks     []callback
+	sweeping      bool
+	dispatchArmed bool // whether the timer for delivering hints is set
+	checksRing    bool // whether a new node has yet to learn that no other node is joining or leaving
+	timers        map[uint64]func()
+	lastTimer     uint64
+	locks         map[key][]*operation // v2's queue of operations for each key, of which only the first runs
 }
 
 func newNode(s *System, id trace.NodeID, m Member) *node {
@@ -56,6 +59,7 @@ func newNode(s *System, id trace.NodeID, m Member) *node {
 			peers:  make(ring, len(s.options.Nodes)),
 			paxos:  map[key]*acceptor{},
 			rows:   map[key]row{},
+			hints:  make([]hints, len(s.options.Nodes)),
 		},
 	}
 	if m.Joining {
@@ -80,8 +84,10 @@ func (n *node) Start(cause trace.EventID) {
 	n.memory = memory{ring: slices.Clone(n.disk.peers), timers: map[uint64]func(){}, locks: map[key][]*operation{}}
 	n.ring[n.id-1] = n.disk.status
 	n.calculated = slices.Clone(n.ring)
+	n.checksRing = n.disk.status == vocab.StatusBoot
 	n.startGossip(established, cause)
 	n.resumeMovement()
+	n.scheduleHints()
 }
 
 // Crash drops all memory.
@@ -165,6 +171,8 @@ func (n *node) Receive(m *netsim.Message, at trace.EventID) {
 		n.receiveResponse(m, e, at)
 	case e.verb == echoRequest:
 		n.respond(r, plain(label.EchoReply))
+	case e.verb == clientProbe:
+		n.respond(r, e.body)
 	case e.verb == clientQuery:
 		n.coordinate(r, e.body.(*query))
 	case e.verb == streamRequest:

@@ -2,24 +2,24 @@ package cassandra
 
 import (
 	"fmt"
-	"slices"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/coordination"
 )
 
 // In Paxos v1 a write takes four round trips: prepare, read, propose and commit. The coordinator does not tell the
 // replicas which electorate it has assumed, so they cannot correct a stale ring.
 
 func (o *operation) beginV1() {
-	o.begin("promises", 0)
+	o.begin(coordination.Promise, 0)
 	o.expireAt(o.start + o.system.options.WriteTimeout)
 	o.prepareV1()
 }
 
 func (o *operation) prepareV1() {
 	if o.now()-o.start >= o.system.options.ContentionTimeout {
-		o.begin("promises", o.quorum)
+		o.begin(coordination.Promise, o.quorum)
 		o.timeOut()
 		return
 	}
@@ -76,7 +76,7 @@ func (o *operation) promisedV1(accepted, committed proposal, stale []trace.NodeI
 		again := proposal{o.ballot, accepted.value, o.ballot}
 		o.proposeV1(again, false, func() {
 			if o.enoughAlive(o.alive(o.participants.electorate.all()), o.commitQuorum(o.query.commit), "commit") {
-				o.commitAt(o.query.commit, again, o.prepareV1)
+				o.commitAt(o.query.commit, again, false, o.prepareV1)
 			}
 		})
 	case stale != nil:
@@ -84,15 +84,15 @@ func (o *operation) promisedV1(accepted, committed proposal, stale []trace.NodeI
 		o.poll(stale, commitRequest, &update{step: "commit", key: o.key, proposal: committed}, func(response) {})
 		o.prepareV1()
 	case !o.write:
-		o.proposeV1(proposal{ballot: o.ballot}, true, func() { o.readV1(o.answerRow) })
+		o.proposeV1(proposal{ballot: o.ballot}, true, func() { o.readQuorum(o.answerRow) })
 	default:
-		o.readV1(func(found row) {
+		o.readQuorum(func(found row) {
 			p := o.proposalFor(found)
 			o.proposeV1(p, true, func() {
 				if p.value == "" {
 					o.answerRow(found)
 				} else {
-					o.commitAt(o.query.commit, p, func() { o.answerApplied(found) })
+					o.commitAt(o.query.commit, p, true, func() { o.answerApplied(found) })
 				}
 			})
 		})
@@ -110,66 +110,12 @@ func (o *operation) noteUnfinished(accepted proposal) {
 // not, it fails the operation.
 func (o *operation) enoughAlive(live []trace.NodeID, required int, step string) bool {
 	if len(live) < required {
+		o.begin(coordination.Unavailable, required)
 		o.finish(vocab.Unavailable.With(fmt.Sprintf("%d required, but only %d alive", required, len(live))), o.markedDown(),
 			"With a replication factor of %d the %s needs %d replicas, however few %s knows. It counts %s as alive.",
 			o.system.options.ReplicationFactor, step, required, o.name(), o.system.list(live))
 	}
 	return len(live) >= required
-}
-
-// readV1 does an ordinary quorum read. It asks only as many replicas as it needs, plus one more if speculative retry is
-// on.
-func (o *operation) readV1(then func(row)) {
-	s, natural := o.system, o.participants.electorate.natural
-	live := o.byProximity(o.alive(natural))
-	p := o.begin("rows", s.options.ReplicationFactor/2+1)
-	p.timeout = vocab.ReadTimeout
-	if !o.enoughAlive(live, p.required, "read") {
-		return
-	}
-	o.expireAt(o.start + readTimeout)
-	var found row
-	ask := func(ids []trace.NodeID) {
-		o.poll(ids, readRequest, o.key, func(r response) {
-			if r.body == nil {
-				return
-			}
-			p.agreed = append(p.agreed, r.from)
-			found = newer(found, r.body.(row))
-			if len(p.agreed) == p.required {
-				o.signal(func() {
-					if o.write {
-						o.expireAt(o.start + s.options.WriteTimeout)
-					}
-					then(found)
-				})
-			}
-		})
-	}
-	ask(live[:p.required])
-	switch spare := live[p.required:min(len(live), p.required+1)]; s.options.Speculation {
-	case SpeculateAlways:
-		ask(spare)
-	case SpeculateLate:
-		o.at(o.now()+readTimeout/2, o.unlessDone(func() {
-			if o.phase == p {
-				ask(spare)
-			}
-		}))
-	}
-}
-
-// byProximity orders replicas as the dynamic snitch might. The node itself comes first. The others are shuffled,
-// because their real order depends on latencies that the JVM has measured earlier.
-func (n *node) byProximity(ids []trace.NodeID) []trace.NodeID {
-	for i := len(ids) - 1; i > 0; i-- {
-		k := n.random.Below(int64(i + 1))
-		ids[i], ids[k] = ids[k], ids[i]
-	}
-	if i := slices.Index(ids, n.id); i > 0 {
-		ids[0], ids[i] = ids[i], ids[0]
-	}
-	return ids
 }
 
 // proposeV1 asks the replicas to accept a proposal, and backs off to a new round if they refuse.
@@ -178,7 +124,8 @@ func (n *node) byProximity(ids []trace.NodeID) []trace.NodeID {
 // has accepted it, any coordinator may finish it, so a retry could apply it twice. Cassandra applies this rule even to
 // the empty proposal of a read or of a failed condition.
 func (o *operation) proposeV1(proposed proposal, own bool, then func()) {
-	p := o.begin("acceptances", o.quorum)
+	p := o.begin(coordination.Accept, o.quorum)
+	p.value = proposed.value
 	p.reportedAsRequired, p.noChange = len(o.polled), proposed.value == ""
 	o.poll(o.polled, proposeV1, &update{step: "propose", key: o.key, proposal: proposed}, func(r response) {
 		answer, ok := r.body.(verdict)
@@ -187,19 +134,20 @@ func (o *operation) proposeV1(proposed proposal, own bool, then func()) {
 			return
 		case answer.refuses():
 			p.refused, p.supersededBy = append(p.refused, r.from), answer.supersededBy
+			o.noteRival(answer.supersededBy)
 		default:
 			p.agreed = append(p.agreed, r.from)
 		}
 		switch {
 		case len(p.agreed) == p.required:
-			o.decided(proposed)
+			o.decided(proposed, own)
 			o.signal(then)
 		case len(p.refused) == len(p.sent), !own && len(p.sent)-len(p.refused) < p.required:
 			o.backOffV1(answer.supersededBy)
 		case len(p.agreed)+len(p.refused) == len(p.sent):
 			counts := fmt.Sprintf("proposal accepted by %d but not a quorum of %d", len(p.agreed), p.required)
 			o.finish(vocab.CASWriteUnknown.With(counts),
-				[]trace.EventID{o.chosen, o.system.ballots[p.supersededBy-1]}, "%s", o.refusedInPart())
+				[]trace.EventID{o.chosen, o.system.ballots[p.supersededBy-1].event}, "%s", o.refusedInPart())
 		}
 	})
 }
@@ -209,8 +157,9 @@ func (o *operation) backOffV1(by ballot) { o.backOff(by, 99_000, o.prepareV1) }
 // backOff waits for a random time, so that two coordinators do not keep outbidding each other.
 func (o *operation) backOff(by ballot, most trace.Time, then func()) {
 	o.contentions++
+	o.noteRival(by)
 	wait := o.random.Between(0, most)
 	o.noteStep(o.ballot.String() + " is superseded by " + by.String() + "; it tries again in " + trace.Duration(wait))
-	o.begin("promises", o.quorum)
+	o.begin(coordination.Promise, o.quorum)
 	o.at(o.now()+wait, o.unlessDone(then))
 }

@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/coordination"
 )
 
 // Paxos v2 reads the row as part of the prepare. The prepare also carries the coordinator's electorate, and a replica
@@ -15,7 +16,7 @@ func (o *operation) beginV2() {
 	if !o.write {
 		timeout = readTimeout
 	}
-	o.begin("promises", len(o.node.electorate(o.key).natural)/2+1)
+	o.begin(coordination.Promise, len(o.node.electorate(o.key).natural)/2+1)
 	o.expireAt(o.start + timeout)
 	o.locks[o.key] = append(o.locks[o.key], o)
 	if len(o.locks[o.key]) == 1 {
@@ -118,7 +119,7 @@ func (g *promises) countUnlessMoved(r response, answer *promise) {
 // afterEchoes wakes the coordinator to call then. Normally that happens at once. With WaitForEcho it happens only when
 // every newly learnt replica has been marked alive.
 func (o *operation) afterEchoes(e electorate, then func()) {
-	o.begin("promises", o.quorum)
+	o.begin(coordination.Promise, o.quorum)
 	waits := o.system.options.WaitForEcho || o.awaitsEcho
 	ready := func() bool {
 		if waits && slices.ContainsFunc(e.all(), func(id trace.NodeID) bool { return o.endpoint(id).learnt != 0 }) {
@@ -220,7 +221,7 @@ func (g *promises) evaluate() {
 	default:
 		g.proposeV2(p, true, func() {
 			g.expireAt(g.start + max(g.system.options.ContentionTimeout, g.system.options.WriteTimeout))
-			g.commitAt(g.query.commit, p, func() { g.answerApplied(g.found) })
+			g.commitAt(g.query.commit, p, true, func() { g.answerApplied(g.found) })
 		})
 	}
 }
@@ -228,18 +229,20 @@ func (g *promises) evaluate() {
 // proposeV2 asks the replicas to accept a proposal, and backs off to a new round if they refuse. As in proposeV1, the
 // client's own proposal is retried only if all replicas have refused it.
 func (o *operation) proposeV2(proposed proposal, own bool, then func()) {
-	p := o.begin("acceptances", o.quorum)
+	p := o.begin(coordination.Accept, o.quorum)
+	p.value = proposed.value
 	p.noChange = proposed.value == ""
 	o.poll(o.polled, proposeV2, &update{step: "propose", key: o.key, proposal: proposed}, func(r response) {
 		answer, ok := r.body.(verdict)
 		if answer.refuses() {
 			p.refused, p.supersededBy = append(p.refused, r.from), answer.supersededBy
+			o.noteRival(answer.supersededBy)
 		} else if ok {
 			p.agreed = append(p.agreed, r.from)
 		}
 		switch {
 		case len(p.agreed) == p.required:
-			o.decided(proposed)
+			o.decided(proposed, own)
 			o.signal(then)
 		case len(p.refused) == len(p.sent), !own && answer.refuses():
 			o.backOffV2(answer.supersededBy)
@@ -262,7 +265,7 @@ func (o *operation) proposeV2(proposed proposal, own bool, then func()) {
 // supersededV2 ends an operation whose own proposal was refused by some replicas, but not by all. Cassandra reports
 // that as a write timeout with zero responses, even for a read.
 func (o *operation) supersededV2() {
-	o.finish(o.timeoutResult(vocab.CASWriteTimeout, 0), []trace.EventID{o.chosen, o.system.ballots[o.phase.supersededBy-1]},
+	o.finish(o.timeoutResult(vocab.CASWriteTimeout, 0), []trace.EventID{o.chosen, o.system.ballots[o.phase.supersededBy-1].event},
 		"%s Cassandra reports that as a timeout.", o.refusedInPart())
 }
 

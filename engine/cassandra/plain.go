@@ -2,6 +2,7 @@ package cassandra
 
 import (
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/coordination"
 )
 
 // Ordinary reads and writes do not use Paxos. Each goes to a quorum of the replicas, and the latest write wins.
@@ -31,7 +32,7 @@ func (o *operation) beginPlain() {
 	case o.write:
 		o.writePlain()
 	default:
-		o.readV1(o.answerPlainRead)
+		o.readQuorum(o.answerPlainRead)
 	}
 }
 
@@ -44,8 +45,9 @@ func (o *operation) writePlain() {
 	s := o.system
 	s.plainWrites++
 	written := row{value: o.value, written: ballot(len(s.ballots)), plain: s.plainWrites}
-	p := o.begin("acknowledgements", o.quorum)
-	p.timeout = vocab.WriteTimeout
+	p := o.begin(coordination.Store, o.quorum)
+	p.timeout, p.value = vocab.WriteTimeout, o.value
+	o.hintIfMissed(written)
 	o.expireAt(o.start + s.options.WriteTimeout)
 	answer := func() {
 		o.finish(vocab.ResultOK, nil, "%s stored %s, without looking at what the row held.",

@@ -40,7 +40,7 @@ func (c commands) parseCall(args []string, fixed int, plain bool) (k *call, by *
 	if len(c.clients) == 0 {
 		return nil, nil, fmt.Errorf("the cluster has no client")
 	}
-	k, by = &call{tries: 1, mayTimeOut: c.mayTimeOut, coordinator: c.defaultCoordinator()}, c.clients[0]
+	k, by = &call{tries: 1, mayTimeOut: c.mayTimeOut, within: clientTimeout}, c.clients[0]
 	k.query, err = parseQuery(args[:fixed])
 	if err != nil {
 		return nil, nil, err
@@ -51,7 +51,7 @@ func (c commands) parseCall(args []string, fixed int, plain bool) (k *call, by *
 		switch name, value, _ := strings.Cut(option, "="); {
 		case name == "at":
 			i := slices.IndexFunc(c.nodes, func(n *node) bool { return n.name() == value })
-			k.coordinator = trace.NodeID(i + 1)
+			k.coordinator, k.named = trace.NodeID(i+1), true
 			if i < 0 {
 				err = fmt.Errorf("%s: want one of %s", option, strings.Join(c.names(c.byToken), ", "))
 			}
@@ -83,15 +83,6 @@ func (c commands) parseCall(args []string, fixed int, plain bool) (k *call, by *
 		}
 	}
 	return k, by, nil
-}
-
-// defaultCoordinator returns the first node of the ring that would accept a connection. That may be a paused node,
-// because a driver cannot tell that a node is paused.
-func (s *System) defaultCoordinator() trace.NodeID {
-	i := slices.IndexFunc(s.nodes, func(n *node) bool {
-		return n.process.State() != trace.Crashed && n.disk.status.OwnsTokens()
-	})
-	return trace.NodeID(max(i, 0) + 1)
 }
 
 // parseQuery reads KEY, KEY VALUE or KEY OLD NEW.

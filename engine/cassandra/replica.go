@@ -89,6 +89,14 @@ func (n *node) serveAsReplica(r request, b body) {
 	case *mutation:
 		n.writeRow(b.key, b.row)
 		n.respond(r, plain(vocab.MutationDone))
+	case *repair:
+		n.writeRow(b.key, b.row)
+		n.respond(r, plain("repaired"))
+	case hints:
+		for _, hint := range b {
+			n.writeRow(hint.key, hint.row)
+		}
+		n.respond(r, plain(vocab.MutationDone))
 	case *prepare:
 		if b.commit != nil && n.electorate(b.key).has(n.id) {
 			n.commit(b.key, *b.commit)

@@ -54,7 +54,8 @@ type Options struct {
 	// worked this way.
 	WaitForEcho bool
 
-	volatilePromises bool // a deliberate bug for tests: a crash loses the node's promises
+	volatilePromises  bool // a deliberate bug for tests: a crash loses the node's promises
+	withoutReadRepair bool // for tests: a table with read_repair='NONE'
 }
 
 // These are timeouts of Cassandra that no option changes.
@@ -82,7 +83,9 @@ type System struct {
 
 	plainWrites int // the number of writes without Paxos that have begun
 
-	ballots []trace.EventID // the event in which each ballot was made, indexed by ballot-1
+	lastValue int // the last number that a workload has tried to write
+
+	ballots []ballotOrigin // indexed by ballot-1
 	// calls is the number of the latest request. It keeps counting across restarts, so that a late response never
 	// matches a new callback.
 	calls      uint64

@@ -20,6 +20,8 @@ func (s *System) Verbs(resolve sim.Resolver) []sim.Verb {
 		c.queryVerb("read", "KEY", "a client reads a row through Paxos (SERIAL)"),
 		c.queryVerb("get", "KEY", "a client reads a row from a quorum, without Paxos"),
 		c.queryVerb("put", "KEY VALUE", "a client writes a row to a quorum, without Paxos and whatever the row holds"),
+		c.workloadVerb(),
+		{Name: "stop-workload", Help: "all clients end their workloads", Do: c.stopWorkloads},
 		{
 			Name: "filter", Usage: "NODE NODE MESSAGES", Args: [2]int{3, 3}, Do: c.filter, Use: filterUse,
 			Help:  "the second node discards these messages of the first, until the link is healed",
@@ -100,7 +102,7 @@ func filterGroups() (names []string, verbs [][]verb) {
 func parseFilter(text string) (set uint64, err error) {
 	names, groups := filterGroups()
 	for v := range verbs {
-		if v != clientQuery.response() { // Only clients receive this verb, and they have no filters.
+		if v != clientQuery.response() && v != clientProbe.response() { // Only clients receive these, and they have no filters.
 			names, groups = append(names, v.String()), append(groups, []verb{v})
 		}
 	}

@@ -19,19 +19,20 @@ type Conn uint32
 
 // Message is one message on the wire. It is immutable once sent.
 type Message struct {
-	Body  any
-	Name  string         // what the stage writes beside it
-	Index uint64         // raft: last log index it carries
-	Call  uint64         // the sender's number of the call that a request opens and an answer closes
-	Hold  trace.Time     // added to the latency of this one message
-	Sent  trace.EventID  // NoEvent in an outline
-	Text  trace.StringID // Name as interned, once it is sent
-	Conn  Conn
-	Term  uint32 // 0 when it carries none
-	From  trace.NodeID
-	To    trace.NodeID
-	Group trace.GroupID
-	Kind  trace.Kind
+	Body   any
+	Name   string         // what the stage writes beside it
+	Index  uint64         // raft: last log index it carries
+	Call   uint64         // the sender's number of the call that a request opens and an answer closes
+	Hold   trace.Time     // added to the latency of this one message
+	Sent   trace.EventID  // NoEvent in an outline
+	SentAt trace.Time     // set by Send
+	Text   trace.StringID // Name as interned, once it is sent
+	Conn   Conn
+	Term   uint32 // 0 when it carries none
+	From   trace.NodeID
+	To     trace.NodeID
+	Group  trace.GroupID
+	Kind   trace.Kind
 	// Handshake marks the messages that set up a connection: handling them costs cryptography.
 	Handshake bool
 	withdrawn bool   // taken off the wire; its place in the pipe is skipped
@@ -138,6 +139,7 @@ func (n *Network) Send(m *Message, cause trace.EventID) {
 		n.bySecond = append(n.bySecond, 0)
 	}
 	n.bySecond[second]++
+	m.SentAt = n.kernel.Now()
 	l := n.link(m.From, m.To)
 	if l.stream == nil {
 		// One stream a link, so that one more message changes the latencies of no other link.

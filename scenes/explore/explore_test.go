@@ -185,7 +185,7 @@ func TestNothingIsFoundWhereItIsSafe(t *testing.T) {
 			"master-count=5", 100, 1000},
 		"paxos v2, stale rings":  {"sandbox-cassandra", "", "forget,partition", "", "paxos=v1", 300, 2000},
 		"paxos v2":               {"sandbox-cassandra", "", "", "", "paxos=v1", 0, 4000},
-		"etcd":                   {"sandbox-etcd", "", "", "", "sync=after-ack", 100, 1000},
+		"etcd":                   {"sandbox-etcd", "", "", "", "sync=after-ack", 500, 1000},
 		"etcd with check-quorum": {"sandbox-etcd", explore.NoLeader, "partition,crash,cut", "", "check-quorum=false", 0, 300},
 	} {
 		if os.Getenv("TABLETOP_LONG") != "" { // Some twins fail only within the long test's number of runs.

@@ -20,6 +20,8 @@ type Order struct {
 	Server     trace.NodeID
 	Within     trace.Time
 	MayTimeOut bool
+	// Reconnect returns the server to try after a refused connection. If it is nil, the operation fails at once.
+	Reconnect func() trace.NodeID
 }
 
 // Request is the body of a client's message.
@@ -71,6 +73,8 @@ type operation struct {
 	call, number uint64
 	invoke       trace.EventID
 	loop         *workload // the workload that continues when this operation ends, or nil
+	sentAt       trace.Time
+	refused      bool // whether the operation waits for its next attempt to connect
 }
 
 // workload is an endless sequence of operations, of which a client runs one at a time.
@@ -80,7 +84,10 @@ type workload struct {
 	wait  trace.Time // the pause after the current operation
 }
 
-const workloadTimer = rpc.OwnTimers
+const (
+	workloadTimer = rpc.OwnTimers + iota
+	reconnectTimer
+)
 
 // New returns the client that runs in a process.
 func New(p *proc.Process, record *trace.Builder) *Client {
@@ -119,7 +126,7 @@ func (c *Client) begin(o Order, loop *workload, cause trace.EventID) {
 	if o.MayTimeOut {
 		invoke.Digest = trace.MayTimeOut
 	}
-	op := operation{Order: o, number: c.numbers, invoke: c.record.EmitText(invoke, o.Text), loop: loop}
+	op := operation{Order: o, number: c.numbers, invoke: c.record.EmitText(invoke, o.Text), loop: loop, sentAt: invoke.At}
 	if loop != nil && c.record.Detailed() {
 		c.record.Annotate(c.Process.ID, 0, vocab.Workload{Since: loop.since})
 	}
@@ -139,13 +146,21 @@ func (c *Client) Crash() {
 }
 
 // Receive handles a message.
-func (c *Client) Receive(m *netsim.Message, at trace.EventID) { c.rpc.Receive(m, at) }
+func (c *Client) Receive(m *netsim.Message, at trace.EventID) {
+	if _, isReset := m.Body.(proc.Reset); isReset {
+		c.keepUndelivered(m)
+	}
+	c.rpc.Receive(m, at)
+}
 
 // Fire handles a timer.
 func (c *Client) Fire(t proc.Timer) {
-	if t.Kind == workloadTimer {
+	switch t.Kind {
+	case workloadTimer:
 		c.beginNext(trace.NoEvent)
-	} else {
+	case reconnectTimer:
+		c.reconnect(t.Arg)
+	default:
 		c.rpc.Fire(t)
 	}
 }
@@ -159,7 +174,7 @@ func (c *Client) answered(m *netsim.Message, at trace.EventID) {
 
 func (c *Client) failed(call rpc.Call, timedOut bool) {
 	server := c.record.Info(call.Request.To).Name
-	if !timedOut {
+	if !timedOut || c.open[c.find(call.Request.Call)].refused {
 		_, end := c.finish(call.Request.Call, vocab.ResultUnavailable, 0)
 		c.record.Explain(end, []trace.EventID{c.record.Node(call.Request.To).Process.Source},
 			"The connection to %s was refused or reset.", server)
@@ -171,10 +186,15 @@ func (c *Client) failed(call rpc.Call, timedOut bool) {
 		trace.Duration(o.Within), server)
 }
 
+func (c *Client) find(call uint64) int {
+	return slices.IndexFunc(c.open, func(o operation) bool { return o.call == call })
+}
+
 func (c *Client) finish(call uint64, text string, server trace.NodeID) (operation, trace.EventID) {
-	i := slices.IndexFunc(c.open, func(o operation) bool { return o.call == call })
+	i := c.find(call)
 	o := c.open[i]
 	c.open = slices.Delete(c.open, i, i+1)
+	c.Process.Disarm(proc.Timer{Kind: reconnectTimer, Arg: call})
 	if o.loop != nil && o.loop == c.loop {
 		c.Process.Arm(proc.Timer{Kind: workloadTimer}, c.Process.Local()+o.loop.wait)
 	}

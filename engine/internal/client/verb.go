@@ -22,6 +22,8 @@ type Pool struct {
 	// MayTimeOut is copied to each operation that a command starts. If it is true, a timeout of that operation is
 	// expected, and does not count towards the outcome of the run.
 	MayTimeOut bool
+	// WaitsForConnection makes a single operation try again after a refused connection, until its deadline.
+	WaitsForConnection bool
 }
 
 // Action carries out a command, such as "put x 1", at a client. It receives an Order that holds only the command's
@@ -31,7 +33,12 @@ type Action func(c *Client, o Order, cause trace.EventID)
 // Once returns the action that begins one operation.
 func (p *Pool) Once(text string, body any) Action {
 	return func(c *Client, o Order, cause trace.EventID) {
-		o.Text, o.Body, o.Server = text, body, cmp.Or(o.Server, p.Server())
+		named := o.Server
+		choose := func() trace.NodeID { return cmp.Or(named, p.Server()) }
+		o.Text, o.Body, o.Server = text, body, choose()
+		if p.WaitsForConnection {
+			o.Reconnect = choose
+		}
 		c.Begin(o, cause)
 	}
 }

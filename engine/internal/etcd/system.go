@@ -72,7 +72,8 @@ func New(k *sim.Kernel, record *trace.Builder, o Options) *System {
 		})
 	}
 	// A client waits a second longer than a member does, so that it receives the member's own timeout.
-	s.clients = client.Pool{Record: record, Within: o.requestTimeout() + 1_000_000, Server: s.defaultServer}
+	s.clients = client.Pool{Record: record, Within: o.requestTimeout() + 1_000_000, Server: s.defaultServer,
+		WaitsForConnection: true}
 	for _, name := range o.Clients {
 		p := process(record.AddNode(trace.Node{ID: name, Kind: trace.Client}))
 		s.clients.Clients = append(s.clients.Clients, client.New(p, record))

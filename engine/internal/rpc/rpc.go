@@ -97,6 +97,17 @@ func (e *Endpoint) Call(m *netsim.Message, session uint64, timeout trace.Time, c
 	return m.Call
 }
 
+// Detach keeps a call open even if its connection is closed. It then ends with its answer or its timeout.
+func (e *Endpoint) Detach(call uint64) { e.calls[e.find(call)].Request.Conn = 0 }
+
+// Resend sends the request of an open call again, and keeps its timeout. The endpoint must not negotiate connections.
+func (e *Endpoint) Resend(call uint64, to trace.NodeID) {
+	c := &e.calls[e.find(call)]
+	k := e.connection(to, 0, c.Cause)
+	c.Request.To, c.Request.Conn = to, k.id
+	e.send(k, &c.Request, c.Cause)
+}
+
 func (e *Endpoint) send(k *conn, m *netsim.Message, cause trace.EventID) {
 	k.used = e.process.Local()
 	e.process.Send(m, cause)

@@ -83,6 +83,9 @@ func (l *Log) begin(invoke trace.EventID) {
 	if routine {
 		operation := label.ParseOperation(text)
 		kind.Client, kind.Verb = e.Node, operation.Verb
+		if kind.Verb == label.Insert { // A workload of conditional writes inserts while it knows of no row.
+			kind.Verb = label.CompareAndSet
+		}
 		if e.Tablet() != 0 {
 			kind.Table, kind.Tablet = operation.Object, e.Tablet()
 		}

@@ -1,6 +1,7 @@
 package vocab
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -208,7 +209,7 @@ func CarriedValue(label string) (words, value string) {
 	_, refused := ParseNotApplied(label)
 	switch last := strings.LastIndex(label, " "); {
 	case rest == "" || rest == ResultNoRow || strings.HasPrefix(rest, "and "):
-	case first == ProposeLabel || first == CommitLabel || first == MutationLabel || first == "row":
+	case slices.Contains([]string{ProposeLabel, CommitLabel, MutationLabel, "row", "repair"}, first):
 		return first, rest
 	case isWrite || refused && !strings.HasSuffix(label, ResultNoRow):
 		return label[:last], label[last+1:]

@@ -32,7 +32,7 @@ func Chapters() []Chapter {
 		{"Challenges", []string{"challenge-lost-entry", "challenge-stale-answer", "challenge-stuck-alter",
 			"challenge-lost-disk", "challenge-both-writes", "challenge-lose-leader", "challenge-stale-lease"}},
 		{"The drill", []string{"drill", "drill-kudu"}},
-		{"Hands on", []string{"kudu-live", "sandbox", "sandbox-kudu", "sandbox-etcd", "sandbox-cassandra"}},
+		{"Hands on", []string{"kudu-live", "sandbox", "sandbox-kudu", "sandbox-etcd", "cassandra-live", "sandbox-cassandra"}},
 	}
 }
 
@@ -137,7 +137,7 @@ func WithSuccessors(ids []string) []string {
 func IsUnlisted(id string) bool {
 	repeats := []string{"kudu-3266-recovered", "hard-soft", "first-start", "failover", "alter-delete-through-failover",
 		"wrong-master-write", "paxos-late-proposal", "cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2",
-		"sandbox", "sandbox-kudu"}
+		"sandbox", "sandbox-kudu", "sandbox-cassandra"}
 	_, isReplaced := successors[id]
 	return isReplaced || slices.Contains(repeats, id) || strings.HasSuffix(id, "-recorded") || id == "kudu-3266-log"
 }
