@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/grouplayout"
 	kudulayout "tabletop/render/view/internal/kudu/layout"
@@ -181,8 +182,12 @@ func (m *Model) showsReplicas() bool {
 }
 
 func (m *Model) inRingOrder(members []trace.NodeID) (ordered []trace.NodeID) {
+	// A ring that starts with a workload needs the room for its hints. In other runs, people click a spare node to start it.
+	t := m.Cursor.Trace()
+	hidesSpares := m.OneRequest && len(t.Invokes()) > 0 && t.TimeOf(t.Invokes()[0]) == 0 && vocab.FromWorkload(t, t.Invokes()[0])
 	for _, n := range m.State().Ring(0, m.Focus.Tablet, m.At).Nodes {
-		if _, found := slices.BinarySearch(members, n.Node); found {
+		isSpare := hidesSpares && n.Own == vocab.StatusNew
+		if _, found := slices.BinarySearch(members, n.Node); found && !isSpare {
 			ordered = append(ordered, n.Node)
 		}
 	}

@@ -21,7 +21,8 @@ func (m *Model) DiagramText(layout Layout) (lines []string) {
 	}
 	if m.HasDiagram() && m.focus().Diagram != query.TabletsDiagram {
 		now := min(m.At, m.Cursor.Trace().End())
-		lines = (&statetext.Diagram{State: m.State(), Focus: m.focus(), Main: m.group(), Now: now}).Text()
+		diagram := statetext.Diagram{State: m.State(), Focus: m.focus(), Main: m.group(), Now: now, Request: m.request().Coordinated}
+		lines = diagram.Text()
 	}
 	layout = m.suited(layout)
 	if m.showsTablets(layout) {

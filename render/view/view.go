@@ -68,6 +68,8 @@ type Model struct {
 	// Narrated is the Invoke or Return event of the request that the viewer reads about, in a run without stops. Its
 	// client is drawn with that request, and a change of a table is followed to the disks. Nil is none.
 	Narrated *trace.EventID
+	// OneRequest makes a simulated ring show the narrated or latest request, instead of comparing its last two ballots.
+	OneRequest bool
 	// Storing has the requests whose values are still moving to a disk. Their answers are not drawn yet.
 	Storing []trace.EventID
 	// Targets are the nodes that the learner is asked to act on, and Pointed is the one whose name they point at. The picture
@@ -176,6 +178,9 @@ func (m *Model) request() viewmodel.Request {
 		Storing:       m.Storing,
 	}
 	r.Narrated = viewmodel.NarratedAt(r.State, orNone(m.Narrated))
+	if m.OneRequest && !r.Lens {
+		r.Coordinated = r.ReadCoordinated()
+	}
 	r.Logged = r.Logged || r.State.Logged()
 	if m.HasTabletServers() {
 		r.Rerank = content.Rerank

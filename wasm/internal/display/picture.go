@@ -86,6 +86,7 @@ func (d *Display) pictureModel(p *Pane) *view.Model {
 	if d.Learning() { // The caption says what is shown, so the picture needs no name.
 		m.Name, m.Narrated = "", p.narratedRequest()
 	}
+	m.OneRequest = p.run.Scene.Sandbox && p.run.Scene.Challenge == nil
 	m.Pointed, m.ActiveClientsOnly = p.picture.pointed, !p.run.Scene.Sandbox
 	hasNoDiagram := d.chosen == nil && m.Focus.Diagram == query.NoDiagram
 	if showsCatalog(p.run) || m.HasTabletServers() {

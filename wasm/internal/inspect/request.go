@@ -300,7 +300,9 @@ func (r request) failure(w wording) string {
 	exception, failed := vocab.ParseException(r.Result)
 	timeouts := []vocab.Exception{vocab.CASWriteTimeout, vocab.WriteTimeout, vocab.ReadTimeout}
 	switch {
-	case r.Result == vocab.ResultTimedOut, slices.Contains(timeouts, exception):
+	case slices.Contains(timeouts, exception): // Contention is reported as a timeout too, after milliseconds.
+		return "was told of a timeout" + open
+	case r.Result == vocab.ResultTimedOut:
 		return "no answer came in time" + open
 	case exception == vocab.Unavailable:
 		return "was refused: " + r.asked() + " believes that too few of the key's replicas are up"

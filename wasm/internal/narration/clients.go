@@ -197,6 +197,7 @@ func (n *Narrator) endCall(id trace.EventID) {
 		n.announce(fact{topic: topic{kind: request, request: e.Cause}, event: id}, always)
 		return
 	}
+	n.noteDetours(id)
 	c.busyUntil = e.At + idleTime
 	workload.notFound = vocab.TraitsOf(n.trace).Catalog && n.trace.Text(e.Text) == vocab.ResultNotFound
 	workload.troubled = workload.troubled || made.OutcomeAt(n.now()) != service.Succeeded
@@ -248,9 +249,12 @@ func (n *Narrator) judgeOutages() map[*group][]cost {
 	return ofStalled
 }
 
-// groupOf returns the raft group that serves a series of requests. If a table was created twice, it uses the later
+// groupOf returns the group that serves a series of requests. If a table was created twice, it uses the later
 // table.
 func (c *cluster) groupOf(series *service.Series) *group {
+	if len(c.keys) > 0 {
+		return c.keyGroup(c.nodes[series.Client].workloadKey)
+	}
 	if series.Tablet == 0 {
 		return c.main
 	}
@@ -372,5 +376,7 @@ func (n *Narrator) announceEndOfOutage(g *group, series *service.Series, ended s
 	f.causes = known(workload.cause)
 	// Over a slow link every request counts as a short outage. So if no request failed, this news stays even when the
 	// next outage begins. Otherwise the headline would flicker.
-	n.announce(f, func() bool { return !g.lacksMajority && (ended.Failed == 0 || !workload.troubled) })
+	// The same goes for a ring, whose client keeps coming back to a coordinator that is cut off.
+	recurs := ended.Failed == 0 || g.name.isKey()
+	n.announce(f, func() bool { return !g.lacksMajority && (recurs || !workload.troubled) })
 }

@@ -17,13 +17,15 @@ type cluster struct {
 	trace   *trace.Trace
 	changed bool // whether anything has changed since judge last ran
 
-	nodes   []node // indexed by node id
-	servers []trace.NodeID
-	links   faults.State
-	main    *group   // the group of the masters or of a store's members; it has no members without raft
-	groups  []*group // indexed by group id
-	tablets map[string]*group
-	names   map[string]vocab.TabletName
+	nodes      []node // indexed by node id
+	servers    []trace.NodeID
+	links      faults.State
+	main       *group   // the group of the masters or of a store's members; it has no members without raft
+	groups     []*group // indexed by group id
+	keys       []*group // the replicas of each key of a ring
+	suspicions []timer
+	tablets    map[string]*group
+	names      map[string]vocab.TabletName
 
 	maintained []trace.NodeID // the servers in maintenance, according to the last leading master
 	recovery   cause          // the most recent recovery from a fault
@@ -37,17 +39,23 @@ type cluster struct {
 }
 
 type node struct {
-	process     trace.Process
-	started     bool
-	emptyDisk   bool       // whether the node has lost its disk since it last ran
-	lostWork    bool       // whether the node is a client whose workload ended in a crash, and has not begun again
-	generation  int        // how many disks the node has had before its current one
-	syncsUntil  trace.Time // the end of the node's last slow sync
-	oddClock    bool       // whether the node's clock was ever disturbed, so that its timers cannot be predicted
-	syncTime    trace.Time // how long each sync of a slow disk takes, or 0
-	clockRate   string     // the rate of a wrong clock, or ""
-	masters     *config    // the masters at the node's start
-	countedDown bool       // whether the other nodes of a ring count this node as down
+	process    trace.Process
+	started    bool
+	emptyDisk  bool       // whether the node has lost its disk since it last ran
+	lostWork   bool       // whether the node is a client whose workload ended in a crash, and has not begun again
+	generation int        // how many disks the node has had before its current one
+	syncsUntil trace.Time // the end of the node's last slow sync
+	oddClock   bool       // whether the node's clock was ever disturbed, so that its timers cannot be predicted
+	syncTime   trace.Time // how long each sync of a slow disk takes, or 0
+	clockRate  string     // the rate of a wrong clock, or ""
+	masters    *config    // the masters at the node's start
+
+	// These fields are used only in a ring.
+	ringStatus       vocab.RingStatus
+	countedDown      bool         // whether the other nodes count this node as down
+	refusedFor       trace.NodeID // the joining or leaving node because of which this one is about to exit
+	workloadKey      string
+	keepsCoordinator bool // whether a client's workload names its coordinator
 
 	// The remaining fields are used only for masters.
 	heard       map[trace.NodeID]trace.EventID // the last heartbeat of each registered server
@@ -105,7 +113,20 @@ func (c *cluster) group(id trace.GroupID) *group {
 
 // exists reports whether a group has been founded and not deleted.
 func (c *cluster) exists(g *group) bool {
+	if g.name.isKey() { // The nodes of a new ring start one after the other.
+		return c.nodes[len(c.nodes)-1].started
+	}
 	return g.wanted > 0 && !g.deleted && (g == c.main || g.name.isTablet())
+}
+
+// allGroups returns the raft groups and the keys of a ring.
+func (c *cluster) allGroups() []*group { return slices.Concat(c.groups, c.keys) }
+
+func (c *cluster) groupNamed(name groupName) *group {
+	if name.isKey() {
+		return c.keyGroup(name.key)
+	}
+	return c.group(name.id)
 }
 
 func (c *cluster) runs(n trace.NodeID) bool {
@@ -277,6 +298,8 @@ func (c *cluster) readChange(change *trace.Change) {
 	case trace.FieldCell, trace.FieldCellGone:
 		if len(c.servers) > 0 {
 			c.readCell(change)
+		} else if change.Field == trace.FieldCell && !change.Forget && vocab.TraitsOf(c.trace).Ring {
+			c.readRingCell(change)
 		}
 	}
 }

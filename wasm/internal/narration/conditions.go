@@ -9,7 +9,7 @@ import (
 // judge finds the facts that follow from the cluster's state, or from how that state has changed since judge last ran.
 func (n *Narrator) judge() {
 	c := &n.cluster
-	groups := slices.DeleteFunc(slices.Clone(c.groups), func(g *group) bool { return !c.exists(g) })
+	groups := slices.DeleteFunc(c.allGroups(), func(g *group) bool { return !c.exists(g) })
 	for _, g := range groups {
 		n.updateHealth(g)
 	}
@@ -42,13 +42,14 @@ func (n *Narrator) updateHealth(g *group) {
 		// The last recovery explains the regained majority if it concerns a missing voter. A network cut and its
 		// healing both have node 0, so they match too.
 		explains := func(m cause) bool { return m.node == c.recovery.node }
-		if slices.ContainsFunc(before.missing, explains) {
+		isByRingChange := g.name.isKey() && !slices.Equal(before.voters, g.voters)
+		if slices.ContainsFunc(before.missing, explains) && !isByRingChange {
 			g.loss = c.recovery
 		}
 		f := fact{topic: topic{kind: majorityBack, group: g.name}, causes: known(g.loss)}
 		n.announce(f, func() bool { return c.exists(g) && !g.lacksMajority })
 	}
-	if g.leader != 0 {
+	if g.leader != 0 || g.name.isKey() {
 		g.loss = cause{}
 	} else if g.loss.what == noCause {
 		g.loss = c.lossOfLeader(g)

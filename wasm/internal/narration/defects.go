@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/trace"
 	faults "tabletop/engine/trace/fault"
+	"tabletop/engine/trace/vocab"
 	"tabletop/internal/quorum"
 )
 
@@ -48,7 +49,7 @@ func (c *cluster) defects() (all []defect) {
 	for i, n := range c.nodes {
 		id := trace.NodeID(i)
 		switch {
-		case !n.started, c.kindOf(id) == trace.Master && !c.main.has(id):
+		case !n.started, n.ringStatus == vocab.StatusNew, c.kindOf(id) == trace.Master && !c.main.has(id):
 			continue
 		case c.hasLostVote(id) && (c.runs(id) || c.kindOf(id) == trace.Master):
 			add(disksLost, id, "")

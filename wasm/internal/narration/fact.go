@@ -36,12 +36,15 @@ const (
 	countedDown // in a ring, peer counts node as down
 	countedUp
 	joinedRing
+	leftRing
+	hintsDelivered
 	slowSync
 	taskWithoutLeader
 
 	// These kinds normally appear only in the line of narration below the headline.
 	outage
 	tookEffect // the event is the timeout of a write that was committed
+	detour     // the event is the end of a workload's request that met another request
 	staleLeader
 	voteRefused // the event is the refusal, and peer is the leader if there is one
 	leaderless
@@ -68,6 +71,7 @@ type topic struct {
 	kind    kind
 	group   groupName
 	node    trace.NodeID
+	replica trace.NodeID // the receiver of hints
 	series  *service.Series
 	request trace.EventID // the Invoke event of a user's request
 }
@@ -99,7 +103,10 @@ type groupName struct {
 	id     trace.GroupID
 	table  string
 	number int
+	key    string // set only for the replicas of a key in a ring
 }
+
+func (g groupName) isKey() bool { return g.key != "" }
 
 func (g groupName) isTablet() bool { return g.number != 0 }
 

@@ -44,6 +44,14 @@ func (s sandbox) hasSucceededSince(at trace.Time, kind service.Kind) bool {
 	})
 }
 
+// canWrite has the second client, whose links are never cut alone, write a key at each node in turn.
+func (s sandbox) canWrite(key string) bool {
+	client, since := trace.NodeID(len(s.trace.Nodes())), s.trace.End()
+	s.play("workload " + key + " by=" + s.trace.Node(client).ID)
+	kind := service.Kind{Routine: true, Client: client, Verb: label.CompareAndSet}
+	return s.comesTrue(func() bool { return s.hasSucceededSince(since, kind) })
+}
+
 // isOverSoon reports whether the cost or the risk of a trouble ends without a further command.
 func (s sandbox) isOverSoon(t trouble) bool {
 	since := s.trace.End()
@@ -51,6 +59,9 @@ func (s sandbox) isOverSoon(t trouble) bool {
 		return s.comesTrue(func() bool { return s.hasSucceededSince(since, c.series.Kind) })
 	}
 	recovers := func(name groupName) bool {
+		if name.isKey() {
+			return s.canWrite(name.key)
+		}
 		g := s.cluster.group(name.id)
 		if t.effect == votersMissing {
 			return s.comesTrue(func() bool { return len(g.working) >= g.wanted })
@@ -117,6 +128,7 @@ func TestTroublesHoldAgainstTheFuture(t *testing.T) {
 		{scene: "kudu-live", settings: kudu, moves: slices.Repeat([]string{"crash NODE", "wipe NODE", "wipe NODE"}, 4)},
 		{scene: "sandbox-etcd", settings: []string{"client-count=2"}, opening: opening, moves: etcd},
 		{scene: "sandbox-etcd", settings: []string{"client-count=2", "check-quorum=false"}, opening: opening, moves: etcd},
+		{scene: "cassandra-live", settings: []string{"client-count=2"}, moves: []string{"crash NODE", "clog NODE ANY"}},
 	} {
 		for seed := range sweeptest.Size[uint64](5, 100) {
 			t.Run(fmt.Sprint(i, "/", seed), func(t *testing.T) {

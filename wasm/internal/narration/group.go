@@ -7,7 +7,8 @@ import (
 	"tabletop/internal/quorum"
 )
 
-// group is a raft group: the masters, the members of a store, or the replicas of a tablet.
+// group is a raft group: the masters, the members of a store, or the replicas of a tablet. The replicas of a key in a
+// ring are a group too, which never has a leader.
 type group struct {
 	name    groupName
 	members []member // indexed by node id
@@ -43,6 +44,7 @@ type member struct {
 	answered trace.Time // when the leader last heard from the node, or began to wait for it
 	givenUp  bool       // whether the leader counts the node as failed
 	copy     *tabletCopy
+	replicas electorate // for a key: its replicas according to this node
 }
 
 func (m *member) leads() bool { return m.open && m.role == trace.Leader }
@@ -87,29 +89,41 @@ type health struct {
 	missing       []cause // why each of the other voters does not work
 	lacksMajority bool
 	heldByLeader  bool // see quorum.HeldByLeader
+	needed        int  // how many voters must work
+	hasPending    bool // whether a key is about to get another replica
 }
 
+func (h health) spare() int { return len(h.working) - h.needed }
+
 func (c *cluster) healthOf(g *group) health {
+	if g.name.isKey() {
+		return c.healthOfKey(g)
+	}
 	s := health{config: g.latestConfig()}
 	status := c.quorumOf(g, s.voters).Status()
-	s.working = status.Working
+	s.working, s.needed = status.Working, quorum.Majority(len(s.voters))
 	s.lacksMajority, s.heldByLeader = status.Verdict == quorum.NoMajority, status.Verdict == quorum.HeldByLeader
 	if status.Verdict == quorum.Works {
 		s.leader = g.elected
 	}
 
+	s.missing = c.missingVoters(g, s)
+	return s
+}
+
+func (c *cluster) missingVoters(g *group, s health) (missing []cause) {
 	for _, v := range s.voters {
 		switch what := c.absence(g, v); {
 		case what != noCause:
-			s.missing = append(s.missing, cause{what: what, node: v.node})
+			missing = append(missing, cause{what: what, node: v.node})
 		case slices.Contains(s.working, v.node):
 		case s.lacksMajority:
-			s.missing = append(s.missing, cause{what: severed})
+			missing = append(missing, cause{what: severed})
 		default:
-			s.missing = append(s.missing, cause{what: cutOff, node: v.node})
+			missing = append(missing, cause{what: cutOff, node: v.node})
 		}
 	}
-	return s
+	return missing
 }
 
 // latestConfig returns the newest configuration that any member has. If every disk was lost, it returns the last known
@@ -146,6 +160,9 @@ func (c *cluster) quorumOf(g *group, voters []voter) quorum.Group {
 }
 
 func (c *cluster) reachesMajority(g *group, from trace.NodeID) bool {
+	if g.name.isKey() {
+		return !c.healthAt(g, from).lacksMajority
+	}
 	return c.quorumOf(g, g.voters).ReachesMajority(from)
 }
 
@@ -161,7 +178,7 @@ func (c *cluster) absence(g *group, v voter) causeKind {
 		return crashed
 	case n.process == trace.Paused:
 		return paused
-	case m.open, !m.founded && !g.weakened: // The members of a new group start one after the other.
+	case m.open, g.name.isKey(), !m.founded && !g.weakened: // The members of a new group start one after the other.
 		return noCause
 	case m.stored || g == c.main:
 		return opening

@@ -135,6 +135,17 @@ func (j *judge) hasMajority(g trace.GroupID) bool {
 	return j.anyVoter(g, func(name string) bool { return j.hasQuorum(name, g) })
 }
 
+func (j *judge) canCoordinate(node trace.NodeID, key string) bool {
+	ring, name, reached := j.Ring(node, key, j.now().At), j.trace.Node(node).ID, 0
+	for _, id := range slices.Concat(ring.Natural, ring.Pending) {
+		if replica := j.trace.Node(id).ID; j.is(replica, trace.Running) && !j.isCut(name, replica) {
+			reached++
+		}
+	}
+	isMember := slices.ContainsFunc(ring.Nodes, func(n query.RingNode) bool { return n.Node == node && n.Own.OwnsTokens() })
+	return isMember && j.is(name, trace.Running) && reached > len(ring.Natural)/2+len(ring.Pending)
+}
+
 func (j *judge) hasWorking(count string, g trace.GroupID) bool {
 	return j.anyVoter(g, func(name string) bool { return strconv.Itoa(j.reachedBy(name, g)) == count })
 }
@@ -161,7 +172,7 @@ type claim struct {
 }
 
 func pattern(text string) *regexp.Regexp {
-	const node = `\b(?:ts-\d|M\d|[A-C])\b`
+	const node = `\b(?:ts-\d|M\d|node\d|[A-C])\b`
 	return regexp.MustCompile(strings.NewReplacer(
 		"NODES", "("+node+"(?:(?:, | and )"+node+")*)",
 		"GROUPS", `(?P<groups>[Tt]ablets? \d(?:(?:, | and )\d)*|[Tt]he masters|[Tt]he cluster)`,
@@ -197,6 +208,13 @@ func (j *judge) claims() (all []claim) {
 	})
 	add(`GROUPS ha\w+ (\d)`, func(w []string, g id) bool { return j.hasWorking(w[2], g) })
 	add(`GROUPS lacks? a replica`, func(_ []string, g id) bool { return j.hasMajority(g) })
+	add(`[Kk]eys? (\d)[ and\d]* ha\w+ (no|a) quorum`, func(w []string, _ id) bool {
+		serves := func(n trace.NodeID) bool { return j.canCoordinate(n, w[1]) }
+		return slices.ContainsFunc(j.NodesOf(trace.Member), serves) == (w[2] == "a")
+	})
+	add(`NODES(?:, which)? cannot reach a quorum`, func(w []string, _ id) bool {
+		return every(items(w[1]), func(name string) bool { return !j.canCoordinate(j.trace.Lookup(name), "0") })
+	})
 	add(`One more lost`, func(_ []string, g id) bool { return j.hasWorking("2", g) })
 	add(`GROUPS \w+ healthy again`, func(_ []string, g id) bool { return j.hasWorking("3", g) })
 	add(`NODES cop(?:y|ies) GROUPS`, func(w []string, g id) bool {
@@ -307,11 +325,11 @@ func nameOfSeries(series *service.Series) string {
 	if series.Tablet != 0 {
 		return strconv.Itoa(series.Tablet)
 	}
-	return map[label.Verb]string{label.Open: "opens", label.Get: "reads", label.Put: "writes"}[series.Verb]
+	return map[label.Verb]string{label.Open: "opens", label.Get: "reads", label.Put: "writes", label.CompareAndSet: "writes"}[series.Verb]
 }
 
 var explainedOutage = regexp.MustCompile(
-	`(?:no majority|a new leader|no election will come)[^.]*\.[^.]* are (?:waiting|failing)|[^.]* are (?:stuck at|[a-z ]+(?:, because|:))`)
+	`(?:no majority|no quorum|a new leader|no election will come)[^.]*\.[^.]* are (?:waiting|failing)|[^.]* are (?:stuck at|[a-z ]+(?:, because|:))`)
 
 // neglectedOutages returns the present outages that no grave trouble names, and those whose cause no line gives.
 func (j *judge) neglectedOutages(shown told) (all []string) {

@@ -31,7 +31,8 @@ func storyOf(f *fact, all []*fact) story {
 }
 
 func compareGroups(a, b groupName) int {
-	return cmp.Or(cmp.Compare(a.table, b.table), cmp.Compare(a.number, b.number))
+	return cmp.Or(cmp.Compare(a.table, b.table), cmp.Compare(a.number, b.number),
+		cmp.Compare(len(a.key), len(b.key)), cmp.Compare(a.key, b.key))
 }
 
 func (s story) groups() (all []groupName) {
@@ -47,6 +48,8 @@ func (s story) nodes() (all []trace.NodeID) {
 	}
 	return all
 }
+
+func (s story) sortedNodes() []trace.NodeID { return slices.Sorted(slices.Values(s.nodes())) }
 
 func (s story) causes() (all []cause) {
 	for _, f := range s {

@@ -55,8 +55,8 @@ type Narrator struct {
 	examples   [purposes]int // how many messages of each purpose have been slowed since the last command
 
 	// listsNews says that news items are also added to the highlights. It becomes true at a client's first request to a
-	// tablet. It stays false in all other runs, because links name highlights by number, and more highlights would
-	// break the links of earlier releases.
+	// tablet, or when a ring gets a workload. It stays false in all other runs, because links name highlights by number,
+	// and more highlights would break the links of earlier releases.
 	listsNews bool
 }
 
@@ -146,6 +146,7 @@ func (n *Narrator) readEffects(id trace.EventID) {
 	}
 	for all := n.trace.Annotations(); n.annotations < len(all) && all[n.annotations].Event <= id; n.annotations++ {
 		n.cluster.readAnnotation(&all[n.annotations])
+		n.noteRingAnnotation(&all[n.annotations])
 	}
 }
 

@@ -314,6 +314,8 @@ func shareSentence(a, b *fact) bool {
 		return alike
 	case elected, majorityBack, copying, served:
 		return alike && sameCauses
+	case hintsDelivered:
+		return alike && a.replica == b.replica
 	case healthy:
 		return alike && sameCount
 	case copied, outage, countedDown, countedUp:

@@ -2,7 +2,6 @@ package narration
 
 import (
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
 	faults "tabletop/engine/trace/fault"
@@ -16,6 +15,7 @@ import (
 // sentence can say what a node was doing.
 func (n *Narrator) noteAction() {
 	n.cluster.main.campaigns, n.examples = 0, [purposes]int{}
+	n.cluster.suspicions = nil
 	id := n.step.first
 	for other := id; other <= n.step.last; other++ {
 		if e := &n.trace.Events[other]; e.Kind == trace.Wipe && e.Group == 0 { // A wipe may begin with a crash.
@@ -57,8 +57,9 @@ func (n *Narrator) noteFault(id trace.EventID) {
 	hit := &c.nodes[f.node]
 	if e.Kind == trace.Crash {
 		hit.lostWork = n.clients.runsWorkload(f.node, e.At)
+		f.peer, hit.refusedFor = hit.refusedFor, 0
 	}
-	f.again, f.lostWork, f.emptyDisk = hit.started, hit.lostWork, hit.emptyDisk
+	f.again, f.lostWork, f.emptyDisk = hit.started && hit.ringStatus != vocab.StatusNew, hit.lostWork, hit.emptyDisk
 	isStored := func(g *group) bool { return c.exists(g) && g.members[f.node].stored }
 	isMember := func(g *group) bool { return c.exists(g) && g.has(f.node) }
 	f.wasReplaced = c.main.leader != 0 && slices.ContainsFunc(c.groups, isStored) && !slices.ContainsFunc(c.groups, isMember)
@@ -219,13 +220,6 @@ func (n *Narrator) noteStepDown(g *group, id trace.EventID) {
 	}
 }
 
-// These are the endings of the notes that a node of a ring records about another node, or about itself.
-const (
-	markedDown = " is down"
-	markedUp   = " is up"
-	ownsRows   = " as " + string(vocab.StatusNormal)
-)
-
 func (n *Narrator) noteNote(g *group, id trace.EventID) {
 	e := &n.trace.Events[id]
 	text, node := n.trace.Text(e.Text), e.Node
@@ -247,25 +241,6 @@ func (n *Narrator) noteNote(g *group, id trace.EventID) {
 		n.announce(f, func() bool { return g.members[node].copy == nil })
 	case g == n.cluster.main && e.Peer != 0:
 		n.noteReport(id)
-	}
-}
-
-// noteGossip announces only the first node that changes its view of another node, because all the others follow.
-func (n *Narrator) noteGossip(id trace.EventID) {
-	e := &n.trace.Events[id]
-	text, peer := n.trace.Text(e.Text), &n.cluster.nodes[e.Peer]
-	f := fact{topic: topic{node: e.Peer}, peer: e.Node, event: id}
-	switch {
-	case e.Peer == 0:
-	case strings.HasSuffix(text, markedDown) && !peer.countedDown:
-		f.kind, peer.countedDown = countedDown, true
-		n.announce(f, func() bool { return peer.countedDown })
-	case strings.HasSuffix(text, markedUp) && peer.countedDown:
-		f.kind, peer.countedDown = countedUp, false
-		n.announce(f, func() bool { return !peer.countedDown })
-	case strings.HasSuffix(text, ownsRows) && e.Peer == e.Node:
-		f.kind = joinedRing
-		n.announce(f, always)
 	}
 }
 

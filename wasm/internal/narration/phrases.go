@@ -54,9 +54,11 @@ func (w wording) namesWith(conjunction string, nodes []trace.NodeID) string {
 	return listWith(conjunction, names)
 }
 
-// groups names either the main group or some tablets.
+// groups names the main group, some tablets or some keys.
 func (w wording) groups(groups []groupName) string {
 	switch {
+	case groups[0].isKey():
+		return w.keys(groups)
 	case !groups[0].isTablet() && vocab.TraitsOf(w.trace).Catalog:
 		return "the masters"
 	case !groups[0].isTablet():
@@ -224,6 +226,8 @@ func (w wording) timer(t timer) string {
 			return fmt.Sprintf("%s presumes %d servers dead", w.name(t.master), t.alike)
 		}
 		return fmt.Sprintf("%s presumes %s dead", w.name(t.master), w.name(t.server))
+	case countedDownTimer:
+		return fmt.Sprintf("%s counts %s as down", w.name(t.master), w.name(t.server))
 	case givingUpTimer:
 		return "Kudu gives up on " + replicas
 	}

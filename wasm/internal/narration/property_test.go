@@ -61,6 +61,7 @@ var playgrounds = []playground{
 		settings: []string{"considered-failed=40s"},
 		moves:    slices.Repeat([]string{"crash NODE", "split NODE", "pause NODE", "wipe-server NODE", "partition NODE ANY"}, 4),
 	},
+	{scene: "cassandra-live", moves: []string{"insert 0 red", "read 1", "get 0 at=NODE", "crash NODE"}},
 }
 
 // improvise makes random moves, and returns them with the run.
@@ -176,6 +177,10 @@ func TestAnOutageIsAGraveTroubleWithItsCause(t *testing.T) {
 // happens.
 func (s sandbox) checkTimer() {
 	timer := s.presentTimer()
+	if timer != nil && strings.HasSuffix(timer.Text, " as down") {
+		s.runTo(timer.AtUs + 4*second)
+		assert.True(s.t, s.firstEvent(timer.AtUs-second, strings.Fields(timer.Text)[2]+markedDown) < never, "%+v", *timer)
+	}
 	if timer == nil || !timerOfServer.MatchString(timer.Text) {
 		return
 	}
@@ -186,7 +191,7 @@ func (s sandbox) checkTimer() {
 }
 
 func TestTheJudgeCatchesANarratorThatLagsOrLeavesThingsOut(t *testing.T) {
-	for _, p := range playgrounds[:2] { // Cassandra has no workload.
+	for _, p := range playgrounds[:2] {
 		s, _ := p.improvise(t, 1)
 		lagging := faultsOf(s, func(at trace.Time) told { return s.newsAtTime(at - 2*second) })
 		assert.Contains(t, strings.Join(lagging, "\n"), "false: ", p.scene)

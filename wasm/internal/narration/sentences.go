@@ -18,7 +18,11 @@ func (w wording) sentence(s story) string {
 		return w.fault(f)
 	case request:
 		text, _ := inspect.RequestSentence(w.trace, f.event, w.alarms)
-		return text
+		return strings.TrimSpace(text + " " + w.detours(f.event))
+	case detour:
+		return w.detours(f.event)
+	case hintsDelivered:
+		return w.deliveredHints(s)
 	case tookEffect:
 		return w.lateEffect(f)
 	case noMajority:
@@ -61,10 +65,12 @@ func (w wording) sentence(s story) string {
 		return node + " has work for a tablet, but does not know who leads it, and will try again."
 	case countedDown:
 		return fmt.Sprintf("%s has stopped hearing from %s, and counts %s as down.",
-			w.name(f.peer), w.names(s.nodes()), inflect(len(s) > 1, "it", "them"))
+			w.name(f.peer), w.names(s.sortedNodes()), inflect(len(s) > 1, "it", "them"))
 	case countedUp:
 		return fmt.Sprintf("%s hears from %s again, and counts %s as up.",
-			w.name(f.peer), w.names(s.nodes()), inflect(len(s) > 1, "it", "them"))
+			w.name(f.peer), w.names(s.sortedNodes()), inflect(len(s) > 1, "it", "them"))
+	case leftRing:
+		return node + " has handed its rows over, and has left the ring."
 	case joinedRing:
 		return node + " is now a full member of the ring."
 	}
@@ -78,6 +84,10 @@ func (w wording) fault(f *fact) string {
 	switch {
 	case e.Kind == trace.StepDown:
 		return fmt.Sprintf("%s steps down as the leader of %s.", node, w.groups([]groupName{f.group}))
+	case e.Kind == trace.Crash && f.peer != 0:
+		return fmt.Sprintf("%s refuses to join, and exits: %s is still joining or leaving the ring.", node, w.name(f.peer))
+	case e.Kind == trace.Start && !f.again && vocab.TraitsOf(w.trace).Ring:
+		return node + " starts to join the ring. It is a pending replica until it has fetched its rows."
 	case hitsSeveral, e.Kind == trace.Resume:
 		return text
 	case e.Kind == trace.Crash && f.lostWork:
@@ -124,9 +134,9 @@ func (w wording) leadership(s story) string {
 	have := w.groupsThat(groups, "has", "have")
 	switch s[0].kind {
 	case noMajority:
-		return have + " no majority" + because + "."
+		return have + " no " + w.majority() + because + "."
 	case majorityBack:
-		return have + " a majority again" + because + "."
+		return have + " a " + w.majority() + " again" + because + "."
 	case leaderless:
 		return w.groupsThat(groups, "needs", "need") + " a new leader" + because + "."
 	}
@@ -236,7 +246,7 @@ func (w wording) repair(s story) string {
 
 func (w wording) endOfOutage(s story) string {
 	requests, price := w.requests(s.costs()), pastCost(s.costs(), w.because(s[0].causes))
-	if slices.ContainsFunc(s.costs(), func(c cost) bool { return c.failed == 0 }) {
+	if slices.ContainsFunc(s.costs(), func(c cost) bool { return c.failed == 0 }) || vocab.TraitsOf(w.trace).Ring {
 		return requests + " " + price + "."
 	}
 	return requests + " succeed again. They " + price + "."
@@ -261,6 +271,9 @@ func (w wording) obstacle(s story) string {
 		return fmt.Sprintf("%s are stuck at %s: a paused server keeps its connections open, so the client waits for a timeout.",
 			requests, server)
 	case serverInMinority:
+		if vocab.TraitsOf(w.trace).Ring {
+			return fmt.Sprintf("%s, because the client asked %s, which cannot reach a quorum.", suffer, server)
+		}
 		return fmt.Sprintf("%s are stuck at %s, which takes them but cannot reach a majority, so the client waits for a timeout.",
 			requests, server)
 	case serverSyncs:

@@ -116,7 +116,7 @@ func (n *Narrator) isWorthStopping(it *item) bool {
 	switch it.kind {
 	case tookEffect, masterJoined:
 		return false
-	case outage, served, voteRefused, cannotWin, copyFailed, slowSync, taskWithoutLeader:
+	case outage, served, detour, voteRefused, cannotWin, copyFailed, slowSync, taskWithoutLeader:
 		if slices.Contains(n.news.marked, it.topic) {
 			return false
 		}
@@ -206,7 +206,7 @@ func (n *Narrator) rank(id trace.EventID) int {
 		_, isSlowSync := query.SlowSync(t, id)
 		isDecision := !vocab.TraitsOf(t).Raft && t.Node(e.Node).Kind != trace.Client &&
 			!vocab.SyncBegins.Begins(t.Text(e.Text))
-		if isSlowSync || isDecision {
+		if isSlowSync || isDecision && !n.listsNews {
 			return 1
 		}
 	case e.Group != 0 && e.Group != n.cluster.main.name.id:

@@ -18,6 +18,7 @@ const (
 	// When one of these timers runs out, a node only changes its view of a server, and nothing is repaired.
 	presumedDeadTimer
 	givingUpTimer
+	countedDownTimer
 )
 
 // timer is a prediction of what the cluster will do if the user does nothing more.
@@ -25,9 +26,9 @@ type timer struct {
 	kind   timerKind
 	at     trace.Time
 	server trace.NodeID
-	master trace.NodeID
-	alike  int       // how many servers are presumed dead at about that time
-	tablet groupName // zero if the timer concerns all of the server's replicas
+	master trace.NodeID // the node that judges the server; in a ring that is a peer
+	alike  int          // how many servers are presumed dead at about that time
+	tablet groupName    // zero if the timer concerns all of the server's replicas
 }
 
 func (t timer) outranks(other timer) bool {
@@ -40,7 +41,7 @@ func (t timer) outranks(other timer) bool {
 
 func (n *Narrator) nextTimer() timer {
 	c, now := &n.cluster, n.step.at
-	var all []timer
+	all := c.suspicionTimers(now)
 	for _, g := range c.groups {
 		if c.exists(g) && g != c.main && !g.lacksMajority {
 			all = append(all, c.timersOf(g, now)...)

@@ -37,6 +37,9 @@ func (w wording) effect(t trouble) string {
 		clauses = append(clauses, w.defect(d))
 	}
 	state := list(clauses)
+	if len(t.stranded) > 0 {
+		return fmt.Sprintf("%s. %s cannot reach a quorum, but other nodes can.", w.begun(state), w.names(t.stranded))
+	}
 	switch t.effect {
 	case dataLost:
 		return fmt.Sprintf("%s no majority, as too many disks are lost. %s", w.groupsThat(t.groups, "has", "have"), w.stoppage(t))
@@ -44,7 +47,7 @@ func (w wording) effect(t trouble) string {
 		if state != "" {
 			state = " while " + state
 		}
-		return fmt.Sprintf("%s no majority%s. %s", w.groupsThat(t.groups, "has", "have"), state, w.stoppage(t))
+		return fmt.Sprintf("%s no %s%s. %s", w.groupsThat(t.groups, "has", "have"), w.majority(), state, w.stoppage(t))
 	case electionPrevented:
 		return fmt.Sprintf("%s. The leader's heartbeats still arrive, so no election will come. %s", w.begun(state), w.stoppage(t))
 	case requestsWait:
@@ -71,7 +74,7 @@ func (w wording) stoppage(t trouble) string {
 	switch {
 	case len(t.costs) > 0:
 		return w.cost(t.costs)
-	case t.groups[0].isTablet():
+	case t.groups[0].isTablet(), t.groups[0].isKey():
 		return "No write to " + w.groups(t.groups) + " can succeed."
 	case vocab.TraitsOf(w.trace).Catalog:
 		return "The catalog cannot change."
@@ -87,6 +90,8 @@ func (w wording) weakness(t trouble, state string) string {
 		so = ", and " // Some of the nodes may have no replica of these tablets.
 	}
 	switch {
+	case t.groups[0].isKey():
+		return state + ". " + w.weakKeys(t)
 	case t.staleLeader != 0:
 		return fmt.Sprintf("%s. A client that asks %s may get an old answer, and its changes wait in vain.", state, w.name(t.staleLeader))
 	case state == "":
@@ -124,6 +129,8 @@ func (w wording) sideEffect(d defect) string {
 		return ". That may matter after the next election"
 	case d.kind == linksBlocked:
 		return ""
+	case w.trace.Node(d.nodes[0]).Kind == trace.Member && vocab.TraitsOf(w.trace).Ring:
+		return ", but no key in use has a replica there"
 	case w.trace.Node(d.nodes[0]).Kind == trace.TabletServer:
 		return ", but no working tablet has a voter there"
 	}

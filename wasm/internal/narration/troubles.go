@@ -33,8 +33,9 @@ type trouble struct {
 	// spare is how many more voters the weakest of the groups can lose.
 	spare       int
 	outlook     outlook
-	staleLeader trace.NodeID // a master without a majority that still answers a client as the leader
-	obstacle    obstacle     // why Kudu does not replace the missing replicas
+	stranded    []trace.NodeID // the nodes of a ring that cannot coordinate some key
+	staleLeader trace.NodeID   // a master without a majority that still answers a client as the leader
+	obstacle    obstacle       // why Kudu does not replace the missing replicas
 }
 
 // effect is what a trouble costs or risks, the gravest first.
@@ -87,7 +88,7 @@ func (d defect) equals(other defect) bool {
 // stoppedGroups returns the troubles of the groups that cannot commit. Tablets with the same defects share one.
 func (n *Narrator) stoppedGroups(defects []defect) (all []trouble) {
 	c := &n.cluster
-	for _, g := range c.groups {
+	for _, g := range c.allGroups() {
 		if !c.exists(g) || !g.isStopped() {
 			continue
 		}
@@ -116,6 +117,9 @@ func (c *cluster) stoppageOf(g *group, defects []defect) trouble {
 	t := trouble{effect: majorityLost}
 	if g.heldByLeader {
 		t.effect = electionPrevented
+	}
+	if g.hasPending { // The ring forgets a joining node that stays silent.
+		t.outlook = undecided
 	}
 	var intact []trace.NodeID
 	for _, v := range g.voters {
@@ -147,7 +151,7 @@ func (n *Narrator) waitingRequests() (all []trouble) {
 	c := &n.cluster
 	var lasting []*fact
 	for _, it := range n.news.items {
-		isOfStopped := it.kind != outage && c.group(it.group.id).isStopped()
+		isOfStopped := it.kind != outage && c.groupNamed(it.group).isStopped()
 		if it.isLastingHarm() && !isOfStopped {
 			lasting = append(lasting, it.fact)
 		}
@@ -168,6 +172,9 @@ func (c *cluster) willGetThrough(f *fact) bool {
 	if f.kind != outage || f.obstacle == tableMissing || c.clientKeepsServer || c.isErratic() {
 		return false
 	}
+	if g := c.groupOf(f.series); g.name.isKey() {
+		return setting(c.trace, "gossip") == "on" && c.findsCoordinator(g, f.series.Client)
+	}
 	if len(c.defects()) == 0 {
 		return true
 	}
@@ -187,6 +194,9 @@ func (c *cluster) isErratic() bool {
 func (c *cluster) troubleOf(d defect) trouble {
 	t := c.weakenedGroups(func(g *group) bool { return c.hurts(d, g) })
 	t.defects = []defect{d}
+	if d.kind == linksBlocked {
+		t.stranded = c.strandedCoordinators()
+	}
 	if d.kind == linksBlocked && slices.Equal(t.groups, []groupName{c.main.name}) && c.readsLocally {
 		t.staleLeader = c.staleMasterFor(c.firstClient())
 	}
@@ -210,13 +220,13 @@ func (c *cluster) isWeakWithout(defects []defect, g *group) bool {
 // weakenedGroups returns one trouble for the chosen groups that still have a majority.
 func (c *cluster) weakenedGroups(isChosen func(*group) bool) trouble {
 	t := trouble{effect: votersMissing, spare: len(c.nodes), outlook: passes}
-	for _, g := range c.groups {
+	for _, g := range c.allGroups() {
 		if !c.exists(g) || g.isStopped() || !isChosen(g) {
 			continue
 		}
 		t.groups = append(t.groups, g.name)
-		t.spare = min(t.spare, len(g.working)-quorum.Majority(len(g.voters)))
-		if g == c.main {
+		t.spare = min(t.spare, g.spare())
+		if g == c.main || g.name.isKey() {
 			t.outlook = stays
 			continue
 		}

@@ -43,7 +43,10 @@ func (n *Narrator) explainHeadline(b *bulletin, here trace.EventID, out *protoco
 		out.Rules, out.Chain = []string{}, nil
 	}
 	if b.headline.kind == noMajority {
-		const rule = "Raft needs more than half of a group's voters to commit, to elect a leader, and to replace a voter."
+		rule := "Raft needs more than half of a group's voters to commit, to elect a leader, and to replace a voter."
+		if b.headline.group.isKey() {
+			rule = "A write needs more than half of its key's replicas, and one more for each pending replica."
+		}
 		out.Rules = append(out.Rules, rule)
 	}
 	out.Chain = append(out.Chain, faultSteps...)

@@ -142,7 +142,7 @@ func TestWriteAndReadWorkInEverySandbox(t *testing.T) {
 			continue
 		}
 		s := learning(t, sc.ID)
-		if sc.ID == "kudu-live" {
+		if sc.ID == "kudu-live" || sc.ID == "cassandra-live" {
 			press(t, s, "", "Stop writing")
 		}
 		begun, scripted := s.State().AtUs, len(s.State().Operations)

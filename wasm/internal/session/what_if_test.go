@@ -71,6 +71,7 @@ func TestEveryOfferedChangeCanBeTried(t *testing.T) {
 		"kudu-live":         {"10s pause ts-1"},
 		"sandbox-etcd":      {"0s workload x", "4s split A", "9s heal"},
 		"sandbox-cassandra": {"3s pause node2", "4s insert 0 red"},
+		"cassandra-live":    {"10s split node2"},
 	} {
 		s := sandboxAfter(t, scene, do...)
 		require.NotEmpty(t, s.SettingChanges())

@@ -38,8 +38,10 @@ var offers = []offer{
 	{"election-timeout", "1s", "500ms", "with an election timeout of 500 ms", failovers},
 	{"rpc-timeout", "10s", "1s", "with a client that gives a master 1 s", silences},
 	{"considered-failed", "5m", "10s", "with replicas replaced after 10 s", failovers},
-	{"paxos", "v2", "v1", "with Paxos v1", nil},
-	{"write-timeout", "2s", "500ms", "with a write timeout of 500 ms", silences},
+	{"gossip", "on", "off", "without gossip to detect failures", cuts},
+	{"replication-factor", "3", "2", "with two replicas of each key", failovers},
+	{"paxos", "v2", "v1", "with Paxos v1", failovers},
+	{"contention-timeout", "1s", "200ms", "with a contention timeout of 200 ms", cuts},
 }
 
 // Offers returns the changes to try on a run. First come the settings that the user has changed, with their defaults.

@@ -17,6 +17,7 @@ import (
 type result struct {
 	kinds     []service.Kind
 	stoppages map[service.Kind]stoppage
+	medians   map[service.Kind]trace.Time // how long a successful request of a workload takes
 	wrong     map[trace.EventID]bool
 	elections int
 	failover  trace.Time // how long it took from a fault to the first of those elections
@@ -34,12 +35,14 @@ type stoppage struct {
 func resultOf(run *live.Run, since trace.Time) result {
 	t := run.Trace()
 	r := result{stoppages: map[service.Kind]stoppage{}, wrong: check.Illegal(t, run.Check().Findings)}
+	r.medians = map[service.Kind]trace.Time{}
 	var log service.Log
 	log.Read(t)
 	now := service.Instant{Event: trace.EventID(len(t.Events) - 1), At: t.End()}
 	for _, series := range log.Series {
 		if series.Requests[len(series.Requests)-1].Until(now) >= since {
 			r.kinds, r.stoppages[series.Kind] = append(r.kinds, series.Kind), stoppageOf(series, since, now)
+			r.medians[series.Kind] = medianOf(series, since, now)
 		}
 	}
 	for i := range t.Events {
@@ -101,6 +104,32 @@ func stoppageOf(series *service.Series, since trace.Time, now service.Instant) (
 	return s
 }
 
+// medianOf returns how long a successful request takes, or 0 if there are too few to tell.
+func medianOf(series *service.Series, since trace.Time, now service.Instant) trace.Time {
+	const fewest = 10
+	var times []trace.Time
+	for _, request := range series.Requests {
+		if request.Call >= since && request.OutcomeAt(now) == service.Succeeded {
+			times = append(times, request.Return-request.Call)
+		}
+	}
+	if len(times) < fewest {
+		return 0
+	}
+	slices.Sort(times)
+	return times[len(times)/2]
+}
+
+// compareMedians ignores differences that are small enough to come from random service times.
+func compareMedians(a, b trace.Time) int {
+	const millisecond = second / 1000
+	longer, shorter := max(a, b), min(a, b)
+	if shorter == 0 || longer-shorter < max(millisecond, shorter/8) {
+		return 0
+	}
+	return cmp.Compare(a, b)
+}
+
 // compare ignores differences that are small enough to come from random timeouts.
 func (s stoppage) compare(other stoppage) int {
 	longer, shorter := max(s.length, other.length), min(s.length, other.length)
@@ -121,6 +150,7 @@ const (
 	waiting
 	weakness
 	elections
+	latency
 )
 
 // effect returns +1 if the change has raised a measure, -1 if it has lowered it, and otherwise 0.
@@ -130,6 +160,8 @@ func (p pair) effect(m measure, kind service.Kind) int {
 		return cmp.Compare(len(p.after.wrong), len(p.before.wrong))
 	case weakness:
 		return p.after.weakened.compare(p.before.weakened)
+	case latency:
+		return compareMedians(p.after.medians[kind], p.before.medians[kind])
 	case elections:
 		return cmp.Compare(p.after.elections, p.before.elections)
 	}
@@ -148,7 +180,7 @@ func (p pair) mostAffected() service.Kind {
 
 // tellingMeasure returns the most important measure that the change has altered, or else the waiting.
 func (p pair) tellingMeasure(kind service.Kind) measure {
-	for _, m := range []measure{wrongAnswers, waiting, weakness, elections} {
+	for _, m := range []measure{wrongAnswers, waiting, weakness, elections, latency} {
 		if p.effect(m, kind) != 0 {
 			return m
 		}

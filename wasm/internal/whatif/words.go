@@ -40,6 +40,9 @@ func (t *Trial) outcome() string {
 		return fmt.Sprintf("a tablet lacks a replica for %s instead of %s", t.after.weakened, t.before.weakened)
 	case t.measure == elections:
 		return fmt.Sprintf("the same faults lead to %s instead of %d", trace.Counted(t.after.elections, "election"), t.before.elections)
+	case t.measure == latency:
+		return fmt.Sprintf("the faults cost about the same, but %s typically take %s instead of %s", requests,
+			trace.Duration(t.after.medians[t.Kind]), trace.Duration(t.before.medians[t.Kind]))
 	case before.length == 0 && after.length == 0:
 		return "no request has to wait, as before"
 	case after.length == 0:

@@ -15,10 +15,15 @@ import (
 // action and 4 ms for a frame after 10 simulated minutes, and 600 MB after 30 minutes.
 //
 //	go test ./cmd/tabletop/internal/e2e -run '^$' -bench LiveCluster -benchtime 1x
-func BenchmarkLiveCluster(b *testing.B) {
+func BenchmarkLiveCluster(b *testing.B) { benchmarkSandbox(b, "kudu-live&at=9s", "ts-2") }
+
+// BenchmarkLiveRing holds Cassandra's sandbox to the same budgets.
+func BenchmarkLiveRing(b *testing.B) { benchmarkSandbox(b, "cassandra-live&at=8.5s", "node2") }
+
+func benchmarkSandbox(b *testing.B, link, node string) {
 	browser := context.WithValue(startBrowser(b), newcomer{}, true)
 	for b.Loop() {
-		p := openTab(b, browser, sharedServer(b), "#scene=kudu-live&at=9s", 1280, 720)
+		p := openTab(b, browser, sharedServer(b), "#scene="+link, 1280, 720)
 		p.ready()
 		measure := func(script string) (value float64) {
 			p.run(chromedp.Evaluate(script, &value, awaited))
@@ -31,7 +36,7 @@ func BenchmarkLiveCluster(b *testing.B) {
 		var actions []float64
 		for i := range 10 {
 			require.Empty(b, p.do(fmt.Sprintf(`{type: "seek", at_us: 601e6 + %d * 1e5}`, i)))
-			actions = append(actions, timed(fmt.Sprintf(`{type: "act", text: "%s ts-2"}`, []string{"pause", "resume"}[i%2])))
+			actions = append(actions, timed(fmt.Sprintf(`{type: "act", text: "%s %s"}`, []string{"pause", "resume"}[i%2], node)))
 		}
 		slices.Sort(actions)
 		b.ReportMetric(actions[len(actions)/2], "action-p50:ms")
@@ -43,7 +48,7 @@ func BenchmarkLiveCluster(b *testing.B) {
 		b.ReportMetric(measure(`tabletop.state().frame.draw_ms_p50`), "frame-p50:ms")
 		b.ReportMetric(measure(`tabletop.state().frame.draw_ms_p95`), "frame-p95:ms")
 
-		timed(`{type: "act", text: "crash ts-2"}`)
+		timed(`{type: "act", text: "crash ` + node + `"}`)
 		b.ReportMetric(timed(`{type: "undo"}`), "undo:ms")
 
 		for minute := 15; minute <= 30; minute += 5 {
@@ -58,12 +63,20 @@ func BenchmarkLiveCluster(b *testing.B) {
 
 // BenchmarkWhatIf measures how long "Try a change" takes to show both timelines of a two-minute run. The target is 1 s.
 func BenchmarkWhatIf(b *testing.B) {
+	benchmarkWhatIf(b, "kudu-live&do=30s crash ts-1&do=60s pause M1", `{type: "what-if", key: "prevote", value: "false"}`)
+}
+
+func BenchmarkWhatIfInARing(b *testing.B) {
+	benchmarkWhatIf(b, "cassandra-live&do=30s crash node2&do=60s pause node3", `{type: "what-if", key: "paxos", value: "v1"}`)
+}
+
+func benchmarkWhatIf(b *testing.B, link, intent string) {
 	browser := context.WithValue(startBrowser(b), newcomer{}, true)
 	for b.Loop() {
-		p := openTab(b, browser, sharedServer(b), "#scene=kudu-live&do=30s crash ts-1&do=60s pause M1&until=120s", 1280, 720)
+		p := openTab(b, browser, sharedServer(b), "#scene="+link+"&until=120s", 1280, 720)
 		p.ready()
 		var took float64
-		p.run(chromedp.Evaluate(fmt.Sprintf(untilPainted, `{type: "what-if", key: "prevote", value: "false"}`), &took, awaited))
+		p.run(chromedp.Evaluate(fmt.Sprintf(untilPainted, intent), &took, awaited))
 		b.ReportMetric(took, "both-timelines:ms")
 	}
 }

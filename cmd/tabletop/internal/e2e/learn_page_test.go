@@ -163,7 +163,7 @@ func TestTheSandboxNeedsNoManual(t *testing.T) {
 	p.holds(`[...document.querySelectorAll("#pane-setup .field")].filter((e) => e.checkVisibility()).length === 5`)
 	p.run(chromedp.KeyEvent(kb.Escape))
 	p.press(`.switch [data-key="Cassandra"]`)
-	p.until(`tabletop.state().scene === "sandbox-cassandra" && tabletop.state().playing`)
+	p.until(`tabletop.state().scene === "cassandra-live" && tabletop.state().playing`)
 	p.accessible()
 	p.quiet()
 }

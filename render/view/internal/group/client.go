@@ -41,7 +41,7 @@ func (g *Picture) writeCrowd() {
 // writeRequest writes the request that a client is waiting on, or the answer that it received.
 func (g *Picture) writeRequest(c *viewmodel.Client) {
 	if !c.Stranger() && g.Frame.Unscripted() && c.HasWorkload() && !c.HasNews() {
-		g.writeAtClient(g.Plan.Spot(c.ID), paint.Small(draw.Muted), eventtext.KeepsWorking, false)
+		g.writeAtClient(g.Plan.Spot(c.ID), paint.Small(draw.Muted), g.workloadWords(c), false)
 		return
 	}
 	if c.Invoke == trace.NoEvent || c.Stranger() {

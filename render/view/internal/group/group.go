@@ -43,7 +43,7 @@ type Picture struct {
 
 // Paint draws the whole frame except the highlights and the legend.
 func (g *Picture) Paint() {
-	g.pen, g.states = g.Board.Pen, &nodestate.Painter{Board: g.Board, Plan: g.Plan}
+	g.pen, g.states = g.Board.Pen, &nodestate.Painter{Board: g.Board, Plan: g.Plan, Request: g.Frame.Coordinated}
 	g.traffic = &traffic.Painter{Frame: g.Frame, Board: g.Board, Routes: g.Routes, Payload: g.payload}
 	if g.Frame.Lens {
 		g.states.Believer = g.Frame.Selected
@@ -60,6 +60,7 @@ func (g *Picture) Paint() {
 	g.drawWalls()
 	g.drawCutLinks()
 	g.traffic.DrawWays()
+	g.pointAtCoordinator()
 	for i := range g.Frame.Nodes {
 		g.drawNode(&g.Frame.Nodes[i])
 	}

@@ -2,10 +2,12 @@ package group
 
 import (
 	"cmp"
+	"slices"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/coordination"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/annotation"
 	"tabletop/render/view/internal/eventtext"
@@ -20,18 +22,25 @@ import (
 func (g *Picture) writeStatuses() {
 	f := g.Frame
 	var ring query.Ring
+	var hints []coordination.Hints
 	if g.Plan.Kind == grouplayout.Ring {
 		ring = g.states.ViewedRing()
+	}
+	if f.Coordinated != nil {
+		hints = coordination.HintsAt(f.Trace(), f.State.Event(), f.Now())
 	}
 	g.writeRequests()
 	for i := range f.Nodes {
 		n, spot := &f.Nodes[i], *g.Plan.Spot(f.Nodes[i].ID)
 		all := raftAnnotations(n)
 		if g.Plan.Kind == grouplayout.Ring {
-			all, spot.Status = g.ringAnnotations(n, ring), g.ringStatus(spot)
+			all, spot.Status = g.ringAnnotations(n, ring, g.hintAnnotations(n, hints)), g.ringStatus(spot)
 			g.Board.Drew(g.states.Seen(ring, n.ID), paint.Inset(spot.Status, 1))
 		}
 		all = append(g.sideAnnotation(n), all...)
+		if f.Coordinated != nil && spot.Tie != (draw.Point{}) && g.states.DrewAcceptor(n.ID) && spot.Align != draw.Center {
+			all = slices.Insert(all, 0, strong(n.Name+":")) // Its state is nearer to another node.
+		}
 		if n.Stranger() {
 			all = []annotation.Annotation{muted(eventtext.Opinion(n))}
 		}
@@ -69,12 +78,12 @@ func (g *Picture) ringStatus(spot grouplayout.Spot) draw.Rect {
 	return draw.Box(status.Min.X, max(top, min(spot.At.Y-status.Dy()/2, bottom-status.Dy())), status.Dx(), status.Dy())
 }
 
-func (g *Picture) ringAnnotations(n *viewmodel.Node, ring query.Ring) (all []annotation.Annotation) {
+func (g *Picture) ringAnnotations(n *viewmodel.Node, ring query.Ring, hints []annotation.Annotation) (all []annotation.Annotation) {
 	words, short, alarm := g.states.RingStatus(ring, n.ID)
 	// Other nodes' logs can mention a node before its own log begins.
 	toldByOthers := !n.Started && alarm && g.states.Logged()
 	if process := processAnnotation(n); process != nil && !toldByOthers {
-		return process
+		return append(process, hints...)
 	}
 	if last := len(ring.Quorums) - 1; last >= 0 && ring.Quorums[last].Coordinator == n.ID {
 		all = append(all, strong("coordinator"))
@@ -86,10 +95,10 @@ func (g *Picture) ringAnnotations(n *viewmodel.Node, ring query.Ring) (all []ann
 		r := annotation.Plain(draw.SansSemi, draw.AlarmGlyph, words)
 		r.Shorter = []string{cmp.Or(short, words)}
 		all = append(all, r)
-	} else if words != "" {
+	} else if hasRoom := all == nil || hints == nil; words != "" && hasRoom {
 		all = append(all, muted(words))
 	}
-	return all
+	return append(all, hints...)
 }
 
 // proposes returns the value that a Paxos coordinator has just chosen, if it sends the proposal without any more time

@@ -11,6 +11,7 @@ import (
 	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/viewmodel"
 	"tabletop/render/view/internal/widget"
 )
 
@@ -21,6 +22,8 @@ type Painter struct {
 
 	// Believer is the only node whose state is drawn. If it is 0, the state of all nodes is drawn.
 	Believer trace.NodeID
+	// Request is the one request that a ring shows, or nil.
+	Request *viewmodel.Coordinated
 
 	// termsInside is true if log entries show their term after their name, because there is no space above it.
 	termsInside bool

@@ -9,15 +9,16 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/widget"
 )
 
-// ViewedRing returns the Cassandra token ring as one node sees it, namely the first node of the picture's focus.
+// ViewedRing returns the Cassandra token ring as one node sees it.
 func (p *Painter) ViewedRing() query.Ring {
 	if p.ring.Nodes == nil {
-		p.ring = p.Names.InRing(p.Ring(append(slices.Clip(p.Nodes), 0)[0], p.Tablet, p.Now))
+		p.ring = p.Request.Ring(p.State, p.Focus, p.Now)
 		// The picture shows only what one node knows, and no node knows what the others have accepted. So hide the
 		// quorums.
 		if p.Believer != 0 {
@@ -175,15 +176,23 @@ func (p *Painter) drawAcceptor(s grouplayout.Spot, n query.RingNode, key string)
 		if i > 0 {
 			p.AddSlot(canvas.Slot{Node: s.Node, Kind: canvas.AcceptedSlot + canvas.SlotKind(i-1)}, line.Min.Add(22, row/2))
 		}
-		committed := query.PaxosCell{Value: n.Committed.Value, Source: n.Committed.Source}
-		widget.PaxosCell(p.Pen, line, [...]query.PaxosCell{n.Promised, n.Accepted, committed}[i])
+		widget.PaxosCell(p.Pen, line, [...]query.PaxosCell{n.Promised, n.Accepted, p.row(n, key)}[i])
 	}
+}
+
+// row returns the value that a replica stores. A hint, a read repair or a write without Paxos changes it without a commit.
+// Logs show only the commits.
+func (p *Painter) row(n query.RingNode, key string) query.PaxosCell {
+	if row, stored := query.Find(p.Trace(), p.Node(n.Node), trace.Disk, vocab.Row.Key(key)); stored {
+		return query.PaxosCell{Value: p.Names.Value(row.Text), Source: row.Source}
+	}
+	return query.PaxosCell{Value: n.Committed.Value, Source: n.Committed.Source}
 }
 
 // drawLatest draws a replica's Paxos state in one line, for the compact arrangement. It shows only the most advanced of
 // the promise, the accepted value and the row.
 func (p *Painter) drawLatest(s grouplayout.Spot, n query.RingNode, key string) {
-	words, family, latest := "its row", vocab.Committed, query.PaxosCell{Value: n.Committed.Value, Source: n.Committed.Source}
+	words, family, latest := "its row", vocab.Committed, p.row(n, key)
 	if n.Accepted.Source > n.Committed.Source && n.Accepted.Value != vocab.NoChange {
 		words, family, latest = "accepted", vocab.Accepted, n.Accepted
 	} else if latest.Source == trace.NoEvent && n.Promised.Source != trace.NoEvent {
@@ -196,8 +205,8 @@ func (p *Painter) drawLatest(s grouplayout.Spot, n query.RingNode, key string) {
 	widget.PaxosCell(p.Pen, line, latest)
 }
 
-// DrawVerdict writes a summary inside the ring. It names the key's replicas according to the viewing node, or says
-// whether two completed quorums share a node.
+// DrawVerdict writes a summary inside the ring. It names the key's replicas according to the viewing node, counts
+// the answers to the request that is shown, or says whether two completed quorums share a node.
 func (p *Painter) DrawVerdict() {
 	r := p.ViewedRing()
 	var lines []widget.Chip
@@ -209,6 +218,13 @@ func (p *Painter) DrawVerdict() {
 		lines = []widget.Chip{
 			{Text: "For " + p.name(r.Viewer) + ", key " + r.Key + " is on", Ink: draw.Muted},
 			{Text: strings.Join(names, ", "), Ink: draw.Text},
+		}
+	}
+	if p.Request.IsShown() && len(p.Nodes) == 0 {
+		agreed, needed, failed := eventtext.Tally(p.Request)
+		lines = []widget.Chip{{Text: needed, Ink: draw.Muted}, {Text: agreed, Ink: draw.Text}}
+		if failed {
+			lines[1].Ink = draw.AlarmGlyph
 		}
 	}
 	twoQuorums := len(r.Quorums) == 2 && r.Quorums[0].Reached() && r.Quorums[1].Reached()

@@ -9,6 +9,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/eventtext"
 )
 
 const noRing = "This is not a Cassandra ring."
@@ -124,10 +125,17 @@ func (d *Diagram) ringText() []string {
 	if !d.HasRing() {
 		return []string{"Ring. " + noRing}
 	}
-	r := d.ring()
+	r := d.Request.Ring(d.State, d.Focus, d.Now)
 	lines := []string{"The ring of " + d.name(r.Viewer) + ": " + d.placementText(r) + "."}
 	for _, n := range r.Nodes {
 		lines = append(lines, d.ringNodeText(r, n))
+	}
+	if d.Request.IsShown() {
+		agreed, needed, _ := eventtext.Tally(d.Request)
+		if len(d.Request.Agreed) > 0 {
+			agreed += ": " + list(d.names(d.Request.Agreed))
+		}
+		return append(lines, d.name(d.Request.Coordinator)+" coordinates; "+needed+"; "+agreed+".")
 	}
 	for _, q := range r.Quorums {
 		lines = append(lines, d.quorumText(q)+".")

@@ -1,18 +1,9 @@
 package statetext
 
 import (
-	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 )
-
-func (d *Diagram) ring() query.Ring {
-	var viewer trace.NodeID
-	if len(d.Nodes) > 0 {
-		viewer = d.Nodes[0]
-	}
-	return d.Names.InRing(d.Ring(viewer, d.Tablet, d.Now))
-}
 
 // movement returns "joining" or "leaving" if that is n's status in the described view of the token ring, and ""
 // otherwise.

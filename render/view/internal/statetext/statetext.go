@@ -11,6 +11,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Diagram selects the diagram to describe and the instant at which to describe it.
@@ -19,6 +20,8 @@ type Diagram struct {
 	query.Focus
 	Main trace.GroupID // Main is the raft group of the masters or members.
 	Now  trace.Time
+	// Request is the one request that a ring shows, or nil.
+	Request *viewmodel.Coordinated
 }
 
 // mostLines limits the length of a description, because a screen reader speaks all of it.

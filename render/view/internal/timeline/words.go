@@ -34,6 +34,8 @@ func (t *Timeline) nameOf(r row) string {
 		return paint.Clip(t.run.Trace.Node(r.Client).Name, longestName) + " " + string(r.Verb)
 	case r.Verb == label.Open, r.Verb == label.Create:
 		return string(r.Verb) + " table"
+	case r.Verb == label.CompareAndSet:
+		return "writes"
 	case r.Routine:
 		return string(r.Verb)
 	case r.Reads:

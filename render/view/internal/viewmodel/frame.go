@@ -27,6 +27,7 @@ type Request struct {
 	About, Since, Inspected trace.EventID
 	Selected                trace.NodeID
 	Narrated                Narrated
+	Coordinated             *Coordinated // Coordinated is nil unless a ring shows one request.
 	// Lens says that only what the selected node believes is shown.
 	Lens bool
 	// Flights lists the messages whose animation lasts longer than their real flight.

@@ -1,0 +1,93 @@
+package viewmodel
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/internal/coordination"
+)
+
+// Coordinated is the request that a ring shows, as its coordinator knows it.
+type Coordinated struct {
+	coordination.Progress
+	Client trace.NodeID
+	Ended  bool
+	// Past is true if the request no longer says how the ring works now. Only its key is then shown.
+	Past bool
+	// Wrong is true if the answer contradicts an earlier one. It takes the quorums of both to show why.
+	Wrong bool
+}
+
+// ReadCoordinated returns the narrated request of a simulated ring, or else its latest one. It returns nil if there is
+// none, or if the viewer has asked for another key.
+func (r *Request) ReadCoordinated() *Coordinated {
+	t, here := r.Trace(), r.State.Event()
+	made, _ := slices.BinarySearch(t.Invokes(), here+1)
+	if made == 0 || !vocab.TraitsOf(t).Ring {
+		return nil
+	}
+	invoke, isNarrated := t.Invokes()[made-1], r.Narrated.Client != 0
+	if isNarrated {
+		invoke = r.Narrated.Invoke
+	}
+	c := &Coordinated{Client: t.Events[invoke].Node}
+	end := here
+	for _, id := range r.History.Between(c.Client, Calls, invoke, here) {
+		if t.Events[id].Kind == trace.Return && t.Events[id].Cause == invoke {
+			end, c.Ended, c.Wrong = id, true, r.Illegal[id]
+			break
+		}
+	}
+	var found bool
+	if c.Ended {
+		c.Progress, found = coordination.AtEnd(t, end)
+	} else {
+		c.Progress, found = coordination.ProgressOf(t, invoke, here)
+	}
+	if !found || cmp.Or(r.Focus.Tablet, c.Key) != c.Key {
+		return nil
+	}
+	if vocab.FromWorkload(t, invoke) { // The quorum would change its colour with every value.
+		c.Value = ""
+	}
+	client, _ := r.State.Process(c.Client)
+	c.Past = !isNarrated && (client == trace.Crashed || c.Ended && r.isOutdated(end))
+	return c
+}
+
+// isOutdated reports whether an answer is old, or has been followed by a fault or a recovery.
+func (r *Request) isOutdated(end trace.EventID) bool {
+	const shownFor = 2_500_000
+	changesCluster := func(e trace.Event) bool {
+		return slices.Contains([]trace.Kind{trace.Command, trace.Crash, trace.Pause, trace.Start, trace.Resume}, e.Kind)
+	}
+	t := r.Trace()
+	return r.Now()-t.TimeOf(end) > shownFor || slices.ContainsFunc(t.Events[end:r.State.Event()+1], changesCluster)
+}
+
+// IsShown reports whether there is a request whose coordinator and quorum are drawn.
+func (c *Coordinated) IsShown() bool { return c != nil && !c.Past && !c.Wrong }
+
+// Ring returns the ring that the picture shows: that of the node in focus, or else of the request's coordinator. The
+// receiver may be nil.
+func (c *Coordinated) Ring(state query.State, focus query.Focus, now trace.Time) query.Ring {
+	viewer := append(slices.Clip(focus.Nodes), 0)[0]
+	if c == nil {
+		return focus.Names.InRing(state.Ring(viewer, focus.Tablet, now))
+	}
+	if process, _ := state.Process(c.Coordinator); viewer == 0 && process != trace.Crashed {
+		viewer = c.Coordinator
+	}
+	ring := state.Ring(viewer, c.Key, now)
+	switch {
+	case c.Past:
+		ring.Quorums = nil
+	case !c.Wrong:
+		q := query.Quorum{Coordinator: c.Coordinator, Nodes: c.Agreed, Accepted: c.Agreed, Value: c.Value, Needed: c.Needed}
+		ring.Quorums = []query.Quorum{q}
+	}
+	return focus.Names.InRing(ring)
+}

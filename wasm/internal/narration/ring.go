@@ -1,0 +1,127 @@
+package narration
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+	"tabletop/internal/quorum"
+)
+
+// This file models the replicas of each key of a ring as a group without a leader, so that they get the same news and
+// troubles as raft groups.
+
+// electorate is the replicas of a key, according to one node.
+type electorate struct{ natural, pending []trace.NodeID }
+
+func (e electorate) all() []trace.NodeID { return slices.Concat(e.natural, e.pending) }
+
+func (e electorate) quorum() int { return quorum.Majority(len(e.natural)) + len(e.pending) }
+
+// keyGroup returns the group of a key, and adds it if the key is new.
+func (c *cluster) keyGroup(key string) *group {
+	for _, g := range c.keys {
+		if g.name.key == key {
+			return g
+		}
+	}
+	g := &group{name: groupName{key: key}, members: make([]member, len(c.nodes))}
+	c.keys = append(c.keys, g)
+	return g
+}
+
+func (c *cluster) readRingCell(change *trace.Change) {
+	key, text := c.trace.Text(change.Key), c.trace.Text(trace.StringID(change.Value))
+	if key == vocab.KeyToken {
+		token, _ := vocab.ParseToken(text) // The engine has written it.
+		c.nodes[change.Node].ringStatus, c.changed = token.Status, true
+	}
+	if name, ok := vocab.Owners.Name(key); ok {
+		owners, _ := vocab.ParseElectorate(text)
+		view := electorate{natural: c.lookUp(owners.Natural), pending: c.lookUp(owners.Pending)}
+		c.keyGroup(name).members[change.Node].replicas, c.changed = view, true
+	}
+}
+
+func (c *cluster) lookUp(names []string) (ids []trace.NodeID) {
+	for _, name := range names {
+		ids = append(ids, c.trace.Lookup(name))
+	}
+	return ids
+}
+
+// healthAt returns how well a key works through one coordinator, by that node's own ring.
+func (c *cluster) healthAt(g *group, coordinator trace.NodeID) health {
+	replicas := g.members[coordinator].replicas
+	h := health{needed: replicas.quorum(), hasPending: len(replicas.pending) > 0}
+	for _, replica := range replicas.all() {
+		h.voters = append(h.voters, voter{node: replica})
+		if c.runs(coordinator) && c.reaches(coordinator, replica) {
+			h.working = append(h.working, replica)
+		}
+	}
+	h.lacksMajority = len(h.working) < h.needed
+	return h
+}
+
+// coordinators returns the full members of the ring that know a key's replicas, or did before they crashed.
+func (c *cluster) coordinators(g *group) (all []trace.NodeID) {
+	for i := range c.nodes {
+		if c.nodes[i].ringStatus.OwnsTokens() && len(g.members[i].replicas.natural) > 0 {
+			all = append(all, trace.NodeID(i))
+		}
+	}
+	return all
+}
+
+// healthOfKey returns how well a key works through the best coordinator.
+func (c *cluster) healthOfKey(g *group) (best health) {
+	for i, coordinator := range c.coordinators(g) {
+		if h := c.healthAt(g, coordinator); i == 0 || h.spare() > best.spare() {
+			best = h
+		}
+	}
+	best.missing = c.missingVoters(g, best)
+	return best
+}
+
+// strandedCoordinators returns the running nodes that reach no quorum of some key which others can serve.
+func (c *cluster) strandedCoordinators() (all []trace.NodeID) {
+	for _, g := range c.keys {
+		for _, node := range c.coordinators(g) {
+			if !g.lacksMajority && c.runs(node) && !c.reachesMajority(g, node) {
+				all = appendNew(all, node)
+			}
+		}
+	}
+	return all
+}
+
+// findsCoordinator reports whether a client that takes the nodes in turn is sure to come to one that can serve a key.
+func (c *cluster) findsCoordinator(g *group, client trace.NodeID) bool {
+	serves := func(node trace.NodeID) bool { return c.linked(client, node) && c.reachesMajority(g, node) }
+	return c.runs(client) && !c.nodes[client].keepsCoordinator && slices.ContainsFunc(c.coordinators(g), serves)
+}
+
+// suspicionTimers returns when the nodes that nobody hears any more will count as down.
+func (c *cluster) suspicionTimers(now trace.Time) (all []timer) {
+	for _, t := range c.suspicions {
+		isPending := t.at > now && c.runs(t.master) && !c.nodes[t.server].countedDown
+		if isPending && c.isUnheard(t.server) {
+			all = append(all, t)
+		}
+	}
+	return all
+}
+
+// isUnheard reports whether gossip can bring no news of a node to any other.
+func (c *cluster) isUnheard(node trace.NodeID) bool {
+	for i := range c.nodes {
+		other := trace.NodeID(i)
+		isPeer := other != node && c.nodes[i].ringStatus != "" && c.runs(other)
+		if isPeer && c.reaches(other, node) {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,143 @@
+package narration
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+	"tabletop/internal/coordination"
+)
+
+// These are the endings of the notes that a node of a ring records about another node, or about itself.
+const (
+	markedDown = " is down"
+	markedUp   = " is up"
+	ownsRows   = " as " + string(vocab.StatusNormal)
+	hasLeft    = " as " + string(vocab.StatusLeft)
+)
+
+// noteGossip announces only the first node that changes its view of another node, because all the others follow.
+func (n *Narrator) noteGossip(id trace.EventID) {
+	e := &n.trace.Events[id]
+	text, peer := n.trace.Text(e.Text), &n.cluster.nodes[e.Peer]
+	f := fact{topic: topic{node: e.Peer}, peer: e.Node, event: id}
+	switch {
+	case e.Peer == 0:
+	case strings.HasSuffix(text, markedDown) && !peer.countedDown:
+		f.kind, peer.countedDown = countedDown, true
+		n.announce(f, func() bool { return peer.countedDown })
+	case strings.HasSuffix(text, markedUp) && peer.countedDown:
+		f.kind, peer.countedDown = countedUp, false
+		n.announce(f, func() bool { return !peer.countedDown })
+	case strings.HasSuffix(text, ownsRows) && e.Peer == e.Node:
+		f.kind = joinedRing
+		n.announce(f, always)
+	case strings.HasSuffix(text, hasLeft) && e.Peer == e.Node:
+		f.kind = leftRing
+		n.announce(f, always)
+	}
+}
+
+func (n *Narrator) noteRingAnnotation(a *trace.Annotation) {
+	c := &n.cluster
+	switch value := a.Value.(type) {
+	case coordination.Progress:
+		if value.Step == coordination.Sent && vocab.FromWorkload(n.trace, value.Invoke) {
+			c.nodes[a.Node].workloadKey, c.nodes[a.Node].keepsCoordinator = value.Key, value.Named
+			n.listsNews = true
+		}
+	case coordination.Suspicion:
+		t := timer{kind: countedDownTimer, at: value.At, server: value.Peer, master: a.Node}
+		isOlder := func(old timer) bool { return old.server == t.server && old.master == t.master }
+		c.suspicions = slices.DeleteFunc(c.suspicions, isOlder)
+		if c.isUnheard(t.server) {
+			c.suspicions, c.changed = append(c.suspicions, t), true
+		}
+	case coordination.HintsDelivered:
+		about := topic{kind: hintsDelivered, node: value.Holder, replica: value.Replica}
+		n.announce(fact{topic: about, event: a.Event, count: value.Count}, always)
+	case coordination.JoinRefused:
+		c.nodes[a.Node].refusedFor = value.Moving
+	}
+}
+
+// noteDetours announces what a workload's request had to deal with. For a user's request, its own sentence says that.
+func (n *Narrator) noteDetours(end trace.EventID) {
+	if len(n.cluster.keys) == 0 {
+		return
+	}
+	if p, _ := coordination.AtEnd(n.trace, end); p.Any() && p.Step != coordination.Unavailable {
+		n.announce(fact{topic: topic{kind: detour}, event: end}, n.until(n.step.at+2*readingTime))
+	}
+}
+
+// detours returns a sentence about what a request that has ended had to deal with, or "".
+func (w wording) detours(end trace.EventID) string {
+	e := &w.trace.Events[end]
+	if e.Kind != trace.Return {
+		return ""
+	}
+	p, _ := coordination.AtEnd(w.trace, end)
+	var clauses []string
+	if p.RefusedBy != 0 {
+		clauses = append(clauses, "had first been refused by "+w.name(p.RefusedBy)+" for lack of a quorum")
+	}
+	if p.Rival != 0 {
+		rival := map[bool]string{true: "write", false: "read"}[p.RivalWrites]
+		clauses = append(clauses, fmt.Sprintf("contended with a %s at %s", rival, w.name(p.Rival)))
+	}
+	if p.Completed != "" {
+		clauses = append(clauses, "first completed an unfinished write of "+p.Completed)
+	}
+	if len(p.Repaired) > 0 {
+		clauses = append(clauses, "repaired the old row on "+w.names(p.Repaired))
+	}
+	subject := "This write"
+	switch {
+	case len(clauses) == 0:
+		return ""
+	case vocab.FromWorkload(w.trace, end):
+		subject = "A write at " + w.name(p.Coordinator)
+	case trace.ParseOperation(w.trace.Text(w.trace.Events[e.Cause].Text)).Reads():
+		subject = "This read"
+	}
+	return subject + " " + list(clauses) + "."
+}
+
+func (w wording) deliveredHints(s story) string {
+	count := 0
+	for _, f := range s {
+		count += f.count
+	}
+	return fmt.Sprintf("%s gets %s that it had not confirmed. %s had kept %s.", w.name(s[0].replica),
+		trace.Counted(count, "write"), w.names(s.sortedNodes()), inflect(count > 1, "it as a hint", "them as hints"))
+}
+
+func (w wording) keys(groups []groupName) string {
+	if len(groups) > mostListed {
+		return trace.Counted(len(groups), "key")
+	}
+	var keys []string
+	for _, g := range slices.SortedFunc(slices.Values(groups), compareGroups) {
+		keys = append(keys, g.key)
+	}
+	return inflect(len(keys) > 1, "key ", "keys ") + list(keys)
+}
+
+// majority returns the system's own word for enough voters or replicas.
+func (w wording) majority() string {
+	if vocab.TraitsOf(w.trace).Ring {
+		return "quorum"
+	}
+	return "majority"
+}
+
+func (w wording) weakKeys(t trouble) string {
+	text := w.groupsThat(t.groups, "has", "have") + " a quorum"
+	if t.spare == 0 {
+		return text + ", but one more lost replica could end that."
+	}
+	return text + ", with " + trace.Counted(t.spare, "replica") + " to spare."
+}
