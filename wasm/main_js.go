@@ -4,7 +4,6 @@ package main
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"image"
@@ -41,7 +40,6 @@ type picture interface {
 type page struct {
 	navigator *navigator.Navigator
 	session   *session.Session
-	preview   *session.Session // plays on the front page in its place, nil while that is not shown
 	host      js.Value
 	picture   picture
 	palette   assets.Palette
@@ -106,8 +104,6 @@ func (p *page) object() js.Value {
 	object.Set("lessonPicture", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		return pixelsOf(p.session.LessonPicture(args[0].String(), float32(args[1].Float()), p.palette))
 	}))
-	object.Set("preview", js.FuncOf(func(_ js.Value, args []js.Value) any { return p.previewed(args[0].String()) }))
-	object.Set("previewPlace", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.shown().Place()) }))
 	object.Set("trace", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		shown := p.session.TraceToSave()
 		go write(args[0], func(w io.Writer) error { return trace.Write(w, shown) })
@@ -154,23 +150,6 @@ func pixelsOf(picture *image.RGBA) any {
 	}
 	return []any{given("Uint8ClampedArray", picture.Pix), picture.Rect.Dx(), picture.Rect.Dy()}
 }
-
-// previewed carries out an intent in the front page's own session, and returns its place. An empty text ends that session.
-func (p *page) previewed(intent string) string {
-	defer p.wake()
-	if intent == "" {
-		p.preview = nil
-		return "null"
-	}
-	if p.preview == nil {
-		p.preview = session.New()
-	}
-	_ = p.preview.Ask([]byte(intent)) // the place has the error
-	return encode(p.preview.Place())
-}
-
-// shown returns the session that is on the canvas.
-func (p *page) shown() *session.Session { return cmp.Or(p.preview, p.session) }
 
 // write calls back with a file.
 func write(answered js.Value, file func(io.Writer) error) {
@@ -319,8 +298,8 @@ func (p *page) arrange(text string) bool {
 	}
 	switch {
 	case x.Type == "size" && x.Width > 0 && x.Height > 0 && x.Ratio > 0:
-		p.shown().Display.SetScreen(x.Screen)
-		p.shown().Display.Arrange(draw.Point{X: x.Stage.W, Y: x.Stage.H}, draw.Box(x.Lanes.X, x.Lanes.Y, x.Lanes.W, x.Lanes.H))
+		p.session.Display.SetScreen(x.Screen)
+		p.session.Display.Arrange(draw.Point{X: x.Stage.W, Y: x.Stage.H}, draw.Box(x.Lanes.X, x.Lanes.Y, x.Lanes.W, x.Lanes.H))
 		p.picture.resize(x.Width, x.Height, x.Ratio)
 	case x.Type == "theme":
 		if palette, known := assets.Theme(x.Theme); known {
@@ -340,14 +319,14 @@ func (p *page) wake() {
 	p.host.Get("frames").Call("invalidate")
 }
 
-// tick lets time pass, and reports whether the page's state has changed, which the front page's example never does.
+// tick lets time pass, and reports whether the page's state has changed.
 func (p *page) tick() bool {
 	defer p.recover()
-	if !p.shown().Tick(now()) {
+	if !p.session.Tick(now()) {
 		return false
 	}
 	p.wake()
-	return p.preview == nil
+	return true
 }
 
 // recover turns the end of the program into words on the page, which keeps its first step readable.

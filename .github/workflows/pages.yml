@@ -18,6 +18,9 @@ jobs:
   build:
     needs: check
     runs-on: ubuntu-latest
+    permissions:
+      contents: read
+      pages: read
     env:
       CGO_ENABLED: "0"
     steps:
@@ -28,7 +31,11 @@ jobs:
         with:
           go-version: "1.26"
           check-latest: true
-      - run: go run ./cmd/tabletop bundle --out site
+      - id: pages
+        uses: actions/configure-pages@v5
+      - run: go run ./cmd/tabletop bundle --out site --url "$SITE_URL"
+        env:
+          SITE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: site

@@ -80,7 +80,7 @@ func table() map[string]row {
 		"replay/internal/realetcd":  {0, nil},
 		"scenes/internal/proofread": {0, nil}, "scenes/internal/glossary": {0, nil}, "scenes/internal/course": {1, nil},
 		"scenes/internal/search": {9, nil}, "scenes/explore": {10, nil}, "scenes/compare": {10, nil}, "scenes/drag": {11, nil},
-		"scenes/handout": {10, nil}, "cmd/tabletop/internal/parallelsearch": {11, nil},
+		"scenes/handout": {11, nil}, "cmd/tabletop/internal/parallelsearch": {11, nil},
 		"engine": {8, nil}, "scenes/internal/condition": {8, nil},
 		"scenes": {9, []string{txtar}}, "engine/protocol": {9, nil},
 		"wasm/internal/workerproto": {6, nil}, "wasm/internal/protocol": {10, nil}, "wasm/internal/live": {10, nil},
@@ -93,8 +93,10 @@ func table() map[string]row {
 
 		"": {0, nil}, "cmd/tabletop/internal/wasmbuild": {10, nil}, "cmd/tabletop/internal/logfs": {10, nil}, "cmd/tabletop/internal/hunt": {10, nil},
 		"cmd/tabletop/internal/material": {12, []string{"github.com/yuin/goldmark", "github.com/bep/imagemeta", "golang.org/x/image"}}, "cmd/tabletop/internal/lab": {11, nil},
-		"cmd/tabletop/internal/site": {13, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
-		"cmd/tabletop": {14, []string{"golang.org/x/term", "golang.org/x/sys"}}, "cmd/tabletop/release": {14, nil}, "cmd/tabletop/internal/e2e": {14, nil},
+		"internal/lessonpage": {10, nil}, "internal/inlinepicture": {9, nil},
+		"cmd/tabletop/internal/frontpage": {13, nil},
+		"cmd/tabletop/internal/site":      {14, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
+		"cmd/tabletop": {15, []string{"golang.org/x/term", "golang.org/x/sys"}}, "cmd/tabletop/release": {15, nil}, "cmd/tabletop/internal/e2e": {15, nil},
 
 		"cmd/tabletop/internal/escape": {0, nil}, "cmd/tabletop/internal/runprint": {10, nil}, "cmd/tabletop/internal/replayprint": {11, nil},
 		"scenes/internal/stopsubject": {9, nil}, "scenes/internal/scriptwriter": {9, nil},

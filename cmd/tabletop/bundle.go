@@ -15,6 +15,7 @@ func bundle(args []string, s streams) error {
 	fs := flags("bundle")
 	out := fs.String("out", "", "write the site into `DIR` (required)")
 	scenesDir := fs.String("scenes", "", "also offer the course and the scene files in `DIR`")
+	url := fs.String("url", "", "the `ADDRESS` at which the site will be published, for the pictures in link previews")
 	rest, err := parse(fs, args)
 	if err != nil {
 		return err
@@ -24,6 +25,10 @@ func bundle(args []string, s streams) error {
 	}
 	if *out == "" {
 		return usagef("bundle: --out DIR is missing")
+	}
+	address, err := site.ParseAddress(*url)
+	if err != nil {
+		return usagef("bundle: --url %q: %v", *url, err)
 	}
 	if info, err := os.Stat(*scenesDir); *scenesDir != "" && (err != nil || !info.IsDir()) {
 		return fmt.Errorf("read the scenes: %s is not a directory", *scenesDir)
@@ -46,7 +51,8 @@ func bundle(args []string, s streams) error {
 	}
 	warnBeforeShipping(s.err, page.Own())
 	warnOfPrivateText(s.err, page.Own().Course)
-	if err := page.WriteDir(*out); err != nil {
+	fmt.Fprintln(s.err, "writing an article for each lesson; the first time, this can take a minute")
+	if err := page.WriteDir(*out, address); err != nil {
 		return fmt.Errorf("write the site: %w", err)
 	}
 	if err := writeOut(filepath.Join(*out, site.SingleName), nil, func(w io.Writer) error { return page.WriteSingle(w, site.Opening{}) }); err != nil {

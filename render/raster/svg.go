@@ -33,12 +33,37 @@ func SVG(w io.Writer, l *draw.List, p assets.Palette, width, height int) error {
 	return nil
 }
 
+// InlineSVG returns a list as an <svg> element for an HTML document. Its colours are the CSS custom properties of
+// [assets.Names], so it follows the document's theme. The ids in it begin with id, which must be unique in the document.
+func InlineSVG(l *draw.List, id string, size draw.Point) string {
+	// The palette only decides what is visible, and the light one has no transparent colour but the first.
+	s := svg{list: l, palette: assets.Light(), screen: draw.Rect{Max: size}, inline: true, id: html.EscapeString(id)}
+	s.printf("<svg viewBox=\"0 0 %s %s\">\n", number(size.X), number(size.Y))
+	s.patterns()
+	for i := range l.Ops {
+		s.op(&l.Ops[i])
+	}
+	s.unclip()
+	s.printf("</svg>")
+	return s.out.String()
+}
+
+// color returns a token's colour as the value of an attribute.
+func (s *svg) color(token draw.Token) string {
+	if s.inline && token < assets.Colors {
+		return "var(--" + assets.Names()[token] + ")"
+	}
+	return assets.Hex(s.palette.Of(uint8(token)))
+}
+
 // svg is a picture that is being written.
 type svg struct {
 	out     bytes.Buffer
 	list    *draw.List
 	palette assets.Palette
 	screen  draw.Rect
+	inline  bool
+	id      string // the prefix of ids
 	clips   int
 	clipped bool
 	points  []draw.Point
@@ -62,7 +87,7 @@ func (s *svg) paint(attribute string, c draw.Color) string {
 	if !s.visible(c) {
 		return ""
 	}
-	text := fmt.Sprintf(" %s=\"%s\"", attribute, assets.Hex(s.palette.Of(uint8(c.Token))))
+	text := fmt.Sprintf(" %s=\"%s\"", attribute, s.color(c.Token))
 	if c.Opacity != 255 {
 		text += fmt.Sprintf(" %s-opacity=\"%s\"", attribute, number(float32(c.Opacity)/255))
 	}
@@ -78,10 +103,10 @@ func (s *svg) patterns() {
 			continue
 		}
 		seen[c.Token] = true
-		s.printf("<pattern id=\"hatch%d\" width=\"%[2]d\" height=\"%[2]d\" patternUnits=\"userSpaceOnUse\" "+
+		s.printf("<pattern id=\"%[5]shatch%[1]d\" width=\"%[2]d\" height=\"%[2]d\" patternUnits=\"userSpaceOnUse\" "+
 			"patternTransform=\"rotate(45)\"><path d=\"M0 0V%[2]dM%[2]d 0V%[2]d\" stroke=\"%[3]s\" "+
 			"stroke-width=\"%[4]d\"/></pattern>\n",
-			c.Token, draw.HatchPitch, assets.Hex(s.palette.Of(uint8(c.Token))), draw.HatchWidth)
+			c.Token, draw.HatchPitch, s.color(c.Token), draw.HatchWidth, s.id)
 	}
 }
 
@@ -91,8 +116,8 @@ func (s *svg) op(op *draw.Op) {
 	case draw.ClipOp:
 		s.unclip()
 		s.clips++
-		s.printf("<clipPath id=\"clip%d\"><rect%s/></clipPath>\n<g clip-path=\"url(#clip%d)\">\n",
-			s.clips, box(op.Rect), s.clips)
+		s.printf("<clipPath id=\"%sclip%d\"><rect%s/></clipPath>\n<g clip-path=\"url(#%sclip%d)\">\n",
+			s.id, s.clips, box(op.Rect), s.id, s.clips)
 		s.clipped = true
 	case draw.UnclipOp:
 		s.unclip()
@@ -164,8 +189,8 @@ func (s *svg) shape(op *draw.Op) {
 	}
 	s.printf("<%s%s/>\n", outline, fill)
 	if hatched {
-		s.printf("<%s fill=\"url(#hatch%d)\" fill-opacity=\"%s\"/>\n",
-			outline, style.Hatch.Token, number(float32(style.Hatch.Opacity)/255))
+		s.printf("<%s fill=\"url(#%shatch%d)\" fill-opacity=\"%s\"/>\n",
+			outline, s.id, style.Hatch.Token, number(float32(style.Hatch.Opacity)/255))
 	}
 	if dotted {
 		s.dotted(op)

@@ -111,17 +111,23 @@ func (w Words) write(l *draw.List, c *Camera) *draw.List {
 
 // Frame draws the pair.
 func (p *Pair) Frame() *draw.List {
-	const half, top, bottom, margin = ContrastWidth / 2, 40, 464, 24
+	const half = ContrastWidth / 2
 	l := &draw.List{}
 	var camera *Camera
 	for i, side := range p.Sides {
-		left := float32(i * half)
-		camera = side.stage(l, draw.Box(left, top, half, bottom-top))
-		writeLabel(l, draw.Point{X: left + margin, Y: 30}, side.Title, half-2*margin, draw.SansBold, draw.Text)
-		side.figures(l, draw.Box(left+margin, bottom, half-2*margin, contrastText-bottom))
+		camera = side.draw(l, draw.Box(float32(i*half), 0, half, contrastText))
 	}
 	l.Rect(draw.Box(half-1, 12, 2, contrastText-24), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
 	return p.write(l, camera)
+}
+
+// draw draws the side into box, and returns the camera that drew its picture.
+func (s Side) draw(l *draw.List, box draw.Rect) *Camera {
+	const titleHeight, figuresHeight, margin = 40, 136, 24
+	camera := s.stage(l, draw.Rect{Min: box.Min.Add(0, titleHeight), Max: box.Max.Add(0, -figuresHeight)})
+	writeLabel(l, box.Min.Add(margin, 30), s.Title, box.Dx()-2*margin, draw.SansBold, draw.Text)
+	s.figures(l, draw.Box(box.Min.X+margin, box.Max.Y-figuresHeight, box.Dx()-2*margin, figuresHeight))
+	return camera
 }
 
 // figures draws the lower part of a side: its heading, a dot for each good seed and a cross for each bad one, and a bar

@@ -1,14 +1,13 @@
 // Package handout writes a lesson as one HTML page: each stop with its picture, caption and note, then the points to
-// remember, a glossary, and finally the answers. The command line saves the page for printing, and the web page shows
-// it in a dialog. Both callers draw the pictures themselves.
+// remember, a glossary, and finally the answers. The caller draws the pictures.
 package handout
 
 import (
 	"fmt"
-	"slices"
-	"strings"
+	"html"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/lessonpage"
 	"tabletop/scenes"
 )
 
@@ -28,163 +27,25 @@ type Figure struct{ Title, Description, Picture string }
 
 // HTML returns the handout as a <main> element. All text from the scene is escaped.
 func (l Lesson) HTML() string {
-	var p page
-	p.raw("<main>\n")
-	l.opening(&p)
-	for i := range l.Run.Stops {
-		l.stop(&p, i)
-	}
+	page := lessonpage.Lesson{Run: l.Run, Lines: l.Lines, Picture: l.picture}
 	for _, figure := range l.Figures {
-		p.raw("<section>")
-		p.element("h3", "", figure.Title)
-		p.image("wide", figure.Picture, figure.Description)
-		p.raw("</section>\n")
+		picture := image(` class="wide"`, figure.Picture, figure.Description)
+		page.Figures = append(page.Figures, lessonpage.Figure{Title: figure.Title, Picture: picture})
 	}
-	l.ending(&p)
-	l.glossary(&p)
-	p.paragraphs("small", l.Run.Scene.Notes)
-	l.answers(&p)
-	p.raw("</main>\n")
-	return p.String()
+	return page.HTML()
 }
 
-func (l Lesson) opening(p *page) {
-	sc := l.Run.Scene
-	p.element("h1", "", sc.Title)
-	p.element("p", "small", l.origin())
-	p.element("h2", "", sc.Question)
-	p.element("p", "", sc.Story)
-	p.element("p", "", l.Run.Variant.Text)
-	if len(l.Run.Stops) == 0 && len(l.Pictures) > 0 {
-		p.image("", l.Pictures[0], "The cluster at the start")
+func (l Lesson) picture(position int, description string) string {
+	index := max(0, position-1)
+	switch {
+	case index < len(l.Pictures):
+		return image("", l.Pictures[index], description)
+	case position == 0:
+		return ""
 	}
-	if sc.Challenge != nil {
-		p.element("h2", "", "Goal")
-		p.element("p", "", sc.Challenge.Goal)
-		p.element("p", "", "You may use: "+strings.Join(sc.Challenge.Verbs, ", ")+".")
-	}
+	return fmt.Sprintf(`<canvas data-stop="%d" role="img" aria-label="%s"></canvas>`, position, html.EscapeString(description))
 }
 
-// origin returns a line with the run's variant, seed and changed settings. It also names the scene's source, unless the
-// section "In the real system" does so.
-func (l Lesson) origin() string {
-	parts := []string{"Variant " + l.Run.Variant.ID}
-	if l.Run.Seed != 0 {
-		parts = append(parts, fmt.Sprint("seed ", l.Run.Seed))
-	}
-	for _, setting := range l.Run.Changed() {
-		parts = append(parts, setting.Key+"="+setting.Value)
-	}
-	if sc := l.Run.Scene; len(sc.Happened) == 0 && sc.Source != "" {
-		parts = append(parts, "Source: "+sc.Source)
-	}
-	return strings.Join(parts, " · ")
-}
-
-func (l Lesson) stop(p *page, i int) {
-	stop, label := l.Run.Stops[i], l.Run.StopLabel(i+1)
-	p.raw("<section>\n<h3>")
-	if stop.Name == "" {
-		p.text(label + ". ")
-	}
-	if stop.Occurred {
-		p.text(stop.Caption)
-	} else {
-		p.raw("<s>" + escaped(stop.Caption) + "</s>")
-	}
-	p.raw("</h3>\n")
-
-	description := "The stage at stop " + label
-	if i < len(l.Pictures) {
-		p.image("", l.Pictures[i], description)
-	} else {
-		p.raw(fmt.Sprintf(`<canvas data-stop="%d" role="img" aria-label="%s"></canvas>`, i+1, escaped(description)))
-	}
-	if i < len(l.Lines) {
-		p.quotes(l.Lines[i])
-	} else {
-		p.quotes(stop.Quotes())
-	}
-	if stop.Occurred {
-		p.paragraphs("", stop.Note)
-	} else {
-		p.element("p", "", "This did not happen in this run. Instead: "+stop.Instead)
-	}
-	if q := stop.Question; q != nil {
-		p.raw(`<div class="ask"><p><b>` + escaped(q.Text) + "</b></p>")
-		p.list("ol", q.Options)
-		p.raw("</div>")
-	}
-	p.raw("</section>\n")
-}
-
-func (l Lesson) ending(p *page) {
-	sc := l.Run.Scene
-	if len(sc.Remember) > 0 {
-		p.raw("<section><h2>What to remember</h2>")
-		p.list("ul", sc.Remember)
-		p.raw("</section>\n")
-	}
-	p.element("p", "", sc.Next)
-	if len(sc.Happened) == 0 {
-		return
-	}
-	p.raw("<section><h2>In the real system</h2>\n")
-	p.paragraphs("", strings.Join(sc.Happened, "\n"))
-	if sc.Today != "" {
-		p.raw("<p><b>Today:</b> " + escaped(sc.Today) + "</p>")
-	}
-	if sc.Source != "" {
-		p.element("p", "small", "Source: "+sc.Source)
-	}
-	p.raw("</section>\n")
-}
-
-// glossary explains the terms that the page uses.
-func (l Lesson) glossary(p *page) {
-	sc := l.Run.Scene
-	texts := slices.Concat([]string{sc.Question, sc.Story, sc.Next, sc.Today}, sc.Remember, sc.Happened)
-	for _, stop := range l.Run.Stops {
-		texts = append(texts, stop.Caption, stop.Note)
-	}
-	terms := sc.TermsIn(strings.Join(texts, "\n"))
-	if len(terms) == 0 {
-		return
-	}
-	p.raw(`<h2>Glossary</h2><div class="terms">`)
-	for _, term := range terms {
-		p.raw("<p><b>" + escaped(term.Forms[0]) + "</b>: " + escaped(term.Meaning) + "</p>")
-	}
-	p.raw("</div>\n")
-}
-
-// answers writes the answers and hints. They come last and start a new printed sheet, so that a reader does not see
-// them too early.
-func (l Lesson) answers(p *page) {
-	if slices.ContainsFunc(l.Run.Stops, func(s scenes.Stop) bool { return s.Question != nil }) {
-		p.raw(`<div class="answers"><h2>Questions and answers</h2>` + "\n")
-		for i, stop := range l.Run.Stops {
-			if stop.Question != nil {
-				answer(p, l.Run.StopLabel(i+1), stop.Question)
-			}
-		}
-		p.raw("</div>\n")
-	}
-	if c := l.Run.Scene.Challenge; c != nil && len(c.Hints) > 0 {
-		p.raw(`<div class="answers"><h2>Hints</h2>`)
-		p.list("ol", c.Hints)
-		p.raw("</div>\n")
-	}
-}
-
-func answer(p *page, stop string, q *scenes.Question) {
-	p.raw("<section>")
-	p.element("h3", "", "Stop "+stop+": "+q.Text)
-	if q.Answer < 0 {
-		p.element("p", "", "This run does not settle it.")
-	} else {
-		p.raw(fmt.Sprintf("<p><b>%c. %s</b></p>\n", 'a'+q.Answer, escaped(q.Options[q.Answer])))
-	}
-	p.paragraphs("", q.Because)
-	p.raw("</section>\n")
+func image(attributes, address, description string) string {
+	return "<img" + attributes + ` src="` + html.EscapeString(address) + `" alt="` + html.EscapeString(description) + `">` + "\n"
 }

@@ -5,7 +5,6 @@ import { Actions } from "./actions/actions.js";
 import { followDrafts } from "./author/load.js";
 import { Classroom } from "./course/classroom.js";
 import { loadOwnCourse } from "./course/own.js";
-import { Hero } from "./course/hero.js";
 import { Pictures } from "./course/pictures.js";
 import { ChecksPane } from "./details/checkspane.js";
 import { Inspector } from "./details/inspector.js";
@@ -131,7 +130,7 @@ export function createApp(go, front, extra) {
   const services = { simulator, act, front, finds, rehearsal };
   const text = new LearnText({ services, lines, quiz: lessonPane.quiz, glossary: lessonPane.glossary });
   const handsOn = new HandsOn({ simulator, act, refresh, toast, actions, share, text, inspect, openScene, search });
-  const bar = new LearnBar({ simulator, act, menu, tabs, share });
+  const bar = new LearnBar({ simulator, act, menu, tabs, share, toast });
   const census = new Census({ simulator });
   const busy = () => archive.busy || rehearsal.trial?.running || search.dialog.open || sweep.sweep?.running;
 
@@ -139,7 +138,7 @@ export function createApp(go, front, extra) {
     archive, bar, keys, new NodeButtons({ simulator, actions, scale: () => stage.scale ?? 1 }),
     new IncidentScreen({ simulator, act, archive, share, rehearsal, goTo }),
     new StopEditor({ simulator, act, share, toast, rehearsal }),
-    front, new Hero({ simulator, frames, reduced: host.reduced, resized: () => stage.resized() }), lastStop, presenter,
+    front, lastStop, presenter,
     new Header({ simulator, act, archive, tabs, share, presenter, keys, openScene, onLayout: () => bar.tellLayout() }),
     new Tape({ act }),
     new Onward(services),

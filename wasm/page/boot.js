@@ -1,7 +1,9 @@
 // The first script of the page: it defines window.tabletop at once, then loads the simulator and hands over to the app.
 
-import { $, el } from "./lib/dom.js";
+import { $ } from "./lib/dom.js";
+import { offerExample } from "./course/example.js";
 import { Front } from "./course/front.js";
+import { entryOf, showList } from "./course/list.js";
 import { addFonts, load } from "./load.js";
 import { applyLayout, applyTheme, chooseTheme, currentTheme, takeThemeOfAddress } from "./lib/look.js";
 import { renderLearn, wantsLearn } from "./lib/learning.js";
@@ -10,6 +12,13 @@ import { watchIdleness } from "./present/idle.js";
 import { servedWhileBuilding, waitForSimulator, waitForWorker, whyTheWorkerIsLate } from "./runtime/build.js";
 import { keepForOffline } from "./runtime/program.js";
 import { viewedFiles } from "./runtime/viewed.js";
+import { offerRetry } from "./start/retry.js";
+import { Stills } from "./start/stills.js";
+
+// the scene that the simulator opens if the address names none
+const defaultScene = "kudu-3266";
+// how long the simulator's download waits for a lesson's pictures, in case their request hangs
+const stillsFirstMs = 1500;
 
 let app;
 let opened, failed;
@@ -40,12 +49,20 @@ watchIdleness();
 listenToDeck();
 takeThemeOfAddress();
 applyTheme();
-introduceLink();
+const hasOwnHeading = $("title").textContent !== ""; // the page was made for its own files
 const front = new Front();
+const stills = new Stills();
+introduceLink();
+offerExample();
 addEventListener("hashchange", () => { // the app does this once it runs
   if (app?.started()) return;
   front.cover(front.wanted());
   introduceLink();
+  stills.follow();
+});
+$("to-lessons").addEventListener("click", () => {
+  front.showProgress();
+  showList();
 });
 $("sandbox").addEventListener("click", () => {
   $("stage").focus(); // now: by the time the scene is open, the viewer may have moved on to another control
@@ -60,25 +77,25 @@ $("front-theme").addEventListener("click", () => {
   applyTheme();
 });
 
-// introduceLink tells of the lesson that the address leads to, in place of the one that index.html tells of.
+// introduceLink tells of the lesson that the address leads to.
 function introduceLink() {
   const fields = new URLSearchParams(location.hash.slice(1));
   const place = fields.has("results") ? "Your results" : fields.has("log") && "Your logs";
-  const name = place || (fields.get("file") ?? fields.get("scene"));
-  const introduced = $("first").querySelector("h1")?.dataset.scene; // none on a page that was made for its own files
-  if (!name || !introduced || name === introduced) return;
-  const card = document.querySelector(`[data-story][data-scene="${CSS.escape(name)}"]`);
+  const name = place || (fields.get("file") ?? fields.get("scene") ?? (fields.has("part") ? $("front").querySelector("h1").textContent : defaultScene));
+  if (hasOwnHeading) return;
+  const card = entryOf(name);
   const title = card?.querySelector("h3").textContent ?? name;
-  $("first").replaceChildren(el("p", { class: "kind" }, "Opening"), el("h1", { "data-scene": name }, title), el("p", {}, card?.dataset.story ?? ""), $("load"));
+  $("introduction").querySelector("h1").textContent = title;
+  $("introduction").querySelector("p").textContent = card?.dataset.story ?? "";
   $("scene").options[0].text = $("title").textContent = title;
   $("variant").options[0].text = fields.get("variant") ?? "";
-  $("caption").textContent = card?.querySelector("p").textContent ?? "";
-  $("stop-number").textContent = "";
-  document.title = `Tabletop · ${title}`;
+  $("caption").textContent = card?.title ?? "";
+  if (!front.wanted()) document.title = `Tabletop · ${title}`;
 }
 
 async function start() {
   try {
+    await Promise.race([stills.follow(), new Promise((resolve) => setTimeout(resolve, stillsFirstMs))]);
     const extra = extraScenes();
     const code = import("./app.js");
     // told below, when the simulator has come
@@ -130,6 +147,7 @@ async function extraScenes() {
 }
 
 function showProgress(share, words) {
+  if (waiting.error) return; // a download may go on after another one has failed
   $("loading").textContent = words;
   if (share == null) $("progress").removeAttribute("value");
   else $("progress").value = Math.round(100 * share);
@@ -141,6 +159,7 @@ function showFailure(why) {
   $("first").hidden = false;
   $("load").classList.add("failed");
   $("loading").textContent = `The simulator did not start: ${why}`;
+  offerRetry();
 }
 
 start();

@@ -4,16 +4,19 @@ import { prepareStage, startWithFrames } from "./runtime/host.js";
 import { compilable, fetchProgram } from "./runtime/program.js";
 
 const megabyte = 1 << 20;
+const downloadFailed = "its download failed";
 
 // load resolves to the Go side once it has attached itself.
 export async function load(progress) {
   if (typeof WebAssembly !== "object") throw new Error("this browser does not support WebAssembly");
   progress(0, "Loading the simulator…");
-  const [, { response, keep }] = await Promise.all([import("../../wasm_exec.js"), fetchProgram("main.wasm", document.documentElement.dataset.programs)]);
+  const [, { response, keep }] = await Promise.all([import("../../wasm_exec.js"), fetchProgram("main.wasm", document.documentElement.dataset.programs)])
+    .catch(() => { throw new Error(downloadFailed); });
   if (!response.ok) throw new Error(`main.wasm: the server answered ${response.status}`);
   const go = new globalThis.Go();
-  count(response.clone(), progress);
-  const { instance } = await instantiate(compilable(response), go.importObject);
+  const arrived = count(response.clone(), progress);
+  const { instance } = await instantiate(compilable(response), go.importObject)
+    .catch(async (error) => { throw await arrived ? error : new Error(downloadFailed); });
   await keep();
   progress(1, "Starting…");
   return run(go, instance);
@@ -49,20 +52,20 @@ async function instantiate(response, imports) {
 
 // count reports how much of a response has come. It reads a copy: browsers keep compiled code only for a response that
 // comes from the network as it is. With compression the length in the header is that of the packed bytes, so that the
-// share is only shown when the server tells the real size.
+// share is only shown when the server tells the real size. It resolves to whether all of the response came.
 async function count(response, progress) {
   const total = Number(response.headers.get("X-Size") ?? (response.headers.has("Content-Encoding") ? 0 : response.headers.get("Content-Length")));
   let got = 0;
   try {
     for (const reader = response.body.getReader(); ;) {
       const { done, value } = await reader.read();
-      if (done) return;
+      if (done) return true;
       got += value.byteLength;
       const size = `${(got / megabyte).toFixed(1)} MB`;
       progress(total ? Math.min(got / total, 1) : null, total ? `Loading the simulator: ${size} of ${(total / megabyte).toFixed(1)} MB` : `Loading the simulator: ${size}`);
     }
   } catch {
-    // the compiler reads the same bytes and tells what is wrong with them
+    return false;
   }
 }
 

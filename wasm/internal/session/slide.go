@@ -4,10 +4,11 @@ import (
 	"image"
 
 	"tabletop/assets"
+	"tabletop/internal/inlinepicture"
+	"tabletop/internal/lessonpage"
 	"tabletop/render/draw"
 	"tabletop/render/slide"
 	"tabletop/scenes"
-	"tabletop/scenes/handout"
 	"tabletop/wasm/internal/intent"
 )
 
@@ -45,17 +46,25 @@ func (s *Session) StopPicture(stop int, scale float32, p assets.Palette) *image.
 	if n < 0 || n >= len(r.Stops) || r.Growing() {
 		return nil
 	}
-	story := slide.Story{Trace: r.Trace, Illegal: r.Illegal}
+	still := inlinepicture.StillAt(s.story(), stop)
+	return slide.Stage(still.Story, still.At, p, scale)
+}
+
+// story returns the open run with what each of its stops shows.
+func (s *Session) story() *slide.Story {
+	r := s.run.Data()
+	story := &slide.Story{Trace: r.Trace, Illegal: r.Illegal}
 	for i, e := range r.StopEvents() {
 		story.Stops, story.Shown = append(story.Stops, slide.Stop{Event: e}), append(story.Shown, r.Stops[i].Focus())
 	}
-	return slide.Stage(&story, story.Behind(story.Stops[n].Event), p, scale)
+	return story
 }
 
-// Handout returns the open lesson as the HTML of one page to read. StopPicture draws its pictures.
+// Handout returns the open run as the HTML of one page to read, for a run of which the site has no article.
 func (s *Session) Handout() string {
-	r := s.run.Data()
-	content := handout.Lesson{Run: r.Run}
+	r, story := s.run.Data(), s.story()
+	content := lessonpage.Lesson{Run: r.Run, OnScreen: true}
+	content.Picture = func(position int, description string) string { return inlinepicture.Stop(story, position, description) }
 	for _, grounds := range r.Grounds {
 		content.Lines = append(content.Lines, grounds.Lines)
 	}

@@ -16,7 +16,8 @@ export class Front {
   progress = new Progress();
   results = new Results();
   page = element("front");
-  covers = false; // Whether the front page was showing at the last render.
+  /** @type {boolean | undefined} Whether the front page was showing at the last render. */
+  covers;
   /** @type {Set<string>} The scene and seed of each drill whose solution was shown. Later answers to it do not count. */
   revealed = new Set();
   /**

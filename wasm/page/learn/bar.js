@@ -7,7 +7,8 @@ import { chooseDetails, learning, renderLearn, wantsLearn } from "../lib/learnin
 import { currentLayout } from "../lib/look.js";
 import { inSandbox } from "../live/whatif.js";
 import { exampleNamed } from "../open/examples.js";
-import { Reader } from "./reader.js";
+import { openArticle } from "./article.js";
+import { showGlossary } from "./glossarydialog.js";
 
 /** @import { Item } from "../actions/actions.js" */
 /** @import { Tabs } from "../details/tabs.js" */
@@ -15,6 +16,7 @@ import { Reader } from "./reader.js";
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Menu } from "../shell/menu.js" */
 /** @import { Share } from "../shell/share.js" */
+/** @import { Toast } from "../shell/toast.js" */
 
 export class LearnBar {
   /**
@@ -24,14 +26,15 @@ export class LearnBar {
    * @param {Menu} needs.menu
    * @param {Tabs} needs.tabs
    * @param {Share} needs.share
+   * @param {Toast} needs.toast
    */
-  constructor({ simulator, act, menu, tabs, share }) {
+  constructor({ simulator, act, menu, tabs, share, toast }) {
     this.simulator = simulator;
     this.act = act;
     this.menu = menu;
     this.tabs = tabs;
     this.share = share;
-    this.reader = new Reader({ simulator });
+    this.toast = toast;
     element("details").addEventListener("click", () => {
       chooseDetails(learning());
       act({ type: "learn", on: !learning() });
@@ -70,8 +73,8 @@ export class LearnBar {
     return [
       ...(inSandbox(state) ? [press("New cluster", "new-cluster", "F"), press("Try a change", "try-change")]
         : [{ name: "Start again", key: "Home", on: true, run: () => this.act({ type: "reset" }) }]),
-      ...(isAtStopOfLesson ? [{ name: "Read as one page", on: true, run: () => this.reader.showLesson() }] : []),
-      { name: "Glossary", on: true, run: () => this.reader.showGlossary() },
+      ...(isAtStopOfLesson ? [{ name: "Read as one page", on: true, run: () => openArticle(this.simulator, this.toast) }] : []),
+      { name: "Glossary", on: true, run: () => showGlossary(this.simulator) },
       ...(this.simulator.lesson.editing
         ? [press("Edit this stop", "edit-stop"), press("Save for the post-mortem", "save-stops")] : []),
       ...(state.undoable ? [press("Undo", "undo", "U")] : []),
@@ -101,7 +104,7 @@ export class LearnBar {
     setText(element("title"), this.title(state, lesson));
     const { number, lessons } = view.onward;
     const isInCourse = number > 0 && !view.talk?.part && !["results", "course-end", "card"].includes(state.screen);
-    setText(element("in-course"), isInCourse ? `Lesson ${number} of ${lessons}` : "");
+    setText(element("in-course"), isInCourse ? `Lesson ${number} of ${lessons}` : "Lessons");
   }
 
   /**

@@ -12,16 +12,17 @@ const cacheName = "tabletop programs";
 /**
  * @param {string | URL} address the file's URL
  * @param {string | null | undefined} version the version of a static site's programs; other servers have none
+ * @param {RequestPriority} [priority]
  * @returns {Promise<Program>}
  */
-export async function fetchProgram(address, version) {
+export async function fetchProgram(address, version, priority) {
   const keep = async () => {};
   if (!version) return { response: await fetch(address), keep };
   const packed = new URL(`${address}.gz?v=${version}`, location.href);
   const cache = await openCache();
   const kept = await cache?.match(packed).catch(() => undefined);
   if (kept) return { response: kept, keep };
-  const response = await fetch(packed);
+  const response = await fetch(packed, { priority });
   if (!response.ok) return { response: await fetch(address), keep };
   if (!cache) return { response, keep };
   const copy = response.clone();
@@ -83,7 +84,7 @@ export function keepForOffline(version) {
     await navigator.serviceWorker.register("offline.js");
     await new Promise((resolve) => setTimeout(resolve, later));
     for (const name of ["worker.wasm", "recordings.zip"]) {
-      const { response, keep } = await fetchProgram(name, version);
+      const { response, keep } = await fetchProgram(name, version, "low");
       if (!response.headers.get("Content-Type")?.startsWith("text/html")) await keep();
     }
   })().catch(() => {}); // The page works without the offline copy.

@@ -20,7 +20,7 @@
  *   ownTexts: string[], sceneText: string, sceneSource: string, sceneFile: string, count: boolean,
  *   census: Census | null, nextJob: Job | null, isTurn: boolean, isAttempt: boolean,
  *   handout: string, guideWorks: boolean, common: Shortcut[],
- *   requests: Shortcut[] | null, previewPlace: State, view: View, results: CourseResults, link: Link,
+ *   requests: Shortcut[] | null, view: View, results: CourseResults, link: Link,
  *   address: string, sharedAddress: string, stopAddress: string, timelineTime: number, timelineText: string[],
  *   changes: import("../protocol.js").SettingChange[], countChange: boolean}} Answers
  */

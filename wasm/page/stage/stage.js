@@ -39,15 +39,15 @@ export class Stage {
   // resized tells how large the canvas is, and where stage and lanes lie on it, in the pixels that it is drawn in.
   resized() {
     const canvas = $("picture").getBoundingClientRect();
-    if (!canvas.width || !canvas.height) return; // it is on the front page, which was just left
-    const box = $("picture").closest("#hero") ?? this.box;
+    if (!canvas.width || !canvas.height) return;
+    const { box } = this;
     const scale = (this.scale = magnified(box.getBoundingClientRect()));
     const place = (part) => {
       const { x, y, width, height } = part.getBoundingClientRect();
       return { x: (x - canvas.x) / scale, y: (y - canvas.y) / scale, w: width / scale, h: height / scale };
     };
     this.simulator.call({ type: "size", width: canvas.width / scale, height: canvas.height / scale, ratio: scale * (window.devicePixelRatio || 1),
-      screen: currentLayout() === "present" && box === this.box ? innerHeight / scale : 0,
+      screen: currentLayout() === "present" ? innerHeight / scale : 0,
       stage: place(box), lanes: place(learning() ? $("timeline-track") : this.lanes.box) });
   }
 

@@ -2,7 +2,6 @@ package material
 
 import (
 	"bytes"
-	"cmp"
 	_ "embed"
 	"encoding/base64"
 	"html/template"
@@ -10,10 +9,8 @@ import (
 	"io"
 
 	"tabletop/assets"
-	"tabletop/render/draw"
 	"tabletop/render/export"
 	"tabletop/render/slide"
-	"tabletop/scenes"
 	"tabletop/scenes/handout"
 )
 
@@ -31,7 +28,7 @@ func (l *Lesson) WriteHandout(w io.Writer) (err error) {
 	if err != nil {
 		return err
 	}
-	content.Figures, err = l.contrasts()
+	content.Figures, err = l.printedFigures()
 	if err != nil {
 		return err
 	}
@@ -65,38 +62,20 @@ func (l *Lesson) pictures() (all []string, err error) {
 	return all, nil
 }
 
-func (l *Lesson) contrasts() (all []handout.Figure, err error) {
-	add := func(title string, words slide.Words, frame *draw.List) {
-		var out bytes.Buffer
-		err = cmp.Or(err, export.Contrast(&out, frame, assets.Light()))
-		description := words.Sentence + " " + words.Note
-		all = append(all, handout.Figure{Title: title, Description: description, Picture: string(dataURL(out.Bytes()))})
-	}
-	sc, o := l.Run.Scene, scenes.Options{Seed: l.Run.Seed, Settings: l.Run.Changed()}
-	diagrams, err := races(l.Run.WithoutNamedStops())
+func (l *Lesson) printedFigures() (all []handout.Figure, err error) {
+	figures, err := l.figures()
 	if err != nil {
 		return nil, err
 	}
-	for _, race := range diagrams {
-		add(titleOf(race), race.Words, race.Frame())
-	}
-	if changes := l.cures(o); len(changes) > 0 {
-		cures, failed := Cures(sc, o, changes...)
-		if failed != nil {
-			return nil, failed
+	for _, f := range figures {
+		var out bytes.Buffer
+		if err := export.Contrast(&out, f.frame(), assets.Light()); err != nil {
+			return nil, err
 		}
-		for _, cure := range cures {
-			add("A change: "+cure.Title, cure.Words, cure.Frame())
-		}
+		description := f.Sentence + " " + f.Note
+		all = append(all, handout.Figure{Title: f.title, Description: description, Picture: string(dataURL(out.Bytes()))})
 	}
-	return all, err
-}
-
-func titleOf(race *slide.Sequence) string {
-	if handle := race.Diagram.Handle; handle != nil {
-		return handle.Label + " " + handle.ValueText()
-	}
-	return "The race"
+	return all, nil
 }
 
 func dataURL(png []byte) template.URL {

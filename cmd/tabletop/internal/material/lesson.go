@@ -1,5 +1,4 @@
-// Package material makes teaching material from scenes: handouts, the slides and cards of a talk, and the list on the
-// front page.
+// Package material makes teaching material from scenes: handouts, articles, and the slides and cards of a talk.
 package material
 
 import (

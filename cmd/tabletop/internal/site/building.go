@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"io"
 	"net/http"
-	"regexp"
 	"strings"
 
 	"tabletop/cmd/tabletop/internal/wasmbuild"
@@ -61,8 +60,6 @@ func (p *Page) Close() {
 	}
 }
 
-var preloadLine = regexp.MustCompile(`(?m)^<link rel="preload".*\n`)
-
 // serveFromJob handles the requests whose response depends on the build's progress. It reports whether it handled this
 // one.
 func (s *server) serveFromJob(w http.ResponseWriter, r *http.Request, name string) bool {
@@ -85,8 +82,7 @@ func (s *server) serveFromJob(w http.ResponseWriter, r *http.Request, name strin
 		}
 		_ = json.NewEncoder(w).Encode(answer) // This fails only if the browser has disconnected.
 	case name == "index.html" && !status.Worker:
-		page := preloadLine.ReplaceAllString(string(s.files[name]), "")
-		page = strings.Replace(page, "<html ", `<html data-build="`+buildStatusFile+`" `, 1)
+		page := strings.Replace(string(s.files[name]), "<html ", `<html data-build="`+buildStatusFile+`" `, 1)
 		send(w, r, []byte(page), false)
 	default:
 		return false

@@ -54,6 +54,12 @@ worker.addEventListener("fetch", (event) => {
   const address = addresses.find((a) =>
     decodeURIComponent(a) === decodeURIComponent(path === scope ? `${scope}index.html` : path));
   if (address) event.respondWith(answer(event.request, address));
+
+  // Articles are not cached, so without a network the link to one opens its lesson in the player.
+  const lesson = path.slice(scope.length).match(/^lessons\/([^/~]+)\/(index\.html)?$/)?.[1];
+  if (lesson && event.request.mode === "navigate") {
+    event.respondWith(fetch(event.request).catch(() => Response.redirect(`${scope}#scene=${lesson}`)));
+  }
 });
 
 /**

@@ -2,12 +2,12 @@ package site
 
 import (
 	"bytes"
-	"cmp"
 	"compress/gzip"
 	"crypto/sha256"
 	"encoding/hex"
 	"io"
 	"net/http"
+	"net/url"
 	"path"
 	"strconv"
 	"strings"
@@ -23,9 +23,10 @@ const contentPolicy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval';
 
 // server answers the requests of the page.
 type server struct {
-	files  map[string][]byte
-	viewed map[string]source.File
-	job    job // The running build, or nil for a finished page.
+	files    map[string][]byte
+	articles *articles
+	viewed   map[string]source.File
+	job      job // The running build, or nil for a finished page.
 }
 
 // Handler serves the page. If scenesDir is not "", it also serves the scene files and the course in that directory, and
@@ -41,8 +42,10 @@ func (p *Page) Handler(scenesDir string) (h http.Handler, problems []string, err
 }
 
 func (p *Page) server() (*server, error) {
-	files, err := p.withLessonList()
-	return &server{files: files, viewed: map[string]source.File{}, job: p.job}, err
+	list := p.lessonList()
+	linked := newArticles(list.Scenes(), "")
+	files, err := p.withFrontPage(list, linked)
+	return &server{files: files, articles: linked, viewed: map[string]source.File{}, job: p.job}, err
 }
 
 // ServeHTTP serves the page's files and the viewed files, and answers 404 for any other path.
@@ -60,7 +63,10 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "this site is only read", http.StatusMethodNotAllowed)
 		return
 	}
-	name := cmp.Or(strings.TrimPrefix(r.URL.Path, "/"), "index.html")
+	name := strings.TrimPrefix(r.URL.Path, "/")
+	if name == "" || strings.HasSuffix(name, "/") {
+		name += "index.html"
+	}
 	kind, known := mediaType(name)
 	if !known {
 		kind = "text/plain; charset=utf-8"
@@ -76,10 +82,31 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	body, ok := s.files[name]
 	if !ok {
-		http.Error(w, "no such file", http.StatusNotFound)
+		s.serveArticle(w, r, name)
 		return
 	}
 	send(w, r, body, gzipped(name))
+}
+
+// serveArticle serves a file of an article, or answers 404.
+func (s *server) serveArticle(w http.ResponseWriter, r *http.Request, name string) {
+	if s.articles.files[name+"/index.html"] != nil {
+		// An article's links need the slash. The location is relative, because "view" serves below a prefix.
+		w.Header().Set("Location", url.PathEscape(path.Base(name))+"/")
+		w.WriteHeader(http.StatusFound)
+		return
+	}
+	content := s.articles.files[name]
+	if content == nil {
+		http.Error(w, "no such file", http.StatusNotFound)
+		return
+	}
+	body, err := content()
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusInternalServerError)
+		return
+	}
+	send(w, r, body, false)
 }
 
 // send sends a body in an encoding that the client accepts. The argument packed says that body is already gzipped.
@@ -139,6 +166,10 @@ func mediaType(name string) (string, bool) {
 		return "application/zip", true
 	case ".txt":
 		return "text/plain; charset=utf-8", true
+	case ".gz":
+		return "application/gzip", true
+	case ".png":
+		return "image/png", true
 	case ".jpg":
 		return "image/jpeg", true
 	case ".svg":

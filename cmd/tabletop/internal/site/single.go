@@ -102,33 +102,27 @@ func (o Opening) attributes() (string, error) {
 		html.EscapeString(string(seek))), err
 }
 
-// withHeading replaces the first lesson's heading and introduction in index.html with those of o.
+// withHeading makes index.html begin with the heading and the text of o, instead of the front page.
 func (o Opening) withHeading(page string) string {
 	if o.Heading == "" {
 		return page
 	}
 	heading, text := html.EscapeString(o.Heading), html.EscapeString(o.Text)
-	// The first lesson's heading appears twice: in the page's title and in the list of scenes.
-	page = strings.Replace(page, "The stale leader · KUDU-3266", heading, 2)
-	replacements := map[string]string{
-		`(?s)<div id="first" class="first">(.*?)<div class="load"`: "<h1>" + heading + "</h1><p>" + text + "</p>",
-		`<p id="caption"[^>]*>([^<]*)<`:                            text,
-	}
-	for pattern, words := range replacements {
-		if at := regexp.MustCompile(pattern).FindStringSubmatchIndex(page); at != nil {
-			page = page[:at[2]] + words + page[at[3]:]
-		}
-	}
-	return page
+	return strings.NewReplacer(
+		"<title>Tabletop</title>", "<title>Tabletop · "+heading+"</title>",
+		"<!-- heading -->", heading,
+		"<!-- text -->", text,
+		`<body class="starting fronted">`, `<body class="starting">`,
+		`<main id="front" class="front">`, `<main id="front" class="front" hidden>`,
+	).Replace(page)
 }
 
-// index returns index.html. If the page opens at a scene or a file, the list of lessons keeps only their titles.
+// index returns index.html, marked if the page opens at a scene or a file.
 func (s *single) index(open Opening) (string, error) {
-	files, err := s.withLessonList()
+	files, err := s.withFrontPage(s.lessonList(), nil)
 	page := string(files["index.html"])
 	if open.Hash != "" || open.File != nil {
 		page = strings.Replace(page, "<html ", "<html data-opening ", 1)
-		page = regexp.MustCompile(`(<h3>.*</h3>)<p>.*</p>`).ReplaceAllString(page, "$1")
 	}
 	return page, err
 }
@@ -147,7 +141,7 @@ func (s *single) page(open Opening) (string, error) {
 		allowed = append(allowed, "'sha256-"+base64.StdEncoding.EncodeToString(sum[:])+"'")
 		return "<" + tag + attributes + ">" + content + "</" + tag + ">"
 	}
-	page := preloadLine.ReplaceAllString(open.withHeading(text), "")
+	page := open.withHeading(text)
 	page = regexp.MustCompile(`<link rel="stylesheet" href="([^"]+)">`).ReplaceAllStringFunc(page, func(link string) string {
 		return inline("style", "", string(s.Files[strings.Split(link, `"`)[3]]))
 	})

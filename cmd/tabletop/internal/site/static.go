@@ -20,8 +20,8 @@ var offlineScript string
 
 // WriteDir writes the files of the static site. The site needs no compression from its server, because the page fetches
 // gzipped copies of the programs. A service worker caches the other files for offline visits.
-func (p *Page) WriteDir(dir string) error {
-	files, err := p.static()
+func (p *Page) WriteDir(dir string, address Address) error {
+	files, err := p.static(address)
 	if err != nil {
 		return err
 	}
@@ -37,8 +37,10 @@ func (p *Page) WriteDir(dir string) error {
 	return nil
 }
 
-func (p *Page) static() (map[string][]byte, error) {
-	files, err := p.withLessonList()
+func (p *Page) static(address Address) (map[string][]byte, error) {
+	list := p.lessonList()
+	linked := newArticles(list.Scenes(), address)
+	files, err := p.withFrontPage(list, linked)
 	if err != nil {
 		return nil, err
 	}
@@ -49,7 +51,7 @@ func (p *Page) static() (map[string][]byte, error) {
 	}
 	// The WebAssembly programs get a version hash apart from that of the other files, so that students need not
 	// download them again when only a lesson has changed.
-	page := preloadLine.ReplaceAll(files["index.html"], nil)
+	page := files["index.html"]
 	files["index.html"] = bytes.Replace(page, []byte("<html "), fmt.Appendf(nil, `<html data-programs="%s" `, version(programs)), 1)
 	kept := slices.DeleteFunc(slices.Sorted(maps.Keys(files)), func(name string) bool { return strings.HasPrefix(name, "assets/") })
 	var digests []string
@@ -69,7 +71,10 @@ func (p *Page) static() (map[string][]byte, error) {
 			return nil, err
 		}
 	}
-	return files, nil
+	// The offline copy leaves out the articles, because its simulator can show every lesson.
+	made, err := linked.all()
+	maps.Copy(files, made)
+	return files, err
 }
 
 // version is a short hash of some files.

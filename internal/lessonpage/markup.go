@@ -1,7 +1,8 @@
-package handout
+package lessonpage
 
 import (
 	"html"
+	"regexp"
 	"strings"
 
 	"tabletop/engine/trace"
@@ -46,8 +47,20 @@ func (p *page) list(tag string, items []string) {
 	p.raw("</" + tag + ">")
 }
 
-func (p *page) image(class, address, description string) {
-	p.raw("<img" + classAttribute(class) + ` src="` + escaped(address) + `" alt="` + escaped(description) + `">` + "\n")
+// webAddress matches a URL in running text, without the punctuation that follows it.
+var webAddress = regexp.MustCompile(`\bhttps?://[^\s<>"]*[^\s<>".,;:!?)]`)
+
+// linkedParagraph writes a <p> element in which each web address is a link.
+func (p *page) linkedParagraph(text string) {
+	p.raw("<p>")
+	written := 0
+	for _, at := range webAddress.FindAllStringIndex(text, -1) {
+		address := escaped(text[at[0]:at[1]])
+		p.text(text[written:at[0]])
+		p.raw(`<a href="` + address + `" rel="noreferrer">` + address + "</a>")
+		written = at[1]
+	}
+	p.raw(escaped(text[written:]) + "</p>\n")
 }
 
 // quotes writes excerpts of log lines, with their deciding words in bold.

@@ -1,7 +1,6 @@
-package material
+package frontpage
 
 import (
-	"bytes"
 	"cmp"
 	_ "embed"
 	"fmt"
@@ -9,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/engine"
-	"tabletop/engine/trace"
 	"tabletop/scenes"
 )
 
@@ -21,29 +20,37 @@ var listTemplate string
 type Entry struct {
 	*scenes.Scene
 	inCourse bool
-	// Variant is the id of the variant that the entry's link opens. It is empty for the default variant.
-	Variant string
-	// Pictured is true if the front page shows the entry with a picture of the stop that best represents the scene.
-	Pictured bool
 }
 
 // Counts reports whether the scene counts towards the learner's progress on the front page.
 func (e Entry) Counts() bool { return e.inCourse && e.InCourse() }
 
-// Length returns the text that says how long the scene takes.
-func (e Entry) Length() string {
-	switch {
-	case e.Challenge != nil:
-		return "challenge · " + trace.Counted(len(e.Challenge.Hints), "hint")
-	case e.Sandbox:
-		return "as long as you like"
-	case e.Kind == scenes.Recorded:
-		return fmt.Sprintf("%s · about %d min · from real logs", trace.Counted(e.PathLength(), "stop"), e.Minutes())
-	}
-	return fmt.Sprintf("%s · about %d min", trace.Counted(e.PathLength(), "stop"), e.Minutes())
+// Link returns the address that opens the scene in the player.
+func (e Entry) Link() string { return material.PlayerLink(e.Scene) }
+
+// SystemTitle returns the name of the scene's system.
+func (e Entry) SystemTitle() (string, error) {
+	system, err := engine.FindSystem(e.System)
+	return system.Title, err
 }
 
-// Sentence returns the text for the entry's card, which is the question that the lesson answers. Without a question, it
+// Ticket returns the scene's source if that is the id of a ticket, and otherwise "".
+func (e Entry) Ticket() string {
+	if e.Heading() == e.Title {
+		return ""
+	}
+	return e.Source
+}
+
+// Length returns the text that says how long the scene takes, or "" if it has no end.
+func (e Entry) Length() string {
+	if !e.InCourse() {
+		return ""
+	}
+	return fmt.Sprintf("%d min", e.AsTaught().Minutes())
+}
+
+// Sentence returns the entry's tooltip, which is the question that the lesson answers. Without a question, it
 // returns as many whole sentences of the story as fit, and at least one.
 func (e Entry) Sentence() string {
 	if e.Question != "" {
@@ -75,9 +82,6 @@ type chapter struct {
 func chaptersOf(catalogue []*scenes.Scene) (all []chapter, ids []string) {
 	for _, c := range scenes.CoreChapters() {
 		entries := inOrder(catalogue, c.Scenes, true)
-		for i, e := range entries {
-			entries[i] = Entry{Scene: e.AsTaught(), inCourse: true, Variant: e.Opens, Pictured: e.Challenge == nil}
-		}
 		all = append(all,
 			chapter{Title: c.Title, Intro: c.Intro, Entries: entries, Further: inOrder(catalogue, c.Further, false)})
 		ids = slices.Concat(ids, c.Scenes, c.Further)
@@ -85,18 +89,21 @@ func chaptersOf(catalogue []*scenes.Scene) (all []chapter, ids []string) {
 	return all, ids
 }
 
-// List returns the front page's list of scenes as HTML. The user's own scenes come first, then the chapters of the
-// built-in course, then the rest of the catalogue grouped by system. The learner's progress is counted over the user's
-// scenes and those chapters. If chosen is not nil, that course replaces the chapters, and only its lessons count.
-func List(own, catalogue []*scenes.Scene, chosen *scenes.Course) ([]byte, error) {
-	var page struct {
-		Own, Unlisted []Entry
-		Chapters      []chapter
-		Earlier       [][]string
-		Course        *scenes.Course
-		Chosen        group
-		Others        []group
-	}
+// List is the list of all scenes that a site offers.
+type List struct {
+	Own, Unlisted []Entry
+	Chapters      []chapter
+	Earlier       [][]string
+	Course        *scenes.Course
+	Chosen        group
+	Others        []group
+}
+
+// NewList puts the user's own scenes first, then the chapters of the built-in course, then the rest of the catalogue
+// grouped by kind. The learner's progress is counted over the user's scenes and those chapters. If chosen is not nil,
+// that course replaces the chapters, and only its lessons count.
+func NewList(own, catalogue []*scenes.Scene, chosen *scenes.Course) List {
+	var page List
 	var listed []string
 	if chosen != nil {
 		listed = chosen.Lessons
@@ -108,7 +115,7 @@ func List(own, catalogue []*scenes.Scene, chosen *scenes.Course) ([]byte, error)
 	}
 	// None of the chosen course's lessons can be read yet, so list the default course.
 	if len(page.Chosen.Entries) == 0 && chosen != nil && !chosen.Talk {
-		return List(own, catalogue, nil)
+		return NewList(own, catalogue, nil)
 	}
 	for _, sc := range own {
 		if !slices.Contains(listed, sc.ID) {
@@ -122,20 +129,47 @@ func List(own, catalogue []*scenes.Scene, chosen *scenes.Course) ([]byte, error)
 		if sc.Unlisted || slices.Contains(listed, sc.ID) {
 			continue
 		}
-		system, err := engine.FindSystem(sc.System)
-		if err != nil {
-			return nil, err
-		}
-		title := system.Title
+		title := groupTitle(sc)
 		i := slices.IndexFunc(page.Others, func(g group) bool { return g.Title == title })
 		if i < 0 {
 			i, page.Others = len(page.Others), append(page.Others, group{Title: title})
 		}
 		page.Others[i].Entries = append(page.Others[i].Entries, Entry{Scene: sc})
 	}
-	var out bytes.Buffer
-	err := template.Must(template.New("list").Parse(listTemplate)).Execute(&out, page)
-	return out.Bytes(), err
+	return page
+}
+
+func groupTitle(sc *scenes.Scene) string {
+	switch {
+	case sc.Challenge != nil || sc.IsDrill():
+		return "Challenges and drills"
+	case sc.Sandbox:
+		return "Sandboxes"
+	}
+	return "More cases"
+}
+
+// Scenes returns the scenes that the list shows.
+func (l List) Scenes() (all []*scenes.Scene) {
+	entries := slices.Concat(l.Chosen.Entries, l.Own)
+	for _, c := range l.Chapters {
+		entries = slices.Concat(entries, c.Entries, c.Further)
+	}
+	for _, g := range l.Others {
+		entries = append(entries, g.Entries...)
+	}
+	for _, e := range entries {
+		all = append(all, e.Scene)
+	}
+	return all
+}
+
+// HTML returns the list. Article returns the address of a scene's article, or "" if the site has none.
+func (l List) HTML(article func(id string) string) (string, error) {
+	var out strings.Builder
+	list := template.New("list").Funcs(template.FuncMap{"article": article})
+	err := template.Must(list.Parse(listTemplate)).Execute(&out, l)
+	return out.String(), err
 }
 
 // inOrder returns the scenes of a catalogue that have these ids, in the order of the ids.

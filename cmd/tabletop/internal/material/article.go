@@ -1,0 +1,111 @@
+package material
+
+import (
+	"bytes"
+	"cmp"
+	_ "embed"
+	"fmt"
+	"html"
+	"html/template"
+	"net/url"
+	"strings"
+
+	"tabletop/internal/inlinepicture"
+	"tabletop/internal/lessonpage"
+	"tabletop/render/draw"
+	"tabletop/scenes"
+)
+
+//go:embed article.html
+var articleTemplate string
+
+// Article is a lesson as a page of the site that needs no JavaScript. Its links expect it two folders below the player.
+type Article struct {
+	scene   *scenes.Scene
+	lesson  *Lesson // It is nil if the scene did not run.
+	failure error
+}
+
+// NewArticle runs a scene as the course opens it. If a user's scene does not run, its article says why.
+func NewArticle(sc *scenes.Scene) *Article {
+	sc = sc.AsTaught()
+	lesson, err := Play(sc, scenes.Options{})
+	if err != nil {
+		return &Article{scene: sc, failure: err}
+	}
+	return &Article{scene: sc, lesson: lesson.WithNamedStops()}
+}
+
+// PlayerLink returns the fragment of the address that opens a scene as the course does.
+func PlayerLink(sc *scenes.Scene) string {
+	link := "#scene=" + url.QueryEscape(sc.ID)
+	if sc.Opens != "" {
+		link += "&variant=" + url.QueryEscape(sc.Opens)
+	}
+	return link
+}
+
+// HTML returns the whole document. Address is the URL of its folder, or "" if that is unknown.
+func (a *Article) HTML(address string) ([]byte, error) {
+	sc := a.scene
+	description := cmp.Or(strings.TrimSpace(sc.Question+" "+sc.Story), sc.Title)
+	body, failure := a.body()
+	var out bytes.Buffer
+	err := template.Must(template.New("article").Parse(articleTemplate)).Execute(&out, map[string]any{
+		"Scene":   sc,
+		"Player":  a.player(),
+		"Tags":    template.HTML(PreviewTags(sc.Heading(), description, address)),
+		"Body":    template.HTML(body),
+		"Failure": failure,
+	})
+	return out.Bytes(), err
+}
+
+func (a *Article) player() string { return "../../" + PlayerLink(a.scene) }
+
+// linked wraps a picture in a link to the player. Fields are added to the lesson's address.
+func (a *Article) linked(picture string, fields ...string) string {
+	address := strings.Join(append([]string{a.player()}, fields...), "&")
+	return `<a href="` + html.EscapeString(address) + `" title="Open this in the player">` + picture + "</a>\n"
+}
+
+func (a *Article) body() (string, error) {
+	if a.lesson == nil {
+		return "", a.failure
+	}
+	page := lessonpage.Lesson{Run: a.lesson.Run, Picture: a.stopPicture, OnScreen: true}
+	// A drill's stops would give away its solution.
+	if a.scene.IsDrill() {
+		page.Run = &scenes.Run{Scene: a.scene, Seed: a.scene.Seed, Variant: scenes.Variant{ID: a.scene.DefaultVariant}}
+		return page.HTML(), nil
+	}
+	for _, grounds := range a.lesson.Story.Grounds {
+		page.Lines = append(page.Lines, grounds.Lines)
+	}
+	figures, err := a.lesson.figures()
+	if err != nil {
+		return "", err
+	}
+	for i, f := range figures {
+		picture := a.linked(f.inline(fmt.Sprint("figure-", i)), f.screen)
+		page.Figures = append(page.Figures, lessonpage.Figure{Title: f.title, Picture: picture, Text: f.Sentence + "\n" + f.Note})
+	}
+	return page.HTML(), nil
+}
+
+func (a *Article) stopPicture(position int, description string) string {
+	picture := inlinepicture.Stop(&a.lesson.Story, position, description)
+	if position == 0 {
+		return a.linked(picture)
+	}
+	return a.linked(picture, "at="+url.QueryEscape(a.lesson.Run.StopLabel(position)))
+}
+
+func (f figure) inline(id string) string {
+	if f.pair != nil {
+		return inlinepicture.Pair(id, f.title, f.pair)
+	}
+	// An article can scroll, so a diagram gets more height than the stage has.
+	sizes := inlinepicture.Sizes{Wide: draw.Point{X: 1080, Y: 520}, Narrow: draw.Point{X: 390, Y: 600}}
+	return sizes.Draw(id, f.title, f.race.Bare)
+}

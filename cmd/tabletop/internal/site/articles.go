@@ -1,0 +1,81 @@
+package site
+
+import (
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"runtime"
+	"sync"
+
+	"tabletop/cmd/tabletop/internal/frontpage"
+	"tabletop/cmd/tabletop/internal/material"
+	"tabletop/scenes"
+)
+
+// stillsFile is the file beside an article that wasm/page/start/stills.js reads. It is gzipped because a lesson's first
+// picture waits for it, and a static site's server may not compress.
+const stillsFile = "stills.json.gz"
+
+// articles are the files that need a lesson to be run. Each is made when it is first asked for, so that they do not
+// delay the start of a server.
+type articles struct {
+	site  Address
+	files map[string]func() ([]byte, error)
+}
+
+func newArticles(listed []*scenes.Scene, site Address) *articles {
+	files := map[string]func() ([]byte, error){material.PreviewFile: sync.OnceValues(frontpage.Preview)}
+	for _, sc := range listed {
+		folder := articleFolder(sc.ID)
+		// Each file has a run of its own, which is cheap, so that files can be made at the same time.
+		add := func(name string, content func(*material.Article) ([]byte, error)) {
+			build := func() ([]byte, error) { return content(material.NewArticle(sc)) }
+			files[folder+name] = sync.OnceValues(func() ([]byte, error) {
+				// A lesson's first picture waits for its stills, and they are made faster than the cache is opened.
+				if name == stillsFile {
+					return build()
+				}
+				return thisProgramsCache().get(fmt.Sprintln(site, name, sc.Text), build)
+			})
+		}
+		add("index.html", func(a *material.Article) ([]byte, error) { return a.HTML(site.of(folder)) })
+		add(material.PreviewFile, (*material.Article).Preview)
+		add(stillsFile, packedStills)
+	}
+	return &articles{site: site, files: files}
+}
+
+func packedStills(a *material.Article) ([]byte, error) {
+	text, err := json.Marshal(a.Stills())
+	return pack(text), err
+}
+
+// unsafeInPath matches what a user's scene may have in its id, but a folder should not have in its name.
+var unsafeInPath = regexp.MustCompile(`[^\pL\pN_.-]|^\.|\.$`)
+
+// articleFolder returns the path of the folder of a scene's article.
+func articleFolder(id string) string {
+	name := unsafeInPath.ReplaceAllStringFunc(id, func(unsafe string) string { return fmt.Sprintf("~%x", unsafe) })
+	return "lessons/" + name + "/"
+}
+
+// all makes every file, on all cores.
+func (a *articles) all() (map[string][]byte, error) {
+	cores := make(chan struct{}, runtime.GOMAXPROCS(0))
+	for _, content := range a.files {
+		cores <- struct{}{}
+		go func() {
+			_, _ = content() // The loop below gets the same result.
+			<-cores
+		}()
+	}
+	files := map[string][]byte{}
+	for name, content := range a.files {
+		data, err := content()
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", name, err)
+		}
+		files[name] = data
+	}
+	return files, nil
+}

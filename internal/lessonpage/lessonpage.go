@@ -1,0 +1,238 @@
+// Package lessonpage writes a lesson as one HTML page: each stop with its picture, caption and note, then the points to
+// remember, a glossary, and finally the answers. Printed handouts and the site's articles are both made with it.
+package lessonpage
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/scenes"
+)
+
+// Lesson is a run together with the pictures and log lines for its page.
+type Lesson struct {
+	Run *scenes.Run
+	// Picture returns the HTML of the picture of the stop at a position. Position 0 is asked for only if the run has no
+	// stops.
+	Picture func(position int, description string) string
+	Lines   [][]trace.LogLine // for a recorded lesson, the log lines that support each stop
+	// Figures are the pictures that follow the last stop: the diagram of the lesson's race, and the proposed cures.
+	Figures []Figure
+	// OnScreen numbers the stops as the player does, folds those that Step skips, and makes links of web addresses.
+	OnScreen bool
+}
+
+// Figure is a picture after the last stop.
+type Figure struct {
+	Title   string
+	Picture string // HTML
+	Text    string // One paragraph a line.
+}
+
+// HTML returns the page as a <main> element. All text from the scene is escaped.
+func (l Lesson) HTML() string {
+	var p page
+	p.raw("<main>\n")
+	l.opening(&p)
+	for i := range l.Run.Stops {
+		l.stop(&p, i)
+	}
+	for _, figure := range l.Figures {
+		p.raw("<section>")
+		p.element("h3", "", figure.Title)
+		p.raw(figure.Picture)
+		p.paragraphs("", figure.Text)
+		p.raw("</section>\n")
+	}
+	l.ending(&p)
+	l.glossary(&p)
+	p.paragraphs("small", l.Run.Scene.Notes)
+	l.answers(&p)
+	p.raw("</main>\n")
+	return p.String()
+}
+
+func (l Lesson) opening(p *page) {
+	sc := l.Run.Scene
+	p.element("h1", "", sc.Title)
+	p.element("p", "small", l.origin())
+	p.element("h2", "", sc.Question)
+	p.element("p", "", sc.Story)
+	p.element("p", "", l.Run.Variant.Text)
+	if len(l.Run.Stops) == 0 {
+		p.raw(l.Picture(0, "The cluster at the start"))
+	}
+	if sc.Challenge != nil {
+		p.element("h2", "", "Goal")
+		p.element("p", "", sc.Challenge.Goal)
+		p.element("p", "", "You may use: "+strings.Join(sc.Challenge.Verbs, ", ")+".")
+	}
+}
+
+// origin returns a line with the run's variant, seed and changed settings. It also names the scene's source, unless the
+// section "In the real system" does so. On screen, the default run is introduced by its source alone.
+func (l Lesson) origin() string {
+	sc := l.Run.Scene
+	isDefaultRun := l.Run.Variant.ID == sc.DefaultVariant && l.Run.Seed == sc.Seed && len(l.Run.Changed()) == 0
+	if l.OnScreen && isDefaultRun {
+		return l.source()
+	}
+	parts := []string{"Variant " + l.Run.Variant.ID}
+	if l.Run.Seed != 0 {
+		parts = append(parts, fmt.Sprint("seed ", l.Run.Seed))
+	}
+	for _, setting := range l.Run.Changed() {
+		parts = append(parts, setting.Key+"="+setting.Value)
+	}
+	if len(sc.Happened) == 0 && sc.Source != "" {
+		parts = append(parts, "Source: "+sc.Source)
+	}
+	return strings.Join(parts, " · ")
+}
+
+func (l Lesson) source() string {
+	source := l.Run.Scene.Source
+	if source == "" || source == "no ticket" {
+		return ""
+	}
+	return "Source: " + source
+}
+
+// number returns the number that the page gives the stop at a position, or "" if it gives none.
+func (l Lesson) number(position int) string {
+	onPath := slices.Index(l.Run.Path(), position)
+	switch {
+	case l.OnScreen && onPath >= 0:
+		return strconv.Itoa(onPath + 1)
+	case l.OnScreen || l.Run.Stops[position-1].Name != "":
+		return ""
+	}
+	return l.Run.StopLabel(position)
+}
+
+// name returns how the page refers to the stop at a position.
+func (l Lesson) name(position int) string {
+	if l.isFolded(position) {
+		return "“" + l.Run.Stops[position-1].Caption + "”"
+	}
+	return cmp.Or(l.number(position), l.Run.StopLabel(position))
+}
+
+func (l Lesson) isFolded(position int) bool { return l.OnScreen && l.number(position) == "" }
+
+func (l Lesson) stop(p *page, i int) {
+	stop, number := l.Run.Stops[i], l.number(i+1)
+	section, heading := "section", "h3"
+	if l.isFolded(i + 1) {
+		section, heading = "details", "summary"
+	}
+	p.raw("<" + section + ">\n<" + heading + ">")
+	if number != "" {
+		p.text(number + ". ")
+	}
+	if stop.Occurred {
+		p.text(stop.Caption)
+	} else {
+		p.raw("<s>" + escaped(stop.Caption) + "</s>")
+	}
+	p.raw("</" + heading + ">\n")
+
+	p.raw(l.Picture(i+1, "The stage at stop "+l.name(i+1)))
+	if i < len(l.Lines) {
+		p.quotes(l.Lines[i])
+	} else {
+		p.quotes(stop.Quotes())
+	}
+	if stop.Occurred {
+		p.paragraphs("", stop.Note)
+	} else {
+		p.element("p", "", "This did not happen in this run. Instead: "+stop.Instead)
+	}
+	if q := stop.Question; q != nil {
+		p.raw(`<div class="ask"><p><b>` + escaped(q.Text) + "</b></p>")
+		p.list("ol", q.Options)
+		p.raw("</div>")
+	}
+	p.raw("</" + section + ">\n")
+}
+
+func (l Lesson) ending(p *page) {
+	sc := l.Run.Scene
+	if len(sc.Remember) > 0 {
+		p.raw("<section><h2>What to remember</h2>")
+		p.list("ul", sc.Remember)
+		p.raw("</section>\n")
+	}
+	p.element("p", "", sc.Next)
+	if len(sc.Happened) == 0 {
+		return
+	}
+	p.raw("<section><h2>In the real system</h2>\n")
+	for _, paragraph := range sc.Happened {
+		if l.OnScreen {
+			p.linkedParagraph(paragraph)
+		} else {
+			p.paragraphs("", paragraph)
+		}
+	}
+	if sc.Today != "" {
+		p.raw("<p><b>Today:</b> " + escaped(sc.Today) + "</p>")
+	}
+	if sc.Source != "" {
+		p.element("p", "small", "Source: "+sc.Source)
+	}
+	p.raw("</section>\n")
+}
+
+// glossary explains the terms that the page uses.
+func (l Lesson) glossary(p *page) {
+	sc := l.Run.Scene
+	texts := slices.Concat([]string{sc.Question, sc.Story, sc.Next, sc.Today}, sc.Remember, sc.Happened)
+	for _, stop := range l.Run.Stops {
+		texts = append(texts, stop.Caption, stop.Note)
+	}
+	terms := sc.TermsIn(strings.Join(texts, "\n"))
+	if len(terms) == 0 {
+		return
+	}
+	p.raw(`<h2>Glossary</h2><div class="terms">`)
+	for _, term := range terms {
+		p.raw("<p><b>" + escaped(term.Forms[0]) + "</b>: " + escaped(term.Meaning) + "</p>")
+	}
+	p.raw("</div>\n")
+}
+
+// answers writes the answers and hints. They come last and start a new printed sheet, so that a reader does not see
+// them too early.
+func (l Lesson) answers(p *page) {
+	if slices.ContainsFunc(l.Run.Stops, func(s scenes.Stop) bool { return s.Question != nil }) {
+		p.raw(`<div class="answers"><h2>Questions and answers</h2>` + "\n")
+		for i, stop := range l.Run.Stops {
+			if stop.Question != nil {
+				answer(p, l.name(i+1), stop.Question)
+			}
+		}
+		p.raw("</div>\n")
+	}
+	if c := l.Run.Scene.Challenge; c != nil && len(c.Hints) > 0 {
+		p.raw(`<div class="answers"><h2>Hints</h2>`)
+		p.list("ol", c.Hints)
+		p.raw("</div>\n")
+	}
+}
+
+func answer(p *page, stop string, q *scenes.Question) {
+	p.raw("<section>")
+	p.element("h3", "", "Stop "+stop+": "+q.Text)
+	if q.Answer < 0 {
+		p.element("p", "", "This run does not settle it.")
+	} else {
+		p.raw(fmt.Sprintf("<p><b>%c. %s</b></p>\n", 'a'+q.Answer, escaped(q.Options[q.Answer])))
+	}
+	p.paragraphs("", q.Because)
+	p.raw("</section>\n")
+}

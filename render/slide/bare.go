@@ -1,0 +1,32 @@
+package slide
+
+import "tabletop/render/draw"
+
+// The methods in this file draw without a slide's text panel, for a document that sets the text itself.
+
+// Bare draws the still as the page does on a stage of the given size.
+func (s Still) Bare(size draw.Point) *draw.List {
+	c := newCamera(s.Story, size)
+	c.seek(s.At)
+	c.model.Brief, c.model.LeastLabel = s.Brief, 0
+	c.stage(&c.list)
+	return &c.list
+}
+
+// Bare draws the diagram as the page does on a stage of the given size.
+func (s *Sequence) Bare(size draw.Point) *draw.List {
+	l := &draw.List{}
+	picture, area := s.Diagram.Share(draw.Rect{Max: size}, 0)
+	if !picture.Empty() {
+		l = s.Still.Bare(picture.Max)
+	}
+	s.Diagram.Draw(l, area, 0)
+	return l
+}
+
+// Bare draws one half of a Pair, with its title and its figures.
+func (s Side) Bare(size draw.Point) *draw.List {
+	l := &draw.List{}
+	s.draw(l, draw.Rect{Max: size})
+	return l
+}

@@ -1,0 +1,22 @@
+// The button that tries again after the simulator has failed to start.
+
+import { element } from "../lib/controls.js";
+
+export function offerRetry() {
+  // Screen readers hide what is inside an image, and the button may be inside the stage.
+  element("stage").setAttribute("role", "group");
+  element("retry").hidden = false;
+  element("retry").addEventListener("click", retry);
+}
+
+// Only a reload makes a browser fetch a failed module again, and the address keeps the reader's stop. But a reload
+// without a network would lose the pictures, so the server has to answer first.
+async function retry() {
+  element("loading").textContent = "Trying again…";
+  try {
+    await fetch("main.wasm", { method: "HEAD", cache: "no-store" });
+    location.reload();
+  } catch {
+    element("loading").textContent = "The simulator did not start: the server still cannot be reached.";
+  }
+}
