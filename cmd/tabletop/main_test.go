@@ -46,6 +46,7 @@ func TestWrongUsage(t *testing.T) {
 		{"replay --trace - x", []string{"--trace", "a file is expected", "export"}},
 		{"run kudu-3266 --nonsense", []string{"--nonsense", "--seed", "--set", "--json"}},
 		{"bundle", []string{"--out"}},
+		{"bundle --out site --url example.org", []string{"--url", "https://"}},
 		{"export", []string{"kudu-3266"}},
 		{"export kudu-3266 --to png", []string{"--out"}},
 		{"export kudu-3266 --out x", []string{"--to", "png", "svg"}},

@@ -22,13 +22,14 @@ type Lesson struct {
 	Lines   [][]trace.LogLine // for a recorded lesson, the log lines that support each stop
 	// Figures are the pictures that follow the last stop: the diagram of the lesson's race, and the proposed cures.
 	Figures []Figure
-	// OnScreen numbers the stops as the player does, folds those that Step skips, and makes links of web addresses.
+	// OnScreen numbers the stops as the player does, folds those that Step skips, and links to the ticket.
 	OnScreen bool
 }
 
 // Figure is a picture after the last stop.
 type Figure struct {
 	Title   string
+	Lead    string // The sentence above the picture.
 	Picture string // HTML
 	Text    string // One paragraph a line.
 }
@@ -44,6 +45,7 @@ func (l Lesson) HTML() string {
 	for _, figure := range l.Figures {
 		p.raw("<section>")
 		p.element("h3", "", figure.Title)
+		p.element("p", "", figure.Lead)
 		p.raw(figure.Picture)
 		p.paragraphs("", figure.Text)
 		p.raw("</section>\n")
@@ -59,6 +61,9 @@ func (l Lesson) HTML() string {
 func (l Lesson) opening(p *page) {
 	sc := l.Run.Scene
 	p.element("h1", "", sc.Title)
+	if l.OnScreen {
+		p.source(sc.Source)
+	}
 	p.element("p", "small", l.origin())
 	p.element("h2", "", sc.Question)
 	p.element("p", "", sc.Story)
@@ -74,12 +79,12 @@ func (l Lesson) opening(p *page) {
 }
 
 // origin returns a line with the run's variant, seed and changed settings. It also names the scene's source, unless the
-// section "In the real system" does so. On screen, the default run is introduced by its source alone.
+// section "In the real system" does so. On screen, the source has its own line, and the default run needs none.
 func (l Lesson) origin() string {
 	sc := l.Run.Scene
 	isDefaultRun := l.Run.Variant.ID == sc.DefaultVariant && l.Run.Seed == sc.Seed && len(l.Run.Changed()) == 0
 	if l.OnScreen && isDefaultRun {
-		return l.source()
+		return ""
 	}
 	parts := []string{"Variant " + l.Run.Variant.ID}
 	if l.Run.Seed != 0 {
@@ -88,18 +93,10 @@ func (l Lesson) origin() string {
 	for _, setting := range l.Run.Changed() {
 		parts = append(parts, setting.Key+"="+setting.Value)
 	}
-	if len(sc.Happened) == 0 && sc.Source != "" {
+	if !l.OnScreen && len(sc.Happened) == 0 && sc.Source != "" {
 		parts = append(parts, "Source: "+sc.Source)
 	}
 	return strings.Join(parts, " · ")
-}
-
-func (l Lesson) source() string {
-	source := l.Run.Scene.Source
-	if source == "" || source == "no ticket" {
-		return ""
-	}
-	return "Source: " + source
 }
 
 // number returns the number that the page gives the stop at a position, or "" if it gives none.
@@ -172,17 +169,11 @@ func (l Lesson) ending(p *page) {
 		return
 	}
 	p.raw("<section><h2>In the real system</h2>\n")
-	for _, paragraph := range sc.Happened {
-		if l.OnScreen {
-			p.linkedParagraph(paragraph)
-		} else {
-			p.paragraphs("", paragraph)
-		}
-	}
+	p.paragraphs("", strings.Join(sc.Happened, "\n"))
 	if sc.Today != "" {
 		p.raw("<p><b>Today:</b> " + escaped(sc.Today) + "</p>")
 	}
-	if sc.Source != "" {
+	if sc.Source != "" && !l.OnScreen {
 		p.element("p", "small", "Source: "+sc.Source)
 	}
 	p.raw("</section>\n")

@@ -47,20 +47,24 @@ func (p *page) list(tag string, items []string) {
 	p.raw("</" + tag + ">")
 }
 
-// webAddress matches a URL in running text, without the punctuation that follows it.
-var webAddress = regexp.MustCompile(`\bhttps?://[^\s<>"]*[^\s<>".,;:!?)]`)
+// linkedSource matches the sources that become links, as in wasm/page/lesson/ending.js. Its group is an Apache ticket.
+var linkedSource = regexp.MustCompile(`^(?:((?:KUDU|CASSANDRA)-\d+)|https?://\S+)$`)
 
-// linkedParagraph writes a <p> element in which each web address is a link.
-func (p *page) linkedParagraph(text string) {
-	p.raw("<p>")
-	written := 0
-	for _, at := range webAddress.FindAllStringIndex(text, -1) {
-		address := escaped(text[at[0]:at[1]])
-		p.text(text[written:at[0]])
-		p.raw(`<a href="` + address + `" rel="noreferrer">` + address + "</a>")
-		written = at[1]
+// source writes a scene's source, as a link if it is a ticket or a web address.
+func (p *page) source(source string) {
+	if source == "" || source == "no ticket" {
+		return
 	}
-	p.raw(escaped(text[written:]) + "</p>\n")
+	match := linkedSource.FindStringSubmatch(source)
+	if match == nil {
+		p.element("p", "small", "Source: "+source)
+		return
+	}
+	address := source
+	if match[1] != "" {
+		address = "https://issues.apache.org/jira/browse/" + source
+	}
+	p.raw(`<p class="small">Source: <a href="` + escaped(address) + `" rel="noreferrer">` + escaped(source) + "</a></p>\n")
 }
 
 // quotes writes excerpts of log lines, with their deciding words in bold.

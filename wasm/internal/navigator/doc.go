@@ -16,9 +16,11 @@
 //     keyboard. Nothing is drawn while nothing moves. Where WebGL is emulated, the frames of a motion are drawn off
 //     screen, or the browser would wait for each. It does wait for the frame that belongs to a new caption.
 //   - The front page is plain links over an open lesson, so that window.tabletop works at any address.
+//   - Until the simulator runs, start/stills.js shows the pictures of the lesson's article and keeps the stop in the
+//     address.
 //   - Offline, runtime/program.js caches the two Go programs and the recorded logs (recordings.zip) by their hash, and
-//     the service worker all else. tabletop.html answers the page's fetches from itself, and its policy allows no
-//     request.
+//     the service worker all else but the articles. tabletop.html answers the page's fetches from itself, and its
+//     policy allows no request.
 //
 // # What the page keeps in localStorage
 //

@@ -67,12 +67,15 @@ func TestTheFrontPageIsReadDuringTheBuildAndComesAliveByItself(t *testing.T) {
 	p.is(`(location.hash = "#course") !== ""`)
 	p.press("#start")
 	p.sees("#loading", "Compiling the simulator")
+	p.seesStill(runOf(t, "keeping-copies").Scene.Question)
+	p.press("#step")
 
 	saveInto(t, gates, "wasm", "")
 	p.ready()
 	p.shows("keeping-copies")
-	p.press("#step")
 	p.seesStop(1)
+	p.press("#step")
+	p.seesStop(2)
 
 	// The worker's build has not even begun. Logs wait for it, and say so.
 	p.is(`(location.hash = "#file=example-stale-leader") !== ""`)

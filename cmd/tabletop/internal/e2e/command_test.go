@@ -17,6 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/cmd/tabletop/internal/site"
+	"tabletop/scenes"
 )
 
 const (
@@ -154,6 +155,15 @@ func TestBundle(t *testing.T) {
 		"wasm/page/tokens.css",
 		"assets/fonts/inter-OFL.txt", "extra/scenes.json", site.SingleName} {
 		assert.FileExists(t, filepath.Join(dir, filepath.FromSlash(name)))
+	}
+	for _, sc := range scenes.Outlines() {
+		if sc.Unlisted {
+			continue
+		}
+		article, err := os.ReadFile(filepath.Join(dir, "lessons", sc.ID, "index.html"))
+		require.NoError(t, err)
+		assert.True(t, strings.Contains(string(article), "<svg"), "the article of %s has a picture", sc.ID)
+		assert.FileExists(t, filepath.Join(dir, "lessons", sc.ID, "preview.png"))
 	}
 	assert.NoFileExists(t, filepath.Join(dir, "assets", "assets.go"))
 }

@@ -95,7 +95,7 @@ func frontPageAlone(t *testing.T, browser context.Context) {
 	listed := slices.DeleteFunc(scenes.Outlines(), func(sc *scenes.Scene) bool { return sc.Unlisted })
 	p.holds(fmt.Sprintf(`document.querySelectorAll("#front .card").length === %d`, len(listed)))
 	assert.Contains(t, p.text(`[data-scene="raft-partition"]`),
-		fmt.Sprintf("%d stops · about ", len(runOf(t, "raft-partition").WithNamedStops().Path())))
+		fmt.Sprintf("%d min", runOf(t, "raft-partition").Scene.Minutes()))
 }
 
 func badStorage(t *testing.T, browser context.Context, base string) {

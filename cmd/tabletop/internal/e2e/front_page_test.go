@@ -10,27 +10,38 @@ import (
 	"tabletop/scenes"
 )
 
-// exampleCaptions lists the captions of the front page's example until it begins again.
-const exampleCaptions = `tabletop.ready.then(() => new Promise((resolve) => {
-	const box = document.querySelector("#hero-caption"), captions = [box.textContent];
-	new MutationObserver(() => {
-		if (captions.length > 1 && box.textContent === captions[0]) resolve(captions);
-		if (box.textContent !== captions.at(-1)) captions.push(box.textContent);
-	}).observe(box, {childList: true});
-}))`
-
-func TestTheFrontPageGoesFromTheFailureToTheRebuild(t *testing.T) {
+func TestTheFrontPageBreaksAClusterWithoutTheSimulator(t *testing.T) {
 	t.Parallel()
-	stops := runOf(t, "soft-state").Stops
-	p := learner(t, "", 1280, 720)
-	p.sees("#hero-caption", stops[1].Caption)
-	p.prefers("prefers-reduced-motion", "no-preference")
-	var seen []string
-	p.run(beforeEachPage(`addEventListener("DOMContentLoaded", () => (globalThis.example = `+exampleCaptions+`))`),
-		chromedp.Reload(),
-		chromedp.Evaluate(`example`, &seen, awaited))
-	assert.Subset(t, seen, []string{stops[1].Caption, stops[3].Caption, stops[5].Caption})
-	assert.NotRegexp(t, raftsWords, p.text("#front header"))
+	onLaptopAndPhone(t, func(t *testing.T, size window) {
+		p := newSlowSite(t).visit(t, "", size)
+		const picture = `#hero > [aria-hidden="false"]`
+		p.sees("#hero-act", "Cut off server A")
+		p.inSight(picture)
+		p.inSight("#hero-act")
+		assert.NotContains(t, p.text(picture), "Cut off")
+		assert.NotRegexp(t, raftsWords, p.text("#front header"))
+		for _, drawn := range []string{"Cut off", "price = 9", "Wrong"} {
+			p.press("#hero-act")
+			p.sees(picture, drawn)
+		}
+		p.sees("#hero-caption", "wrong price")
+		p.press("#hero-act")
+		p.sees("#hero-act", "Cut off server A")
+		p.quiet()
+		p.accessible()
+	})
+}
+
+func TestALessonsHeaderOpensTheListOfLessons(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=raft-partition&at=2", 390, 664)
+	p.press("#to-lessons")
+	p.sees("#lessons [aria-current]", "A leader in the minority")
+	p.sees(`#lessons [data-scene="kudu-1374"]`, "KUDU-1374")
+	p.accessible()
+	p.press(`#lessons [data-scene="kudu-1374"]`)
+	p.shows("kudu-1374")
+	p.holds(`!document.querySelector("dialog[open]")`)
 	p.quiet()
 }
 
@@ -43,11 +54,10 @@ func (p person) isDrawn(within, id string) {
 		`.size > 20)(` + canvas + `)`)
 }
 
-func TestTheCourseBeginsAndEndsWithItsPictures(t *testing.T) {
+func TestTheCourseBeginsWithItsChaptersAndEndsWithItsPictures(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "", 1280, 720)
 	for _, chapter := range scenes.CoreChapters() {
-		p.isDrawn("#front", chapter.Scenes[0])
 		p.sees("#chapters", chapter.Title)
 	}
 	p.press(`.card[data-scene="create-through-failover"]`)

@@ -85,7 +85,7 @@ func (p person) leader() (id string) {
 func TestLearnShowsOnePictureAndFewControls(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "", 1280, 720)
-	p.sees("#hero-caption", runOf(t, "soft-state").Stops[1].Caption)
+	p.sees("#hero-caption", "Three servers")
 	p.holds(`!document.querySelector("#step").checkVisibility({visibilityProperty: true}) && tabletop.state().event === 0`)
 	p.press("#start")
 	p.shows(scenes.CorePath()[0])

@@ -82,8 +82,12 @@ func TestAClassroomsNetwork(t *testing.T) {
 	}
 
 	again(true)
-	p.until(`document.querySelector("#hero canvas") !== null`)
+	p.until(`document.querySelector("#hero svg") !== null`)
 	require.Empty(t, p.do(`{type: "open", scene: "kudu-3266-recorded"}`))
+
+	p.run(chromedp.Navigate(p.base + "lessons/soft-state/"))
+	p.ready()
+	assert.Equal(t, "soft-state", p.state().Scene, "offline, the link to an article opens its lesson")
 
 	bundle("--scenes", markedUpScenes(t))
 	again(false)

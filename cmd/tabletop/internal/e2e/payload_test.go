@@ -27,6 +27,7 @@ var budgets = []struct {
 	gzip int
 }{
 	{part: "first step", gzip: 98_000},
+	{part: "first picture", gzip: 200_000},
 	{part: "whole page", gzip: 7_200_000},
 	{part: "worker", gzip: 7_000_000},
 }
@@ -54,6 +55,7 @@ func payload(t *testing.T, files fs.FS) map[string][]string {
 		case err != nil, d.IsDir():
 		// The page does not load these copies and licences.
 		case name == site.SingleName, path.Ext(name) == ".gz", path.Ext(name) == ".txt":
+		case strings.HasPrefix(name, "lessons/"), name == "preview.png": // Articles are pages of their own.
 		case strings.Contains(name, "worker"):
 			parts["worker"] = append(parts["worker"], name)
 		default:
@@ -79,6 +81,14 @@ func gzipSize(t *testing.T, file string) int {
 	return packed.Len()
 }
 
+// largestStills returns the file of the lesson whose pictures take the most bytes.
+func largestStills(t *testing.T, dir string) string {
+	all, err := fs.Glob(os.DirFS(dir), "lessons/*/stills.json.gz")
+	require.NoError(t, err)
+	require.NotEmpty(t, all)
+	return slices.MaxFunc(all, func(a, b string) int { return gzipSize(t, filepath.Join(dir, a)) - gzipSize(t, filepath.Join(dir, b)) })
+}
+
 func TestBudget(t *testing.T) {
 	t.Parallel()
 	dir := *measuredSite
@@ -87,6 +97,7 @@ func TestBudget(t *testing.T) {
 		dir = filepath.Join(work, "site")
 	}
 	parts := payload(t, os.DirFS(dir))
+	parts["first picture"] = append(slices.Clone(parts["first step"]), largestStills(t, dir))
 	require.Len(t, parts, len(budgets), slices.Collect(maps.Keys(parts)))
 	for _, budget := range budgets {
 		t.Run(budget.part, func(t *testing.T) {

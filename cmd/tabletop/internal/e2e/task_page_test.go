@@ -3,6 +3,7 @@ package e2e
 import (
 	"testing"
 
+	"github.com/chromedp/cdproto/page"
 	"github.com/stretchr/testify/assert"
 )
 
@@ -46,13 +47,12 @@ func TestTheMenuOffersTheLessonAsOnePageAndTheGlossary(t *testing.T) {
 	p := learner(t, "#scene=kudu-3266&at=refused-vote", 1280, 720)
 	p.sees("#lines", "RequestConsensusVote")
 
-	p.press("#more")
-	p.press(`#menu [data-key="Read as one page"]`)
-	p.sees("#reader", "A's inbox has no news of term 2")
-	p.sees("#reader .answers", "That it still leads.")
-	p.until(`document.querySelector("#reader canvas").width > 300`)
-	p.accessible()
-	p.press("#reader > button")
+	article := p.readAsOnePage()
+	article.sees("main", "A's inbox has no news of term 2")
+	article.sees(".answers", "That it still leads.")
+	article.holds(`location.pathname === "/lessons/kudu-3266/"`)
+	article.accessible()
+	p.run(page.BringToFront())
 
 	p.press("#more")
 	p.press(`#menu [data-key="Glossary"]`)

@@ -88,7 +88,8 @@ func (a *Article) body() (string, error) {
 	}
 	for i, f := range figures {
 		picture := a.linked(f.inline(fmt.Sprint("figure-", i)), f.screen)
-		page.Figures = append(page.Figures, lessonpage.Figure{Title: f.title, Picture: picture, Text: f.Sentence + "\n" + f.Note})
+		text := f.Sentence + "\n" + f.Note
+		page.Figures = append(page.Figures, lessonpage.Figure{Title: f.title, Lead: f.change, Picture: picture, Text: text})
 	}
 	return page.HTML(), nil
 }
@@ -106,6 +107,6 @@ func (f figure) inline(id string) string {
 		return inlinepicture.Pair(id, f.title, f.pair)
 	}
 	// An article can scroll, so a diagram gets more height than the stage has.
-	sizes := inlinepicture.Sizes{Wide: draw.Point{X: 1080, Y: 520}, Narrow: draw.Point{X: 390, Y: 600}}
+	sizes := inlinepicture.Sizes{Wide: draw.Point{X: 1080, Y: 600}, Narrow: draw.Point{X: 390, Y: 600}}
 	return sizes.Draw(id, f.title, f.race.Bare)
 }

@@ -2,10 +2,7 @@ package material
 
 import (
 	"cmp"
-	"runtime"
-	"slices"
 	"strings"
-	"sync"
 
 	"tabletop/engine/check"
 	"tabletop/render/draw"
@@ -43,7 +40,7 @@ func (c Cure) Frame() *draw.List {
 func Cures(sc *scenes.Scene, lesson scenes.Options, changes ...string) (all []Cure, err error) {
 	original, conditions := compare.Setup(sc, lesson)
 	original.Variant, original.Details = sc.DefaultVariant, true
-	before, err := countPairRuns(sc, original)
+	before, err := onAllCores(compare.Count, sc, original, compare.PairRuns)
 	if err != nil {
 		return nil, err
 	}
@@ -51,7 +48,7 @@ func Cures(sc *scenes.Scene, lesson scenes.Options, changes ...string) (all []Cu
 		original.Seed = compare.PairSeed(sc, lesson, variant)
 		changed := original
 		changed.Variant = variant
-		after, errCount := countPairRuns(sc, changed)
+		after, errCount := onAllCores(compare.Count, sc, changed, compare.PairRuns)
 		without, errWithout := sc.Run(original)
 		with, errWith := sc.Run(changed)
 		if err := cmp.Or(errCount, errWithout, errWith); err != nil {
@@ -72,20 +69,6 @@ func Cures(sc *scenes.Scene, lesson scenes.Options, changes ...string) (all []Cu
 		all = append(all, Cure{Title: race.Title, Words: race.Words, race: race})
 	}
 	return all, nil
-}
-
-// countPairRuns runs the seeds of one side of a comparison. It uses all cores, because the reader of a served article
-// waits for it.
-func countPairRuns(sc *scenes.Scene, o scenes.Options) (compare.Counts, error) {
-	cores := min(runtime.GOMAXPROCS(0), compare.PairRuns)
-	parts, errs := make([]compare.Counts, cores), make([]error, cores)
-	var running sync.WaitGroup
-	for i := range cores {
-		from, to := i*compare.PairRuns/cores, (i+1)*compare.PairRuns/cores
-		running.Go(func() { parts[i], errs[i] = compare.Count(sc, o, uint64(1+from), to-from) })
-	}
-	running.Wait()
-	return slices.Concat(parts...), cmp.Or(errs...)
 }
 
 func pairOf(p compare.Pair, before, after compare.Counts, conditions string) *slide.Pair {

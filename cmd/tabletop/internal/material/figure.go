@@ -10,7 +10,8 @@ import (
 
 // figure is a picture that follows a lesson's last stop: its race, or a proposed cure.
 type figure struct {
-	title string
+	title  string
+	change string // What a cure changes in the system.
 	slide.Words
 	screen string            // The fields of the player's address that show the same.
 	frame  func() *draw.List // It draws the figure as a slide.
@@ -42,6 +43,8 @@ func (l *Lesson) figures() (all []figure, err error) {
 	cures, err := Cures(l.Run.Scene, o, changes...)
 	for i, cure := range cures {
 		f := figure{title: "A change: " + cure.Title, Words: cure.Words, frame: cure.Frame, race: cure.race, pair: cure.pair}
+		variant, _ := l.Run.Scene.Variant(changes[i]) // Cures has run it, so it exists.
+		f.change = variant.Text
 		f.screen = "cure=" + url.QueryEscape(changes[i])
 		if cure.race != nil && cure.race.Diagram.Handle != nil {
 			f.screen += "&screen=race"

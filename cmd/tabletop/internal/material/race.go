@@ -19,7 +19,7 @@ func Race(race *drag.Race, at trace.Time) (*slide.Sequence, error) {
 	if err != nil {
 		return nil, err
 	}
-	curve, err := drag.Count(sc, sc.Knob.Variant)
+	curve, err := countCurve(sc)
 	if err != nil {
 		return nil, err
 	}

@@ -18,13 +18,10 @@ const stillsFile = "stills.json.gz"
 
 // articles are the files that need a lesson to be run. Each is made when it is first asked for, so that they do not
 // delay the start of a server.
-type articles struct {
-	site  Address
-	files map[string]func() ([]byte, error)
-}
+type articles map[string]func() ([]byte, error)
 
-func newArticles(listed []*scenes.Scene, site Address) *articles {
-	files := map[string]func() ([]byte, error){material.PreviewFile: sync.OnceValues(frontpage.Preview)}
+func newArticles(listed []*scenes.Scene, site Address) articles {
+	files := articles{material.PreviewFile: sync.OnceValues(frontpage.Preview)}
 	for _, sc := range listed {
 		folder := articleFolder(sc.ID)
 		// Each file has a run of its own, which is cheap, so that files can be made at the same time.
@@ -42,7 +39,7 @@ func newArticles(listed []*scenes.Scene, site Address) *articles {
 		add(material.PreviewFile, (*material.Article).Preview)
 		add(stillsFile, packedStills)
 	}
-	return &articles{site: site, files: files}
+	return files
 }
 
 func packedStills(a *material.Article) ([]byte, error) {
@@ -60,9 +57,9 @@ func articleFolder(id string) string {
 }
 
 // all makes every file, on all cores.
-func (a *articles) all() (map[string][]byte, error) {
+func (a articles) all() (map[string][]byte, error) {
 	cores := make(chan struct{}, runtime.GOMAXPROCS(0))
-	for _, content := range a.files {
+	for _, content := range a {
 		cores <- struct{}{}
 		go func() {
 			_, _ = content() // The loop below gets the same result.
@@ -70,7 +67,7 @@ func (a *articles) all() (map[string][]byte, error) {
 		}()
 	}
 	files := map[string][]byte{}
-	for name, content := range a.files {
+	for name, content := range a {
 		data, err := content()
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", name, err)

@@ -21,15 +21,11 @@ func (p *Page) lessonList() frontpage.List {
 	return frontpage.NewList(p.own.scenes, scenes.Catalogue(), p.own.chosen())
 }
 
-// withFrontPage returns the page's files with the placeholders in index.html filled in. The front page links to the
-// given articles, which are nil for the single-file page.
-func (p *Page) withFrontPage(list frontpage.List, linked *articles) (map[string][]byte, error) {
-	articleOf, tags := func(string) string { return "" }, ""
-	if linked != nil {
-		course := cmp.Or(p.own.chosen(), &scenes.Course{})
-		tags = material.PreviewTags(cmp.Or(course.Title, siteTitle), cmp.Or(course.Intro, siteDescription), string(linked.site))
-		articleOf = articleFolder
-	}
+// withFrontPage returns the page's files with the placeholders in index.html filled in. The function articleOf
+// returns the address of a scene's article, or "" for none.
+func (p *Page) withFrontPage(list frontpage.List, site Address, articleOf func(id string) string) (map[string][]byte, error) {
+	course := cmp.Or(p.own.chosen(), &scenes.Course{})
+	tags := material.PreviewTags(cmp.Or(course.Title, siteTitle), cmp.Or(course.Intro, siteDescription), string(site))
 	lessons, err := list.HTML(articleOf)
 	if err != nil {
 		return nil, err

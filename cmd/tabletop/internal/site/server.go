@@ -24,7 +24,7 @@ const contentPolicy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval';
 // server answers the requests of the page.
 type server struct {
 	files    map[string][]byte
-	articles *articles
+	articles articles
 	viewed   map[string]source.File
 	job      job // The running build, or nil for a finished page.
 }
@@ -43,9 +43,8 @@ func (p *Page) Handler(scenesDir string) (h http.Handler, problems []string, err
 
 func (p *Page) server() (*server, error) {
 	list := p.lessonList()
-	linked := newArticles(list.Scenes(), "")
-	files, err := p.withFrontPage(list, linked)
-	return &server{files: files, articles: linked, viewed: map[string]source.File{}, job: p.job}, err
+	files, err := p.withFrontPage(list, "", articleFolder)
+	return &server{files: files, articles: newArticles(list.Scenes(), ""), viewed: map[string]source.File{}, job: p.job}, err
 }
 
 // ServeHTTP serves the page's files and the viewed files, and answers 404 for any other path.
@@ -90,13 +89,13 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // serveArticle serves a file of an article, or answers 404.
 func (s *server) serveArticle(w http.ResponseWriter, r *http.Request, name string) {
-	if s.articles.files[name+"/index.html"] != nil {
+	if s.articles[name+"/index.html"] != nil {
 		// An article's links need the slash. The location is relative, because "view" serves below a prefix.
 		w.Header().Set("Location", url.PathEscape(path.Base(name))+"/")
 		w.WriteHeader(http.StatusFound)
 		return
 	}
-	content := s.articles.files[name]
+	content := s.articles[name]
 	if content == nil {
 		http.Error(w, "no such file", http.StatusNotFound)
 		return

@@ -119,7 +119,8 @@ func (o Opening) withHeading(page string) string {
 
 // index returns index.html, marked if the page opens at a scene or a file.
 func (s *single) index(open Opening) (string, error) {
-	files, err := s.withFrontPage(s.lessonList(), nil)
+	noArticle := func(string) string { return "" }
+	files, err := s.withFrontPage(s.lessonList(), "", noArticle)
 	page := string(files["index.html"])
 	if open.Hash != "" || open.File != nil {
 		page = strings.Replace(page, "<html ", "<html data-opening ", 1)

@@ -25,6 +25,12 @@ func (p *Page) WriteDir(dir string, address Address) error {
 	if err != nil {
 		return err
 	}
+	// The offline copy leaves out the articles, because its simulator can show every lesson.
+	made, err := newArticles(p.lessonList().Scenes(), address).all()
+	if err != nil {
+		return err
+	}
+	maps.Copy(files, made)
 	for name, data := range files {
 		file := filepath.Join(dir, filepath.FromSlash(name))
 		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
@@ -38,9 +44,7 @@ func (p *Page) WriteDir(dir string, address Address) error {
 }
 
 func (p *Page) static(address Address) (map[string][]byte, error) {
-	list := p.lessonList()
-	linked := newArticles(list.Scenes(), address)
-	files, err := p.withFrontPage(list, linked)
+	files, err := p.withFrontPage(p.lessonList(), address, articleFolder)
 	if err != nil {
 		return nil, err
 	}
@@ -71,10 +75,7 @@ func (p *Page) static(address Address) (map[string][]byte, error) {
 			return nil, err
 		}
 	}
-	// The offline copy leaves out the articles, because its simulator can show every lesson.
-	made, err := linked.all()
-	maps.Copy(files, made)
-	return files, err
+	return files, nil
 }
 
 // version is a short hash of some files.

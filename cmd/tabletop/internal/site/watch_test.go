@@ -63,7 +63,7 @@ func TestOnlyAServedDirectoryIsPolled(t *testing.T) {
 	page, problems, err := testPage(t).WithScenes(dir)
 	require.NoError(t, err)
 	require.Empty(t, problems)
-	files, err := page.static()
+	files, err := page.static("")
 	require.NoError(t, err)
 	assert.NotContains(t, string(files["index.html"]), "data-drafts")
 	assert.NotContains(t, files, draftList)
