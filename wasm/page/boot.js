@@ -3,7 +3,7 @@
 import { $ } from "./lib/dom.js";
 import { offerExample } from "./course/example.js";
 import { Front } from "./course/front.js";
-import { entryOf, showList } from "./course/list.js";
+import { entryOf } from "./course/list.js";
 import { addFonts, load } from "./load.js";
 import { applyLayout, applyTheme, chooseTheme, currentTheme, takeThemeOfAddress } from "./lib/look.js";
 import { renderLearn, wantsLearn } from "./lib/learning.js";
@@ -59,10 +59,6 @@ addEventListener("hashchange", () => { // the app does this once it runs
   front.cover(front.wanted());
   introduceLink();
   stills.follow();
-});
-$("to-lessons").addEventListener("click", () => {
-  front.showProgress();
-  showList();
 });
 $("sandbox").addEventListener("click", () => {
   $("stage").focus(); // now: by the time the scene is open, the viewer may have moved on to another control

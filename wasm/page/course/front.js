@@ -4,6 +4,7 @@
 import { element } from "../lib/controls.js";
 import { currentLayout } from "../lib/look.js";
 import { stopNumber } from "../lib/stops.js";
+import { showInList } from "./list.js";
 import { Progress } from "./progress.js";
 import { Results } from "./results.js";
 
@@ -27,6 +28,7 @@ export class Front {
    */
   guesses = new Map();
   noted = "";
+  cameFrom = ""; // The scene whose header has just led here. The page then opens at its place in the list.
 
   constructor() {
     element("forget").addEventListener("click", () => {
@@ -34,6 +36,9 @@ export class Front {
       this.results.clear();
       this.guesses.clear();
       this.showProgress();
+    });
+    element("home").addEventListener("click", () => {
+      this.cameFrom = new URLSearchParams(location.hash.slice(1)).get("scene") ?? "";
     });
     this.cover(this.wanted());
   }
@@ -69,6 +74,8 @@ export class Front {
     if (on) {
       this.progress.merge();
       this.showProgress();
+      showInList(this.cameFrom);
+      this.cameFrom = "";
       document.title = "Tabletop";
     } else if (focused) {
       element("text").focus();

@@ -104,7 +104,7 @@ export class LearnBar {
     setText(element("title"), this.title(state, lesson));
     const { number, lessons } = view.onward;
     const isInCourse = number > 0 && !view.talk?.part && !["results", "course-end", "card"].includes(state.screen);
-    setText(element("in-course"), isInCourse ? `Lesson ${number} of ${lessons}` : "Lessons");
+    setText(element("in-course"), isInCourse ? `Lesson ${number} of ${lessons}` : "");
   }
 
   /**

@@ -35,13 +35,13 @@ func TestTheFrontPageBreaksAClusterWithoutTheSimulator(t *testing.T) {
 func TestALessonsHeaderOpensTheListOfLessons(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=raft-partition&at=2", 390, 664)
-	p.press("#to-lessons")
-	p.sees("#lessons [aria-current]", "A leader in the minority")
-	p.sees(`#lessons [data-scene="kudu-1374"]`, "KUDU-1374")
+	p.press("#home")
+	p.sees("#front [aria-current]", "A leader in the minority")
+	p.inSight("#front [aria-current]")
+	p.sees(`#front [data-scene="kudu-1374"]`, "KUDU-1374")
 	p.accessible()
-	p.press(`#lessons [data-scene="kudu-1374"]`)
+	p.press(`#front [data-scene="kudu-1374"]`)
 	p.shows("kudu-1374")
-	p.holds(`!document.querySelector("dialog[open]")`)
 	p.quiet()
 }
 
