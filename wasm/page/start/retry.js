@@ -5,8 +5,8 @@ import { element } from "../lib/controls.js";
 export function offerRetry() {
   // Screen readers hide what is inside an image, and the button may be inside the stage.
   element("stage").setAttribute("role", "group");
-  element("retry").hidden = false;
-  element("retry").addEventListener("click", retry);
+  element("retry-load").hidden = false;
+  element("retry-load").addEventListener("click", retry);
 }
 
 // Only a reload makes a browser fetch a failed module again, and the address keeps the reader's stop. But a reload

@@ -122,14 +122,14 @@ func TestAFailedDownloadKeepsThePicturesAndIsRetried(t *testing.T) {
 	close(site.arrives)
 	p := site.visit(t, "#scene=keeping-copies&at=2", phoneWindow)
 	p.sees("#loading", "its download failed")
-	p.press("#retry")
+	p.press("#retry-load")
 	p.sees("#loading", "still cannot be reached")
 	p.press("#step")
 	p.seesStill(stops[2].Caption)
 	p.accessible()
 
 	site.down.Store(false)
-	p.follow("#retry")
+	p.follow("#retry-load")
 	p.ready()
 	p.seesStop(3)
 }
