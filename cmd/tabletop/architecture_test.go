@@ -94,8 +94,8 @@ func table() map[string]row {
 		"": {0, nil}, "cmd/tabletop/internal/wasmbuild": {10, nil}, "cmd/tabletop/internal/logfs": {10, nil}, "cmd/tabletop/internal/hunt": {10, nil},
 		"cmd/tabletop/internal/material": {12, []string{"github.com/yuin/goldmark", "github.com/bep/imagemeta", "golang.org/x/image"}}, "cmd/tabletop/internal/lab": {11, nil},
 		"internal/lessonpage": {10, nil}, "internal/inlinepicture": {9, nil},
-		"cmd/tabletop/internal/frontpage": {13, nil},
-		"cmd/tabletop/internal/site":      {14, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
+		"cmd/tabletop/internal/frontpage": {13, nil}, "cmd/tabletop/internal/parallel": {0, nil},
+		"cmd/tabletop/internal/site": {14, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
 		"cmd/tabletop": {15, []string{"golang.org/x/term", "golang.org/x/sys"}}, "cmd/tabletop/release": {15, nil}, "cmd/tabletop/internal/e2e": {15, nil},
 
 		"cmd/tabletop/internal/escape": {0, nil}, "cmd/tabletop/internal/runprint": {10, nil}, "cmd/tabletop/internal/replayprint": {11, nil},
@@ -352,7 +352,7 @@ func TestPurePackagesKnowNoMachine(t *testing.T) {
 }
 
 func TestClocksAndGoroutines(t *testing.T) {
-	goroutines := []string{"replay/internal/read/logfile", "wasm", "wasm/worker", "cmd/tabletop", "cmd/tabletop/internal/hunt", "cmd/tabletop/internal/parallelsearch", "cmd/tabletop/internal/wasmbuild"}
+	goroutines := []string{"replay/internal/read/logfile", "wasm", "wasm/worker", "cmd/tabletop", "cmd/tabletop/internal/hunt", "cmd/tabletop/internal/parallel", "cmd/tabletop/internal/parallelsearch", "cmd/tabletop/internal/wasmbuild"}
 	clocks := []string{"Now", "Since", "Until", "Sleep", "After", "AfterFunc", "Tick", "NewTimer", "NewTicker"}
 	everyPlatform(t, func(p listed) (found []string) {
 		own := p.own()

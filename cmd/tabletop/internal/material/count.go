@@ -1,11 +1,9 @@
 package material
 
 import (
-	"cmp"
-	"runtime"
 	"slices"
-	"sync"
 
+	"tabletop/cmd/tabletop/internal/parallel"
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
 	"tabletop/scenes/drag"
@@ -16,15 +14,8 @@ type counter func(sc *scenes.Scene, o scenes.Options, first uint64, seeds int) (
 // onAllCores counts the runs with the seeds from 1 on. It works in parallel, because the reader of a served article
 // waits for it.
 func onAllCores(count counter, sc *scenes.Scene, o scenes.Options, seeds int) (compare.Counts, error) {
-	cores := min(runtime.GOMAXPROCS(0), seeds)
-	parts, errs := make([]compare.Counts, cores), make([]error, cores)
-	var running sync.WaitGroup
-	for i := range cores {
-		from, to := i*seeds/cores, (i+1)*seeds/cores
-		running.Go(func() { parts[i], errs[i] = count(sc, o, uint64(1+from), to-from) })
-	}
-	running.Wait()
-	return slices.Concat(parts...), cmp.Or(errs...)
+	runs, err := parallel.Map(seeds, func(i int) (compare.Counts, error) { return count(sc, o, uint64(i+1), 1) })
+	return slices.Concat(runs...), err
 }
 
 // countCurve is [drag.Count] on all cores.

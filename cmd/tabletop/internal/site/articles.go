@@ -3,12 +3,14 @@ package site
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"regexp"
-	"runtime"
+	"slices"
 	"sync"
 
 	"tabletop/cmd/tabletop/internal/frontpage"
 	"tabletop/cmd/tabletop/internal/material"
+	"tabletop/cmd/tabletop/internal/parallel"
 	"tabletop/scenes"
 )
 
@@ -58,21 +60,11 @@ func articleFolder(id string) string {
 
 // all makes every file, on all cores.
 func (a articles) all() (map[string][]byte, error) {
-	cores := make(chan struct{}, runtime.GOMAXPROCS(0))
-	for _, content := range a {
-		cores <- struct{}{}
-		go func() {
-			_, _ = content() // The loop below gets the same result.
-			<-cores
-		}()
-	}
+	names := slices.Sorted(maps.Keys(a))
+	contents, err := parallel.Map(len(names), func(i int) ([]byte, error) { return a[names[i]]() })
 	files := map[string][]byte{}
-	for name, content := range a {
-		data, err := content()
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", name, err)
-		}
-		files[name] = data
+	for i, name := range names {
+		files[name] = contents[i]
 	}
-	return files, nil
+	return files, err
 }
