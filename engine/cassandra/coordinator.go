@@ -125,7 +125,10 @@ func (o *operation) poll(to []trace.NodeID, v verb, b body, handle func(response
 			p.sent = append(p.sent, sentRequest{id, sent})
 		}
 	}
-	o.recordProgress()
+	// Within a ballot, the quorum of the last step stays on show until this step has an answer.
+	if o.ballot == 0 || p.step == coordination.Promise {
+		o.recordProgress()
+	}
 }
 
 // signal ends the phase and wakes the coordinator's thread, which then calls next.

@@ -8,9 +8,6 @@ import (
 	"tabletop/internal/coordination"
 )
 
-// hintInterval is how often Cassandra's HintsService looks for hints whose replicas are alive.
-const hintInterval trace.Time = 10_000_000
-
 // hints are writes that a replica has missed, and that their coordinator keeps on its disk. A hint counts towards no
 // quorum. That of a Paxos commit has only the row, and leaves the replica's Paxos state as it is.
 type hints []mutation
@@ -61,7 +58,7 @@ func (n *node) scheduleHints() {
 	hasHints := slices.ContainsFunc(n.disk.hints, func(kept hints) bool { return len(kept) > 0 })
 	if hasHints && !n.dispatchArmed {
 		n.dispatchArmed = true
-		n.at((n.now()/hintInterval+1)*hintInterval, n.dispatchHints)
+		n.at(coordination.NextDispatch(n.now()), n.dispatchHints)
 	}
 }
 

@@ -80,6 +80,7 @@ func (o *operation) promisedV1(accepted, committed proposal, stale []trace.NodeI
 			}
 		})
 	case stale != nil:
+		o.detours.Refreshed = stale
 		o.noteStep("sends the last commit to " + o.system.list(stale) + ", and starts again")
 		o.poll(stale, commitRequest, &update{step: "commit", key: o.key, proposal: committed}, func(response) {})
 		o.prepareV1()

@@ -180,6 +180,7 @@ func (g *promises) decide() {
 			g.signal(g.evaluate)
 		}
 	default:
+		g.detours.Refreshed = g.stale
 		g.signal(func() { g.prepareV2(&g.committed) })
 	}
 }
@@ -191,6 +192,7 @@ func (g *promises) refresh() {
 		return
 	}
 	g.noteStep("sends the last commit, " + g.committed.value + ", to " + g.system.list(g.stale))
+	g.detours.Refreshed = g.stale
 	refresh := &update{step: "refresh", key: g.key, proposal: g.committed, confirm: g.ballot}
 	g.poll(g.stale, refreshV2, refresh, func(r response) {
 		switch answer, ok := r.body.(verdict); {

@@ -45,12 +45,13 @@ type Detours struct {
 	Rival       trace.NodeID // Rival is the coordinator of a higher ballot for which a replica refused this request.
 	RivalWrites bool
 	Completed   string         // Completed is the value of an unfinished write that this request has carried through.
+	Refreshed   []trace.NodeID // Refreshed has the replicas that lacked the last commit of Paxos, and were sent it.
 	Repaired    []trace.NodeID // Repaired has the replicas that a read has brought up to date.
 }
 
 // Any reports whether there was a detour.
 func (d Detours) Any() bool {
-	return d.RefusedBy != 0 || d.Rival != 0 || d.Completed != "" || len(d.Repaired) > 0
+	return d.RefusedBy != 0 || d.Rival != 0 || d.Completed != "" || len(d.Refreshed)+len(d.Repaired) > 0
 }
 
 // ProgressOf returns how far a request had come at an event. It reports false if the trace has no such annotations.
@@ -88,6 +89,13 @@ type Suspicion struct {
 type Hints struct {
 	Holder, Replica trace.NodeID
 	Count           int
+}
+
+// NextDispatch returns when nodes next send their hints to the replicas that are alive. Cassandra's HintsService does
+// that every 10 s.
+func NextDispatch(after trace.Time) trace.Time {
+	const interval = 10_000_000
+	return (after/interval + 1) * interval
 }
 
 // HintsDelivered says that a replica has acknowledged some hints.

@@ -186,10 +186,13 @@ func (m *Model) inRingOrder(members []trace.NodeID) (ordered []trace.NodeID) {
 	t := m.Cursor.Trace()
 	hidesSpares := m.OneRequest && len(t.Invokes()) > 0 && t.TimeOf(t.Invokes()[0]) == 0 && vocab.FromWorkload(t, t.Invokes()[0])
 	for _, n := range m.State().Ring(0, m.Focus.Tablet, m.At).Nodes {
-		isSpare := hidesSpares && n.Own == vocab.StatusNew
+		isSpare := hidesSpares && (n.Own == vocab.StatusNew || n.Own == vocab.StatusLeft)
 		if _, found := slices.BinarySearch(members, n.Node); found && !isSpare {
 			ordered = append(ordered, n.Node)
 		}
+	}
+	if ordered == nil { // Commands can make every node leave.
+		return members
 	}
 	return ordered
 }

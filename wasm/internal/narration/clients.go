@@ -297,6 +297,8 @@ func (n *Narrator) explainOutage(f *fact, g *group, workload *workloadState) {
 		f.obstacle, f.peer, workload.cause = serverCrashed, server, cause{what: crashed, node: server}
 	case workload.lost:
 		f.obstacle = messageLost
+	case staysInMinority && g.name.isKey():
+		f.obstacle, f.peer, workload.cause = serverInMinority, server, cause{what: reachedNoQuorum}
 	case staysInMinority && c.exists(g):
 		f.obstacle, f.peer, workload.cause = serverInMinority, server, cause{what: cutOff, node: server}
 	case c.nodes[server].syncsUntil > n.step.at:

@@ -9,6 +9,7 @@ import (
 	faults "tabletop/engine/trace/fault"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/coordination"
 )
 
 // cluster is the small part of a run's state that narration needs. Unlike a query.Index it keeps no history. It sets
@@ -24,6 +25,7 @@ type cluster struct {
 	groups     []*group // indexed by group id
 	keys       []*group // the replicas of each key of a ring
 	suspicions []timer
+	hints      []coordination.Hints
 	tablets    map[string]*group
 	names      map[string]vocab.TabletName
 

@@ -127,7 +127,8 @@ const (
 	deaf           // like cutOff, but the node's own messages arrive
 	awaitedAnswers // a deaf leader of Kudu sends no heartbeat while its last one is unanswered
 	raisedTerm
-	severed // a network cut that leaves no side with a majority, so that no node counts as cut off
+	reachedNoQuorum // the coordinator of a request did; it has no node, because an outage may have met several
+	severed         // a network cut that leaves no side with a majority, so that no node counts as cut off
 	notStarted
 	opening
 	lacksReplica

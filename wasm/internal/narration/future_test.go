@@ -45,9 +45,9 @@ func (s sandbox) hasSucceededSince(at trace.Time, kind service.Kind) bool {
 }
 
 // canWrite has the second client, whose links are never cut alone, write a key at each node in turn.
-func (s sandbox) canWrite(key string) bool {
+func (s sandbox) canWrite(keyAndOptions string) bool {
 	client, since := trace.NodeID(len(s.trace.Nodes())), s.trace.End()
-	s.play("workload " + key + " by=" + s.trace.Node(client).ID)
+	s.play("workload " + keyAndOptions + " by=" + s.trace.Node(client).ID)
 	kind := service.Kind{Routine: true, Client: client, Verb: label.CompareAndSet}
 	return s.comesTrue(func() bool { return s.hasSucceededSince(since, kind) })
 }
@@ -55,6 +55,9 @@ func (s sandbox) canWrite(key string) bool {
 // isOverSoon reports whether the cost or the risk of a trouble ends without a further command.
 func (s sandbox) isOverSoon(t trouble) bool {
 	since := s.trace.End()
+	if len(t.stranded) > 0 {
+		return s.canWrite("0 at=" + s.trace.Node(t.stranded[0]).ID)
+	}
 	isServed := func(c cost) bool {
 		return s.comesTrue(func() bool { return s.hasSucceededSince(since, c.series.Kind) })
 	}

@@ -128,6 +128,8 @@ func (w wording) because(causes []cause) string {
 			return ", now that " + w.names(nodes) + " " + words[0]
 		case toldToCampaign:
 			return ", because it was told to campaign"
+		case reachedNoQuorum:
+			return ", because their coordinator could not reach a quorum"
 		case severed:
 			clauses = append(clauses, "the network is cut")
 		default:
@@ -226,6 +228,8 @@ func (w wording) timer(t timer) string {
 			return fmt.Sprintf("%s presumes %d servers dead", w.name(t.master), t.alike)
 		}
 		return fmt.Sprintf("%s presumes %s dead", w.name(t.master), w.name(t.server))
+	case hintsTimer:
+		return w.name(t.server) + " gets its hints"
 	case countedDownTimer:
 		return fmt.Sprintf("%s counts %s as down", w.name(t.master), w.name(t.server))
 	case givingUpTimer:

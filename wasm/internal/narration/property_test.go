@@ -177,6 +177,10 @@ func TestAnOutageIsAGraveTroubleWithItsCause(t *testing.T) {
 // happens.
 func (s sandbox) checkTimer() {
 	timer := s.presentTimer()
+	if timer != nil && strings.HasSuffix(timer.Text, " its hints") {
+		s.runTo(timer.AtUs + second)
+		assert.True(s.t, s.firstEvent(timer.AtUs, "hints") < never, "%+v", *timer)
+	}
 	if timer != nil && strings.HasSuffix(timer.Text, " as down") {
 		s.runTo(timer.AtUs + 4*second)
 		assert.True(s.t, s.firstEvent(timer.AtUs-second, strings.Fields(timer.Text)[2]+markedDown) < never, "%+v", *timer)

@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/coordination"
 	"tabletop/internal/quorum"
 )
 
@@ -103,25 +104,58 @@ func (c *cluster) findsCoordinator(g *group, client trace.NodeID) bool {
 	return c.runs(client) && !c.nodes[client].keepsCoordinator && slices.ContainsFunc(c.coordinators(g), serves)
 }
 
-// suspicionTimers returns when the nodes that nobody hears any more will count as down.
+// suspicionTimers returns when nodes will count as down the peers of which they no longer hear.
 func (c *cluster) suspicionTimers(now trace.Time) (all []timer) {
 	for _, t := range c.suspicions {
 		isPending := t.at > now && c.runs(t.master) && !c.nodes[t.server].countedDown
-		if isPending && c.isUnheard(t.server) {
+		if isPending && !c.hearsOf(t.master, t.server) {
 			all = append(all, t)
 		}
 	}
 	return all
 }
 
-// isUnheard reports whether gossip can bring no news of a node to any other.
-func (c *cluster) isUnheard(node trace.NodeID) bool {
-	for i := range c.nodes {
-		other := trace.NodeID(i)
-		isPeer := other != node && c.nodes[i].ringStatus != "" && c.runs(other)
-		if isPeer && c.reaches(other, node) {
-			return false
+// hearsOf reports whether gossip can bring a node news of a peer, directly or through other nodes.
+func (c *cluster) hearsOf(node, peer trace.NodeID) bool {
+	reached := []trace.NodeID{node}
+	for next := 0; next < len(reached); next++ {
+		for i := range c.nodes {
+			if other := trace.NodeID(i); c.nodes[i].ringStatus != "" && c.reaches(reached[next], other) {
+				reached = appendNew(reached, other)
+			}
 		}
 	}
-	return true
+	return slices.Contains(reached, peer)
+}
+
+// hintTimers returns the next delivery of the hints whose replicas are within reach again.
+func (c *cluster) hintTimers(now trace.Time) (all []timer) {
+	const deliveryTime = second / 2 // Hints that are on their way are not announced for the next round.
+	for _, h := range c.hints {
+		isDeliverable := c.runs(h.Holder) && c.reaches(h.Holder, h.Replica) && c.nodes[h.Replica].ringStatus.OwnsTokens()
+		if isDeliverable && !c.isErratic() {
+			all = append(all, timer{kind: hintsTimer, at: coordination.NextDispatch(now - deliveryTime), server: h.Replica})
+		}
+	}
+	return all
+}
+
+// stuckMoves returns a trouble for each joining or leaving node that cannot stream with some member.
+func (c *cluster) stuckMoves() (all []trouble) {
+	for i, n := range c.nodes {
+		t := trouble{effect: moveStuck, mover: trace.NodeID(i)}
+		isMoving := n.ringStatus == vocab.StatusBoot || n.ringStatus == vocab.StatusLeaving
+		if !isMoving || !c.runs(t.mover) {
+			continue
+		}
+		for k := range c.nodes {
+			if peer := trace.NodeID(k); c.nodes[k].ringStatus.OwnsTokens() && !c.reaches(t.mover, peer) {
+				t.awaited = append(t.awaited, peer)
+			}
+		}
+		if len(t.awaited) > 0 {
+			all = append(all, t)
+		}
+	}
+	return all
 }

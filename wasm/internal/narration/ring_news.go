@@ -52,9 +52,11 @@ func (n *Narrator) noteRingAnnotation(a *trace.Annotation) {
 		t := timer{kind: countedDownTimer, at: value.At, server: value.Peer, master: a.Node}
 		isOlder := func(old timer) bool { return old.server == t.server && old.master == t.master }
 		c.suspicions = slices.DeleteFunc(c.suspicions, isOlder)
-		if c.isUnheard(t.server) {
+		if !c.hearsOf(t.master, t.server) {
 			c.suspicions, c.changed = append(c.suspicions, t), true
 		}
+	case coordination.AllHints:
+		c.hints, c.changed = value.Kept, true
 	case coordination.HintsDelivered:
 		about := topic{kind: hintsDelivered, node: value.Holder, replica: value.Replica}
 		n.announce(fact{topic: about, event: a.Event, count: value.Count}, always)
@@ -90,6 +92,9 @@ func (w wording) detours(end trace.EventID) string {
 	}
 	if p.Completed != "" {
 		clauses = append(clauses, "first completed an unfinished write of "+p.Completed)
+	}
+	if len(p.Refreshed) > 0 {
+		clauses = append(clauses, "sent "+w.names(p.Refreshed)+" a missing commit")
 	}
 	if len(p.Repaired) > 0 {
 		clauses = append(clauses, "repaired the old row on "+w.names(p.Repaired))

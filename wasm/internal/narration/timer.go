@@ -11,10 +11,11 @@ type timerKind uint8
 
 const (
 	noTimer timerKind = iota
-	// When one of these timers runs out, a tablet's repair advances. They are shown in preference to the others, even
+	// When one of these timers runs out, a repair advances. They are shown in preference to the others, even
 	// if they run out later.
 	replacementTimer
 	copyTimer
+	hintsTimer
 	// When one of these timers runs out, a node only changes its view of a server, and nothing is repaired.
 	presumedDeadTimer
 	givingUpTimer
@@ -41,7 +42,7 @@ func (t timer) outranks(other timer) bool {
 
 func (n *Narrator) nextTimer() timer {
 	c, now := &n.cluster, n.step.at
-	all := c.suspicionTimers(now)
+	all := append(c.suspicionTimers(now), c.hintTimers(now)...)
 	for _, g := range c.groups {
 		if c.exists(g) && g != c.main && !g.lacksMajority {
 			all = append(all, c.timersOf(g, now)...)

@@ -13,7 +13,7 @@ import (
 
 // trouble says what is wrong, what that costs or risks, and whether it will pass.
 func (w wording) trouble(t trouble) protocol.Trouble {
-	out := protocol.Trouble{Text: w.effect(t), Grave: t.effect <= requestsWait, Passes: t.outlook == passes}
+	out := protocol.Trouble{Text: w.effect(t), Grave: t.effect <= coordinatorsStranded, Passes: t.outlook == passes}
 	var labels []string
 	for _, d := range t.defects {
 		if len(d.repair) > 0 {
@@ -37,9 +37,6 @@ func (w wording) effect(t trouble) string {
 		clauses = append(clauses, w.defect(d))
 	}
 	state := list(clauses)
-	if len(t.stranded) > 0 {
-		return fmt.Sprintf("%s. %s cannot reach a quorum, but other nodes can.", w.begun(state), w.names(t.stranded))
-	}
 	switch t.effect {
 	case dataLost:
 		return fmt.Sprintf("%s no majority, as too many disks are lost. %s", w.groupsThat(t.groups, "has", "have"), w.stoppage(t))
@@ -52,6 +49,11 @@ func (w wording) effect(t trouble) string {
 		return fmt.Sprintf("%s. The leader's heartbeats still arrive, so no election will come. %s", w.begun(state), w.stoppage(t))
 	case requestsWait:
 		return w.sentence(t.waits)
+	case coordinatorsStranded:
+		return fmt.Sprintf("%s. Requests fail at %s, which cannot reach a quorum. Other nodes can.", w.begun(state), w.names(t.stranded))
+	case moveStuck:
+		return fmt.Sprintf("%s cannot finish joining or leaving without %s. Writes need one more answer for each pending replica.",
+			w.name(t.mover), w.names(t.awaited))
 	case votersMissing:
 		return w.weakness(t, w.begun(state))
 	case serversUnheard:
@@ -236,6 +238,8 @@ var obstacleSentences = map[obstacle]string{
 
 func (w wording) outlook(t trouble) string {
 	switch {
+	case t.effect == moveStuck:
+		return "Unlike real Cassandra, this model keeps trying."
 	case t.effect == dataLost && len(t.defects) == 0:
 		return "That takes a backup or a forced repair, and this model has neither."
 	case t.effect == dataLost:

@@ -34,6 +34,8 @@ type trouble struct {
 	spare       int
 	outlook     outlook
 	stranded    []trace.NodeID // the nodes of a ring that cannot coordinate some key
+	mover       trace.NodeID   // the node that cannot finish joining or leaving
+	awaited     []trace.NodeID // the members that it cannot reach
 	staleLeader trace.NodeID   // a master without a majority that still answers a client as the leader
 	obstacle    obstacle       // why Kudu does not replace the missing replicas
 }
@@ -46,6 +48,8 @@ const (
 	majorityLost
 	electionPrevented
 	requestsWait
+	coordinatorsStranded
+	moveStuck
 	votersMissing
 	serversUnheard // The leading master gets no heartbeats from some running servers.
 	noEffectOnGroups
@@ -65,7 +69,7 @@ func (n *Narrator) troubles() []trouble {
 	c := &n.cluster
 	defects := c.defects()
 	all := n.stoppedGroups(defects)
-	all = append(all, n.waitingRequests()...)
+	all = slices.Concat(all, n.waitingRequests(), c.stuckMoves())
 	for _, d := range defects {
 		isListed := slices.ContainsFunc(all, func(t trouble) bool { return slices.ContainsFunc(t.defects, d.equals) })
 		t := c.troubleOf(d)
@@ -194,8 +198,8 @@ func (c *cluster) isErratic() bool {
 func (c *cluster) troubleOf(d defect) trouble {
 	t := c.weakenedGroups(func(g *group) bool { return c.hurts(d, g) })
 	t.defects = []defect{d}
-	if d.kind == linksBlocked {
-		t.stranded = c.strandedCoordinators()
+	if stranded := c.strandedCoordinators(); d.kind == linksBlocked && len(stranded) > 0 {
+		return trouble{effect: coordinatorsStranded, defects: t.defects, stranded: stranded}
 	}
 	if d.kind == linksBlocked && slices.Equal(t.groups, []groupName{c.main.name}) && c.readsLocally {
 		t.staleLeader = c.staleMasterFor(c.firstClient())

@@ -61,7 +61,7 @@ var causeEvents = map[causeKind]trace.Kind{
 
 // eventsOf returns the events, up to the event here, that brought a cause about.
 func (n *Narrator) eventsOf(c cause, here trace.EventID) []trace.EventID {
-	if slices.Contains([]causeKind{cutOff, deaf, awaitedAnswers, severed}, c.what) {
+	if slices.Contains([]causeKind{cutOff, deaf, awaitedAnswers, severed, reachedNoQuorum}, c.what) {
 		return n.cutsAt(c.node, here)
 	}
 	kind, hasEvent := causeEvents[c.what]

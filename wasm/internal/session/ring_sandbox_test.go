@@ -1,11 +1,14 @@
 package session
 
 import (
+	"fmt"
+	"math/rand/v2"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/wasm/internal/protocol"
@@ -28,12 +31,12 @@ func ringAfter(t *testing.T, script string) (headline, picture string) {
 func TestTheRingShowsTheRequestOfTheHeadline(t *testing.T) {
 	for _, c := range []struct{ script, headline, picture string }{
 		{"crash node2; insert 0 red at=node1; 3s; crash node3; cas 0 red blue at=node1; 3s",
-			"was told of a timeout", "node1 coordinates; key 0 needs 2; got 1 promise: node4."},
+			"was told of a timeout", "key 0: node1 needs 2; got 1 promise: node4."},
 		{"insert 0 red at=node1; 1s; split node4; 40s; cas 0 red blue at=node4; 2s",
-			"asked node4", "node4 coordinates; key 0 needs 2; too few count as up."},
+			"asked node4", "key 0: node4 needs 2; sees too few up."},
 		{"cut node2 node1; put 0 red at=node1; 2s", "it is stored", "got 2 confirmations: node"},
-		{"pause node3; insert 0 red at=node3; 2s", "asks node3", "node3 coordinates; key 0; no replica asked."},
-		{"crash node2; 2s", "node2 crashes", "key 1 needs 2; got 2 commits"},
+		{"pause node3; insert 0 red at=node3; 2s", "asks node3", "key 0: sent to node3; no replica asked."},
+		{"crash node2; 2s", "node2 crashes", "needs 2; got 2 commits"},
 	} {
 		headline, picture := ringAfter(t, c.script)
 		assert.Contains(t, headline, c.headline, c.script)
@@ -44,7 +47,7 @@ func TestTheRingShowsTheRequestOfTheHeadline(t *testing.T) {
 
 func TestAFaultEndsTheQuorumOfAnEarlierRequest(t *testing.T) {
 	_, picture := ringAfter(t, "crash node2; 2s; crash node3")
-	assert.NotContains(t, picture, "coordinates")
+	assert.NotContains(t, picture, "The request for")
 }
 
 func TestChangesToARingShowWhatTheyCost(t *testing.T) {
@@ -52,4 +55,29 @@ func TestChangesToARingShowWhatTheyCost(t *testing.T) {
 	assert.Contains(t, triedChange(t, s, "replication-factor", "2").Sentence, "stop writes for at least")
 	assert.Contains(t, triedChange(t, s, "paxos", "v1").Sentence, "writes typically take")
 	assert.Contains(t, triedChange(t, s, "contention-timeout", "200ms").Sentence, "no request has to wait, as before")
+}
+
+// Nodes that have not joined or have left are not drawn, but commands, faults and requests can still name them.
+func TestAChangingRingCanAlwaysBeDrawn(t *testing.T) {
+	moves := []string{"join X", "decommission X", "learn X X LEFT", "forget X Y", "crash X", "restart X", "pause X", "split X",
+		"cut X Y", "partition client X", "heal", "insert 0 red at=X", "put 7 purple", "read 3 at=X"}
+	for seed := range sweeptest.Size[uint64](8, 150) {
+		s, random := learning(t, "cassandra-live"), rand.New(rand.NewPCG(seed, 0))
+		node := func() string { return fmt.Sprint("node", 1+random.IntN(5)) }
+		for range 25 {
+			move := strings.NewReplacer("X", node(), "Y", node()).Replace(moves[random.IntN(len(moves))])
+			if s.Do(protocol.Intent{Type: "act", Text: move}) != nil {
+				continue
+			}
+			do(t, s, protocol.Intent{Type: "seek", AtUs: new(s.Trace().End() + []trace.Time{10, 2000, 7e6}[random.IntN(3)])},
+				protocol.Intent{Type: "select", Node: []string{"", node()}[random.IntN(2)]})
+			for _, size := range []draw.Point{{X: 1280, Y: 340}, {X: 390, Y: 260}, {X: 390, Y: 480}} {
+				var list draw.List
+				s.Display.Arrange(size, draw.Rect{})
+				s.Display.Draw(&list)
+				assert.NotEmpty(t, list.Ops, "seed %d, %s", seed, move)
+			}
+			assert.NotEmpty(t, s.State().Nodes)
+		}
+	}
 }

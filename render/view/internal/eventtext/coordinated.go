@@ -19,14 +19,14 @@ var answers = map[coordination.Step]string{
 
 // Tally says how many replicas have agreed to a ring's request, and how many must. The result failed is true if the
 // request has ended with too few.
-func Tally(c *viewmodel.Coordinated) (agreed, needed string, failed bool) {
-	needed = fmt.Sprintf("key %s needs %d", c.Key, c.Needed)
+func Tally(t *trace.Trace, c *viewmodel.Coordinated) (agreed, needed string, failed bool) {
+	needed = fmt.Sprintf("%s needs %d", Name(t, c.Coordinator), c.Needed)
 	agreed = "got " + trace.Counted(len(c.Agreed), answers[c.Step])
 	switch {
 	case c.Step == coordination.Sent:
-		return "no replica asked", "key " + c.Key, c.Ended
+		return "no replica asked", "sent to " + Name(t, c.Coordinator), c.Ended
 	case c.Step == coordination.Unavailable:
-		return "too few count as up", needed, true
+		return "sees too few up", needed, true
 	case len(c.Agreed) == 0:
 		agreed = "got no " + answers[c.Step]
 	}

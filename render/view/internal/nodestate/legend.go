@@ -50,6 +50,10 @@ func (p *Painter) keys() []key {
 // DrawLegend draws a legend of the symbols in this frame, with as many entries as fit.
 func (p *Painter) DrawLegend() {
 	area := p.Plan.Legend
+	// Above a ring whose labels keep changing, the legend would be read as one of them.
+	if p.Request != nil && !area.Empty() {
+		area = draw.Box(p.Pen.Area.Min.X+16, area.Min.Y, area.Dx(), area.Dy())
+	}
 	at := area.Min
 	for _, k := range p.keys() {
 		span := sampleWide + 4 + paint.Measure(paint.Small(draw.Muted), k.words)

@@ -102,7 +102,9 @@ func (p *Painter) drawAcceptors() {
 		isReplica := r.Natural == nil || slices.Contains(r.Natural, n.Node) || slices.Contains(r.Pending, n.Node)
 		// If imported logs say nothing about a replica's state, draw none. Empty cells would claim that it has no
 		// state.
-		if holds || isReplica && !p.Logged() {
+		// A former replica's row would look like a stale one.
+		isFormerReplica := p.Request != nil && !p.Request.Wrong && !isReplica && n.Seen != ""
+		if holds && !isFormerReplica || isReplica && !p.Logged() {
 			p.drawAcceptor(*s, n, r.Key)
 		}
 	}
@@ -116,7 +118,8 @@ func (p *Painter) drawKey(r query.Ring) {
 	if !r.Tokens || r.Natural == nil || p.Plan.Compact || p.Omit&query.OmitRing != 0 {
 		return
 	}
-	place := float32(max(0, slices.IndexFunc(r.Nodes, func(n query.RingNode) bool { return n.Token >= r.Token }))) - 0.5
+	shown := slices.DeleteFunc(slices.Clone(r.Nodes), func(n query.RingNode) bool { return p.Plan.Spot(n.Node) == nil })
+	place := float32(max(0, slices.IndexFunc(shown, func(n query.RingNode) bool { return n.Token >= r.Token }))) - 0.5
 	at, words := p.Plan.OnRing(place), "key "+paint.Clip(r.Key, 8)
 	wide := paint.Measure(paint.Strong(0), words) + 14
 	box := draw.Box(paint.Round(at.X-wide/2), paint.Round(at.Y-widget.ChipHigh/2), wide, widget.ChipHigh)
@@ -171,12 +174,38 @@ func (p *Painter) drawAcceptor(s grouplayout.Spot, n query.RingNode, key string)
 	for i, family := range []vocab.Family{vocab.Promised, vocab.Accepted, vocab.Committed} {
 		line := draw.Box(box.Min.X+8, box.Min.Y+3+float32(i)*row, box.Dx()-10, row)
 		p.Drew(cell(s.Node, trace.Disk, family.Key(key)), draw.Box(line.Min.X, line.Min.Y+2, line.Dx()-2, row-4))
-		p.Pen.Write(line, paint.Small(draw.Muted), [...]string{"promised", "accepted", "its row"}[i])
-		line.Min.X += label - 8
+		named := p.Pen.Write(line, paint.Small(draw.Muted), [...]string{"promised", "accepted", p.rowName()}[i])
+		hasTwoRows := family == vocab.Committed && p.Request != nil && p.Request.UsersKey != ""
+		if hasTwoRows {
+			line.Min.X += named + 4
+		} else {
+			line.Min.X += label - 8
+		}
 		if i > 0 {
 			p.AddSlot(canvas.Slot{Node: s.Node, Kind: canvas.AcceptedSlot + canvas.SlotKind(i-1)}, line.Min.Add(22, row/2))
 		}
 		widget.PaxosCell(p.Pen, line, [...]query.PaxosCell{n.Promised, n.Accepted, p.row(n, key)}[i])
+		if hasTwoRows {
+			p.drawUsersRow(line, n, key)
+		}
+	}
+}
+
+// rowName labels a replica's row. A ring that follows requests changes between keys, so it names the key.
+func (p *Painter) rowName() string {
+	if p.Request == nil {
+		return "its row"
+	}
+	return "key " + p.Request.Key
+}
+
+// drawUsersRow draws the row of the user's own key after that of the given key, if the line has room for both.
+func (p *Painter) drawUsersRow(line draw.Rect, n query.RingNode, after string) {
+	style, name, row := paint.Small(draw.Muted), "key "+p.Request.UsersKey, p.row(n, p.Request.UsersKey)
+	line.Min.X += max(widget.ValueWidth("00"), widget.ValueWidth(p.row(n, after).Value)) + 8
+	if paint.Measure(style, name)+4+widget.ValueWidth("red") <= line.Dx() {
+		line.Min.X += p.Pen.Write(line, style, name) + 4
+		widget.PaxosCell(p.Pen, line, row)
 	}
 }
 
@@ -186,13 +215,16 @@ func (p *Painter) row(n query.RingNode, key string) query.PaxosCell {
 	if row, stored := query.Find(p.Trace(), p.Node(n.Node), trace.Disk, vocab.Row.Key(key)); stored {
 		return query.PaxosCell{Value: p.Names.Value(row.Text), Source: row.Source}
 	}
+	if !p.Logged() {
+		return query.PaxosCell{Source: trace.NoEvent}
+	}
 	return query.PaxosCell{Value: n.Committed.Value, Source: n.Committed.Source}
 }
 
 // drawLatest draws a replica's Paxos state in one line, for the compact arrangement. It shows only the most advanced of
 // the promise, the accepted value and the row.
 func (p *Painter) drawLatest(s grouplayout.Spot, n query.RingNode, key string) {
-	words, family, latest := "its row", vocab.Committed, p.row(n, key)
+	words, family, latest := p.rowName(), vocab.Committed, p.row(n, key)
 	if n.Accepted.Source > n.Committed.Source && n.Accepted.Value != vocab.NoChange {
 		words, family, latest = "accepted", vocab.Accepted, n.Accepted
 	} else if latest.Source == trace.NoEvent && n.Promised.Source != trace.NoEvent {
@@ -221,7 +253,7 @@ func (p *Painter) DrawVerdict() {
 		}
 	}
 	if p.Request.IsShown() && len(p.Nodes) == 0 {
-		agreed, needed, failed := eventtext.Tally(p.Request)
+		agreed, needed, failed := eventtext.Tally(p.Trace(), p.Request)
 		lines = []widget.Chip{{Text: needed, Ink: draw.Muted}, {Text: agreed, Ink: draw.Text}}
 		if failed {
 			lines[1].Ink = draw.AlarmGlyph

@@ -131,11 +131,11 @@ func (d *Diagram) ringText() []string {
 		lines = append(lines, d.ringNodeText(r, n))
 	}
 	if d.Request.IsShown() {
-		agreed, needed, _ := eventtext.Tally(d.Request)
+		agreed, needed, _ := eventtext.Tally(d.Trace(), d.Request)
 		if len(d.Request.Agreed) > 0 {
 			agreed += ": " + list(d.names(d.Request.Agreed))
 		}
-		return append(lines, d.name(d.Request.Coordinator)+" coordinates; "+needed+"; "+agreed+".")
+		return append(lines, "The request for key "+r.Key+": "+needed+"; "+agreed+".")
 	}
 	for _, q := range r.Quorums {
 		lines = append(lines, d.quorumText(q)+".")

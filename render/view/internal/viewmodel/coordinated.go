@@ -15,6 +15,8 @@ type Coordinated struct {
 	coordination.Progress
 	Client trace.NodeID
 	Ended  bool
+	// UsersKey is the key of the user's last request, if that is another than Key. Its rows stay in view.
+	UsersKey string
 	// Past is true if the request no longer says how the ring works now. Only its key is then shown.
 	Past bool
 	// Wrong is true if the answer contradicts an earlier one. It takes the quorums of both to show why.
@@ -52,6 +54,11 @@ func (r *Request) ReadCoordinated() *Coordinated {
 	}
 	if vocab.FromWorkload(t, invoke) { // The quorum would change its colour with every value.
 		c.Value = ""
+	}
+	if own := r.History.Last(c.Client, UserCalls, here); own != trace.NoEvent && !isNarrated {
+		if key := NarratedAt(r.State, own).Object; key != c.Key {
+			c.UsersKey = key
+		}
 	}
 	client, _ := r.State.Process(c.Client)
 	c.Past = !isNarrated && (client == trace.Crashed || c.Ended && r.isOutdated(end))
