@@ -46,6 +46,9 @@ var corrected = map[string]string{
 	"t1-a37fd9d4adbd67255d0fd08bdcaf034c965499f8d1f61d6cf154ae0aa58a48ee": "t1-027c78d1dd6976ab0dcbea992d86d47c7d65a314b17dd68ee02e3c6d8d0a9b03",
 	// This run also has a scan that a follower refused, and now answers.
 	"t1-26684aa8d81dcaf583f55ee418cf8ebfbb843a5c9deb739cfdc3d0b6cdc7085d": "t1-2f83d5e72573a76f0f12ad59a0bc89b8495a084335b9d9af72cb50b09aa07bf5",
+	// In why-replicate, the read at the crashed server failed at once. etcd's client waits until its deadline.
+	"t1-ead71f2fd8292f1d499126a075ebd4ba7897bb308f211571de6c45f9e517958c": "t1-524f0a7f28389b6bcd0cce68ca82045fbb8b47d7666e94cbc9d00d5c4ea4307f",
+	"t1-8cc7d987e6822fbb4071c06a67222e4d4754e22e83e134ebb4936cc5ca3eef3f": "t1-2b966b8586d1ab2395e9ad4341029f28e7123c272e7820855e144a423c5a69c6",
 }
 
 // releasedNumber is the value that a release gave to a field.
@@ -60,6 +63,8 @@ var recounted = map[releasedNumber]float64{
 	{"events", 22327}: 22354, {"at_us", 73761496}: 73762809,
 	{"events", 12291}: 12318, {"at_us", 73773485}: 73773434,
 	{"event", 6351}: 6402,
+	// why-replicate
+	{"event", 990}: 1100, {"at_us", 8073558}: 9067685, {"event", 1265}: 1375, {"at_us", 10304688}: 11300374,
 }
 
 // reworded maps the released texts of one question about a race to today's. Its options keep their order, so old
