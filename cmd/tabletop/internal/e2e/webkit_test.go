@@ -103,6 +103,9 @@ func TestALessonInWebKit(t *testing.T) {
 	require.Equal(t, want.Hash, w.evaluate("tabletop.state().trace_hash"))
 	var decorations []any
 	for _, stop := range want.Stops[6:want.PathEnd()] {
+		if stop.Skipped {
+			continue
+		}
 		w.click("#step")
 		// Cut the step short, because slow motion takes seconds.
 		w.evaluate(`tabletop.do({type: "stop"}).then(() => true)`)
