@@ -77,7 +77,7 @@ func TestOtherSeedsTellTheSameStory(t *testing.T) {
 	for _, s := range simulations() {
 		for _, v := range s.Variants {
 			splitsByChance := s.ID == "raft-leader-election" && v.ID == s.DefaultVariant
-			racesForEcho := v.ID == "v2-race" || s.ID == "cassandra-echo-race" && v.ID == s.DefaultVariant
+			racesForEcho := v.ID == "v2-race" || s.ID == "cassandra-echo-race" && v.Outcome == check.Timeout
 			if v.Outcome == check.Anomaly || racesForEcho || splitsByChance {
 				continue
 			}
