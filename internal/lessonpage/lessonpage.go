@@ -164,7 +164,9 @@ func (l Lesson) ending(p *page) {
 		p.list("ul", sc.Remember)
 		p.raw("</section>\n")
 	}
-	p.element("p", "", sc.Next)
+	if !l.OnScreen { // An article stands alone, so the question of the next lesson would stay unanswered.
+		p.element("p", "", sc.Next)
+	}
 	if len(sc.Happened) == 0 {
 		return
 	}

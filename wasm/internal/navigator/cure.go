@@ -92,6 +92,9 @@ func (n *Navigator) describeCure() *protocol.Pair {
 		}
 	}
 	prices, price := pair.Prices(before, after)
+	if price != "" && min(len(before), len(after)) < compare.PairRuns {
+		price += " Still counting…"
+	}
 	out := &protocol.Pair{
 		Original:   side(pair.Original, before, after),
 		Changed:    side(pair.Changed, after, before),

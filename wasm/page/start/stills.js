@@ -109,7 +109,16 @@ export class Stills {
       back: stops.findLast((still, i) => i < position && !still.skipped),
     };
     for (const [id, target] of Object.entries(this.targets)) element(id).toggleAttribute("disabled", !target);
+    const isLastPicture = position > 0 && !this.targets.step;
+    if (isLastPicture) element("still").append(el("p", {}, "More follows with the simulator."));
+    offerArticle(articleOf(fields.get("scene") ?? ""));
   }
+}
+
+/** @param {string | undefined} address */
+function offerArticle(address) {
+  element("read-meanwhile").hidden = !address;
+  element("read-meanwhile").setAttribute("href", address ?? "");
 }
 
 /** @param {Still | undefined} still */

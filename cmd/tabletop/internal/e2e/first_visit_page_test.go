@@ -84,6 +84,8 @@ func TestStepWorksUntilTheSimulatorTakesOver(t *testing.T) {
 			p.seesStill(run.Stops[position-1].Caption)
 		}
 		p.holds(`document.querySelector("#step").disabled`)
+		p.sees("#still", "More follows")
+		p.inSight(`#read-meanwhile[href$="/some/course/lessons/kudu-3266/"]`)
 		p.press("#back")
 		p.run(chromedp.KeyEvent(kb.ArrowLeft))
 		reached := len(path) - 2

@@ -69,6 +69,8 @@ func (a *Article) linked(picture string, fields ...string) string {
 	return `<a href="` + html.EscapeString(address) + `" title="Open this in the player">` + picture + "</a>\n"
 }
 
+const otherRuns = "From here on the pictures show other runs, in which the times and the nodes' roles can differ."
+
 func (a *Article) body() (string, error) {
 	if a.lesson == nil {
 		return "", a.failure
@@ -89,7 +91,11 @@ func (a *Article) body() (string, error) {
 	for i, f := range figures {
 		picture := a.linked(f.inline(fmt.Sprint("figure-", i)), f.screen)
 		text := f.Sentence + "\n" + f.Note
-		page.Figures = append(page.Figures, lessonpage.Figure{Title: f.title, Lead: f.change, Picture: picture, Text: text})
+		lead := f.change
+		if !f.isOfLesson && (i == 0 || figures[i-1].isOfLesson) {
+			lead = strings.TrimSpace(otherRuns + " " + lead)
+		}
+		page.Figures = append(page.Figures, lessonpage.Figure{Title: f.title, Lead: lead, Picture: picture, Text: text})
 	}
 	return page.HTML(), nil
 }

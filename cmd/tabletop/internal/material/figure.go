@@ -10,8 +10,9 @@ import (
 
 // figure is a picture that follows a lesson's last stop: its race, or a proposed cure.
 type figure struct {
-	title  string
-	change string // What a cure changes in the system.
+	title      string
+	change     string // What a cure changes in the system.
+	isOfLesson bool   // Whether it shows the same run as the stops.
 	slide.Words
 	screen string            // The fields of the player's address that show the same.
 	frame  func() *draw.List // It draws the figure as a slide.
@@ -32,7 +33,9 @@ func (l *Lesson) figures() (all []figure, err error) {
 		if showsOtherOrder {
 			screen += "&side=far"
 		}
-		all = append(all, figure{title: titleOf(race), Words: race.Words, screen: screen, frame: race.Frame, race: race})
+		f := figure{title: titleOf(race), Words: race.Words, screen: screen, frame: race.Frame, race: race}
+		f.isOfLesson = l.Run.Scene.Knob == nil
+		all = append(all, f)
 	}
 
 	o := scenes.Options{Seed: l.Run.Seed, Settings: l.Run.Changed()}
