@@ -40,19 +40,23 @@ func overwrites(c *trace.Cursor) sim.Shortcut {
 }
 
 // usersRequests returns the key of each request that is not a workload's, and the values that answers have shown the
-// last of those keys to have. In both lists the latest comes first.
+// last of those keys to have. In both lists the latest comes first. It avoids trace.Operations, which reads the whole run.
 func usersRequests(c *trace.Cursor) (keys, values []string) {
-	for _, o := range slices.Backward(trace.Operations(c.Trace())) {
-		if o.Invoke > c.Event() || vocab.FromWorkload(c.Trace(), o.Invoke) {
+	t := c.Trace()
+	for _, invoke := range slices.Backward(t.Invokes()) {
+		if invoke > c.Event() || vocab.FromWorkload(t, invoke) {
 			continue
 		}
-		words := strings.Fields(o.Target)
+		since := t.Events[invoke : c.Event()+1]
+		words := strings.Fields(t.Text(since[0].Text))[1:]
 		keys = append(keys, words[0])
-		if o.Open() || o.End > c.Event() || words[0] != keys[0] {
+		end := slices.IndexFunc(since, func(e trace.Event) bool { return e.Kind == trace.Return && e.Cause == invoke })
+		if end < 0 || words[0] != keys[0] {
 			continue
 		}
-		value, _ := vocab.ParseNotApplied(o.Result) // It leaves the result of a read as it is.
-		if len(words) > 1 && (o.Result == vocab.ResultApplied || o.Result == vocab.ResultOK) {
+		result := t.Text(since[end].Text)
+		value, _ := vocab.ParseNotApplied(result) // It leaves the result of a read as it is.
+		if len(words) > 1 && (result == vocab.ResultApplied || result == vocab.ResultOK) {
 			value = words[len(words)-1]
 		}
 		if checkValue(value) == nil {
