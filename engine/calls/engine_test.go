@@ -208,3 +208,9 @@ func TestTheSameSchedulesCatchAnEngineThatAnswersBeforeItSyncs(t *testing.T) {
 	}
 	t.Fatal("no schedule showed a broken rule")
 }
+
+// In this schedule a deposed leader sends entries that no earlier call has shown, and they are committed later.
+func TestEntriesOfALateRequestStayInItsSendersLog(t *testing.T) {
+	run := faultyRun(t, 135, "400ms")
+	assert.Equal(t, committed(run), committed(judge(t, callsOf(run)).Trace))
+}

@@ -23,7 +23,7 @@ type server struct {
 	// leaderTerm and followerTerm are the last terms in which the node led and in which it followed a leader.
 	leaderTerm, followerTerm int64
 	log                      []callfile.EntryID // log is sorted by index. It has gaps where no call shows an entry.
-	// offered holds the entries that were sent to the node, but are not yet known to be stored.
+	// offered holds the entries that were sent to the node or late by it, but are not yet known to be stored.
 	offered map[callfile.EntryID]bool
 }
 
@@ -106,6 +106,11 @@ func (b *builder) forgetTerm(node int, c *callfile.Call) {
 func (b *builder) asSender(s *server, c *callfile.Call) {
 	switch {
 	case c.Term < s.term || c.Term == 0:
+		for _, e := range c.Entries { // The sender once had them, and a later call may show that it still has.
+			if s.entry(e.Index) != e.EntryID {
+				s.offered[e.EntryID] = true
+			}
+		}
 	case c.Kind == callfile.PreVote && c.Term > s.preVoteTerm && c.Term > s.leaderTerm:
 		s.preVoteTerm = c.Term
 		b.infer(s, trace.Event{Kind: trace.PreCampaign, Term: uint32(c.Term)}, "")
