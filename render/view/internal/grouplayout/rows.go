@@ -56,6 +56,9 @@ func (p *Plan) rows() bool {
 	}
 	if len(p.Clients) == 0 && !p.upright() {
 		freed := clients/2 + min(inset, 54)
+		if p.Kind == Bare && n > 3 && !p.wide() { // All statuses are on the right, and reach the stage's edge.
+			freed = clients * 3 / 4
+		}
 		left, right = left-freed, right-freed
 	}
 	// A single member has its values directly beside it.
@@ -90,6 +93,9 @@ func (p *Plan) rows() bool {
 func (p *Plan) circle(area draw.Rect) bool {
 	const radius, halfWidth = 34, 170
 	n, clients := len(p.Members), p.Size.X*0.17
+	if len(p.Clients) == 0 {
+		clients = 0
+	}
 	// first is the first member's angle in turns from the top. lowest and highest are how far the members extend from
 	// the centre, as fractions of halfHeight.
 	first, lowest := 0.0, math.Cos(math.Pi/float64(n))
