@@ -9,7 +9,7 @@ import (
 )
 
 // hints are writes that a replica has missed, and that their coordinator keeps on its disk. A hint counts towards no
-// quorum. That of a Paxos commit has only the row, and leaves the replica's Paxos state as it is.
+// quorum. The hint for a Paxos commit has only the row, and leaves the replica's Paxos state as it is.
 type hints []mutation
 
 func (hints) label() string { return "hints" }

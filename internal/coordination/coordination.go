@@ -39,17 +39,18 @@ type Progress struct {
 	Detours
 }
 
-// Detours is what a request had to deal with on its way.
+// Detours records the extra work that a request needed: a second coordinator, a retry after a competing ballot, or
+// bringing replicas up to date. The narration uses it to explain why the request took more steps than usual.
 type Detours struct {
-	RefusedBy   trace.NodeID // RefusedBy is an earlier coordinator that answered Unavailable.
-	Rival       trace.NodeID // Rival is the coordinator of a higher ballot for which a replica refused this request.
-	RivalWrites bool
-	Completed   string         // Completed is the value of an unfinished write that this request has carried through.
+	RefusedBy   trace.NodeID   // RefusedBy is an earlier coordinator that answered Unavailable.
+	Rival       trace.NodeID   // Rival is the coordinator of a higher ballot for which a replica refused this request.
+	RivalWrites bool           // RivalWrites is false if the rival's ballot was for a read.
+	Completed   string         // Completed is the value of an unfinished write that this request has committed.
 	Refreshed   []trace.NodeID // Refreshed has the replicas that lacked the last commit of Paxos, and were sent it.
 	Repaired    []trace.NodeID // Repaired has the replicas that a read has brought up to date.
 }
 
-// Any reports whether there was a detour.
+// Any reports whether the request needed any extra work.
 func (d Detours) Any() bool {
 	return d.RefusedBy != 0 || d.Rival != 0 || d.Completed != "" || len(d.Refreshed)+len(d.Repaired) > 0
 }

@@ -36,7 +36,8 @@ func SVG(w io.Writer, l *draw.List, p assets.Palette, width, height int) error {
 // InlineSVG returns a list as an <svg> element for an HTML document. Its colours are the CSS custom properties of
 // [assets.Names], so it follows the document's theme. The ids in it begin with id, which must be unique in the document.
 func InlineSVG(l *draw.List, id string, size draw.Point) string {
-	// The palette only decides what is visible, and the light one has no transparent colour but the first.
+	// The document supplies the colours, so the palette serves only to skip transparent shapes. The light one skips
+	// nothing that another theme shows.
 	s := svg{list: l, palette: assets.Light(), screen: draw.Rect{Max: size}, inline: true, id: html.EscapeString(id)}
 	s.printf("<svg viewBox=\"0 0 %s %s\">\n", number(size.X), number(size.Y))
 	s.patterns()

@@ -182,7 +182,8 @@ func (m *Model) showsReplicas() bool {
 }
 
 func (m *Model) inRingOrder(members []trace.NodeID) (ordered []trace.NodeID) {
-	// A ring that starts with a workload needs the room for its hints. In other runs, people click a spare node to start it.
+	// A ring that starts with a workload hides its spare nodes, to make room for the labels of stored hints. Other runs
+	// show them, because people click a spare node to start it.
 	t := m.Cursor.Trace()
 	hidesSpares := m.OneRequest && len(t.Invokes()) > 0 && t.TimeOf(t.Invokes()[0]) == 0 && vocab.FromWorkload(t, t.Invokes()[0])
 	for _, n := range m.State().Ring(0, m.Focus.Tablet, m.At).Nodes {

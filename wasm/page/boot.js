@@ -73,11 +73,12 @@ $("front-theme").addEventListener("click", () => {
   applyTheme();
 });
 
-// introduceLink tells of the lesson that the address leads to.
+// introduceLink introduces the lesson in the address while the simulator loads.
 function introduceLink() {
   const fields = new URLSearchParams(location.hash.slice(1));
   const place = fields.has("results") ? "Your results" : fields.has("log") && "Your logs";
-  const name = place || (fields.get("file") ?? fields.get("scene") ?? (fields.has("part") ? $("front").querySelector("h1").textContent : defaultScene));
+  const fallback = fields.has("part") ? $("front").querySelector("h1").textContent : defaultScene;
+  const name = place || (fields.get("file") ?? fields.get("scene") ?? fallback);
   if (hasOwnHeading) return;
   const card = entryOf(name);
   const title = card?.querySelector("h3").textContent ?? name;

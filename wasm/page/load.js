@@ -10,7 +10,8 @@ const downloadFailed = "its download failed";
 export async function load(progress) {
   if (typeof WebAssembly !== "object") throw new Error("this browser does not support WebAssembly");
   progress(0, "Loading the simulator…");
-  const [, { response, keep }] = await Promise.all([import("../../wasm_exec.js"), fetchProgram("main.wasm", document.documentElement.dataset.programs)])
+  const { programs } = document.documentElement.dataset;
+  const [, { response, keep }] = await Promise.all([import("../../wasm_exec.js"), fetchProgram("main.wasm", programs)])
     .catch(() => { throw new Error(downloadFailed); });
   if (!response.ok) throw new Error(`main.wasm: the server answered ${response.status}`);
   const go = new globalThis.Go();

@@ -65,7 +65,7 @@ func (n *Narrator) noteRingAnnotation(a *trace.Annotation) {
 	}
 }
 
-// noteDetours announces what a workload's request had to deal with. For a user's request, its own sentence says that.
+// noteDetours announces the extra work of a workload's request. A user's request already has a sentence for that.
 func (n *Narrator) noteDetours(end trace.EventID) {
 	if len(n.cluster.keys) == 0 {
 		return
@@ -75,7 +75,7 @@ func (n *Narrator) noteDetours(end trace.EventID) {
 	}
 }
 
-// detours returns a sentence about what a request that has ended had to deal with, or "".
+// detours returns a sentence about the extra work that a finished request needed, or "".
 func (w wording) detours(end trace.EventID) string {
 	e := &w.trace.Events[end]
 	if e.Kind != trace.Return {

@@ -18,9 +18,9 @@
 //   - The front page is plain links over an open lesson, so that window.tabletop works at any address.
 //   - Until the simulator runs, start/stills.js shows the pictures of the lesson's article and keeps the stop in the
 //     address.
-//   - Offline, runtime/program.js caches the two Go programs and the recorded logs (recordings.zip) by their hash, and
-//     the service worker all else but the articles. tabletop.html answers the page's fetches from itself, and its
-//     policy allows no request.
+//   - For offline use, runtime/program.js caches the two Go programs and the recorded logs (recordings.zip) by their hash. The
+//     service worker caches the site's other files, except for the articles.
+//   - The one-file page, tabletop.html, contains every file that it needs. Its content security policy forbids requests.
 //
 // # What the page keeps in localStorage
 //

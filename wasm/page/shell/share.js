@@ -27,9 +27,10 @@ export class Share {
   choices() {
     const { trace, recorded } = this.simulator.lesson;
     const article = articleOfRun(this.simulator);
+    const copyArticle = () => this.copy(article, "Link to the article copied.");
     return { label: "Share", name: "Share", items: [
       { name: "Copy a link to this instant", key: "Y", on: !trace, title: trace ? local : undefined, run: () => this.link() },
-      article && { name: "Copy a link to the lesson's article", key: "URL", on: true, run: () => this.copy(article, "Link to the article copied.") },
+      article && { name: "Copy a link to the lesson's article", key: "URL", on: true, run: copyArticle },
       recorded && { name: "Copy what the logs tell", key: "text", on: true, run: () => this.copy(account(this.simulator.lesson, this.archive), "What the logs tell is copied as text.") },
       { name: "Open the presenter window", key: "S", on: true, run: () => this.presenter.open() },
       { name: "Save this instant as a picture", key: "PNG", on: true, run: () => this.picture() },

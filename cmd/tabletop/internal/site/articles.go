@@ -49,7 +49,7 @@ func packedStills(a *material.Article) ([]byte, error) {
 	return pack(text), err
 }
 
-// unsafeInPath matches what a user's scene may have in its id, but a folder should not have in its name.
+// unsafeInPath matches the characters that are allowed in a scene's id, but unsafe in a folder's name.
 var unsafeInPath = regexp.MustCompile(`[^\pL\pN_.-]|^\.|\.$`)
 
 // articleFolder returns the path of the folder of a scene's article.

@@ -23,7 +23,8 @@ type server struct {
 	// leaderTerm and followerTerm are the last terms in which the node led and in which it followed a leader.
 	leaderTerm, followerTerm int64
 	log                      []callfile.EntryID // log is sorted by index. It has gaps where no call shows an entry.
-	// offered holds the entries that were sent to the node or late by it, but are not yet known to be stored.
+	// offered holds the entries that the node may have, but is not yet known to store. They come from requests that it
+	// received, and from its own requests that were recorded late.
 	offered map[callfile.EntryID]bool
 }
 
