@@ -221,3 +221,16 @@ func TestLogsWithoutAYearGiveTheSameReportAsWithOne(t *testing.T) {
 		})
 	}
 }
+
+func TestAQuotationIsOfItsOwnRecordBehindAPrefix(t *testing.T) {
+	const log = `ERROR [Compaction:1] 2026-03-04 10:00:01,250 Daemon.java:7 - Exception in thread
+java.lang.IllegalStateException: no such segment
+INFO  [main] 2026-03-04 10:00:02,000 StorageService.java:9 - Another record
+`
+	for _, prefix := range []string{"", "n1 | ", "Mar 04 19:00:03 n1 cassandra[81]: ", strings.Repeat("[runner] ", 12)} {
+		r := read(t, []captured{{"n1.log", prefixed([]byte(log), prefix)}}, options()).Report
+		require.NotEmpty(t, r.Observations, prefix)
+		require.Equal(t, "10:00:01,250", r.Observations[0].Stamp, prefix)
+		require.Equal(t, "Exception in thread … java.lang.IllegalStateException: no such segment", r.Observations[0].Quote, prefix)
+	}
+}

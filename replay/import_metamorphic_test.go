@@ -93,6 +93,10 @@ func essence(t testing.TB, m *replay.Import) string {
 	for i := range r.Findings {
 		r.Findings[i].Refs = nil
 	}
+	r.Observations = slices.Clone(r.Observations)
+	for i := range r.Observations {
+		r.Observations[i].Refs = nil
+	}
 	r.States = statesWithoutRefs(r.States)
 	r.Incidents = slices.Clone(r.Incidents)
 	for i := range r.Incidents {
@@ -353,9 +357,11 @@ func joined(all []captured, byTime bool) []captured {
 
 // warnings are the lines that a WARNING file has of an INFO file.
 func warnings(b []byte) (out []byte) {
-	for line := range bytes.Lines(b) {
-		if line[0] == 'W' || line[0] == 'E' || bytes.Contains(line, []byte(`"level":"warn"`)) {
-			out = append(out, line...)
+	begins := append(headers(b), len(b))
+	for i, from := range begins[:len(begins)-1] {
+		record := b[from:begins[i+1]]
+		if record[0] == 'W' || record[0] == 'E' || bytes.Contains(record, []byte(`"level":"warn"`)) {
+			out = append(out, record...)
 		}
 	}
 	return out

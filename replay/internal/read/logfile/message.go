@@ -8,9 +8,11 @@ import (
 	"strings"
 )
 
+// longestHeader is a number of bytes that leaves room for a prefix, such as the journal's, before the header.
+const longestHeader = 700
+
 // Message returns the first line of a log record without its header.
 func Message(record string) string {
-	const longestHeader = 700 // This many bytes leave room for a prefix, such as the journal's, before the header.
 	line, _, _ := strings.Cut(record, "\n")
 	head := line[:min(len(line), longestHeader)]
 	if at := strings.Index(head, `{"`); at >= 0 && isJSONRecord(line[at:]) {

@@ -2,7 +2,6 @@ package logfile
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -11,15 +10,12 @@ import (
 	"tabletop/replay/text"
 )
 
-var timeOfDay = regexp.MustCompile(`\d\d:\d\d:\d\d(?:[.,]\d{1,6})?`)
-
 // Quote returns the time of day and the message of a record, whose first line is counted from 0. Both are exactly as
 // written, except that " … " stands for what is left out. They are empty if the line cannot be read.
 //
 // The message includes what matters of the continuation lines: an exception and its root cause, or the longest step of
 // one of Kudu's traces.
 func (l *Log) Quote(line int) (stamp, message string) {
-	const deepestStack = 150
 	next := l.linesFrom(line)
 	first := next()
 	if l.History != nil {
@@ -27,10 +23,7 @@ func (l *Log) Quote(line int) (stamp, message string) {
 	}
 	level, pieces := severity.Of(first), []string{Message(string(first))}
 	if level != severity.Info || pieces[0] == "" {
-		var below []byte
-		for i := 0; i < deepestStack && len(below) < text.MaxBody; i++ {
-			below = append(append(below, next()...), '\n')
-		}
+		below := l.restOfRecord(first, next)
 		pieces = append(pieces, wording.Continuation(pieces[0], below)...)
 		pieces = append(pieces, wording.DecidingSteps(below)...)
 	}
@@ -39,7 +32,8 @@ func (l *Log) Quote(line int) (stamp, message string) {
 		// Such a line lists settings, and only its beginning matters.
 		message = message[:max(limit/4, strings.LastIndexAny(message[:limit/2], ", "))] + " …"
 	}
-	return string(timeOfDay.Find(first)), shortened(cmp.Or(message, string(first)), longestQuotes[level])
+	stamp, _ = ownTime(string(first))
+	return stamp, shortened(cmp.Or(message, string(first)), longestQuotes[level])
 }
 
 const gap = " … "

@@ -48,7 +48,11 @@ var traceStep = regexp.MustCompile(`^\d{4} [\d:.]+ (\(\+ *(\d+)us\) \S+ (.*))`)
 func DecidingSteps(below []byte) (steps []string) {
 	longest, previous := -1, ""
 	for line := range strings.Lines(string(below)) {
-		step := traceStep.FindStringSubmatch(strings.TrimSpace(line))
+		line = strings.TrimSpace(line)
+		if line == "" { // Joining the pieces of a collector's long line leaves empty lines, to keep the line numbers.
+			continue
+		}
+		step := traceStep.FindStringSubmatch(line)
 		if step == nil {
 			break
 		}
