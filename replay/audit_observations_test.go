@@ -126,6 +126,8 @@ func (a *audit) recount(o report.Observation) {
 			found++
 			hasFirst, hasLast = hasFirst || earliest <= from, hasLast || to <= latest
 			isRepetition := strings.HasSuffix(l.text, o.Quote) && !strings.HasSuffix(l.text, "panic: "+o.Quote)
+			// A console may echo a line in a shorter format, and the echo is observed apart.
+			isRepetition = isRepetition && messages[messageOf(l.text)]
 			if from <= l.at && l.at <= to && isRepetition && o.Text == "" {
 				quotedAgain[l.text] = true
 			}

@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/account/incidents"
+	"tabletop/replay/internal/account/observe"
 	"tabletop/replay/internal/account/summary"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/cause"
@@ -45,8 +46,10 @@ func (m *Composer) Conclude(r *report.Report, o Options) []report.Headline {
 	})
 	worst := slices.SortedStableFunc(slices.Values(all), incidents.ByHarm)
 	hasMain, observed := map[int]bool{}, m.observe(all, window)
+	inHeadline := map[*observe.Observation]bool{}
 	for _, n := range worst {
-		n.Observe(observed)
+		n.Observe(observed, inHeadline)
+		inHeadline[n.Logged] = true
 		n.Verify(m.Checker)
 		n.Main = !hasMain[n.Cluster]
 		hasMain[n.Cluster] = true

@@ -37,8 +37,8 @@ func (n *Incident) showsOutage() bool {
 }
 
 // Observe chooses an incident's observations. The gravest of them becomes the headline, unless the logs carry a
-// diagnosis or show an outage.
-func (n *Incident) Observe(all *observe.Set) {
+// diagnosis or show an outage. Those in taken are already the headlines of other incidents.
+func (n *Incident) Observe(all *observe.Set, taken map[*observe.Observation]bool) {
 	n.Observed = all.OfIncident(n.Cluster, n.Span, n.Faults)
 	least := observe.Detail
 	switch {
@@ -58,6 +58,15 @@ func (n *Incident) Observe(all *observe.Set) {
 		return isOlder || !o.During(n.Span)
 	})
 	n.Logged = observe.Gravest(during, least)
+	// A headline dates its incident to the second, and must tell it from the other incidents.
+	const second = 1_000_000
+	isUnfit := func(o *observe.Observation) bool { return o.From/second > n.To/second || taken[o] }
+	if n.Logged != nil && isUnfit(n.Logged) {
+		if n.Cause.Cause == report.CauseUnknown {
+			least = observe.Failure
+		}
+		n.Logged = observe.Gravest(slices.DeleteFunc(during, isUnfit), least)
+	}
 	if n.Logged != nil {
 		n.Headline = n.Headline.With("what", all.Headline(n.Logged))
 		n.Title = all.Headline(n.Logged).With("when", nil)

@@ -187,13 +187,16 @@ func (s *Set) add(e entry) *Observation {
 	}
 	e.anonymous = e.writer == roster.None
 	_, statesFault := s.ofFaults[e.line]
-	// A count covers all lines between its first and its last, so it includes those that would be routine alone.
+	// A count covers all lines between its first and its last, so it includes those that would be routine alone. A routine
+	// line that comes later is counted apart, and so must end the observation.
 	serious := e.topic
 	serious.routine = false
 	if o := s.open[serious]; o != nil && e.routine {
 		goesOn := e.kind == claim.None && e.From <= o.To+threshold.TooLate
 		if e.From <= o.To || goesOn {
 			e.topic = serious
+		} else if e.kind == claim.None {
+			delete(s.open, serious)
 		}
 	}
 	o := s.open[e.topic]

@@ -150,7 +150,9 @@ func (s *Set) timeOf(f *timeline.Fact) corrected.Time {
 	}
 	all := s.Incidents[s.Evidence.Node(f.Node).Cluster]
 	next := sort.Search(len(all), func(i int) bool { return all[i].From > f.At })
-	if next < len(all) && all[next].From < f.At.Add(f.Blur()) {
+	// Clock repair may already have moved f.At within that second.
+	latest := s.Evidence.Corrected(f.Node, f.Raw).Add(f.Blur())
+	if next < len(all) && all[next].From < latest {
 		return all[next].From + 1
 	}
 	return f.At

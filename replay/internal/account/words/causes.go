@@ -52,7 +52,7 @@ var causeSentences = map[claim.Kind]string{
 		". {nodes:That node|Those nodes} may have crashed or been shut down" +
 		"[{wiped}. It came back with a new UUID]" +
 		"[{single}. Its log has no line {lastLine:after}]",
-	claim.NeverAnswered: "{nodes}[{single} was added[{learner} as a learner] {added} and] did not answer" +
+	claim.NeverAnswered: "{nodes}[{single}, which was added[{learner} as a learner] {added},] did not answer" +
 		"[{closed} for {length}]",
 	claim.Paused: were + " paused" + lasting,
 	claim.Silent: were + " silent" + lasting + ". The cause is unknown, but {nodes:it|they} may have been paused",
