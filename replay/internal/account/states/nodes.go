@@ -185,7 +185,17 @@ func (c *cluster) lasts(f *cause.Fault, n roster.NodeIndex) bool {
 	stillMissed := !c.ofKudu() && c.end.Sub(f.To()) < threshold.ShutdownTime && c.missedLately(n)
 	omitted := c.Evidence.AnyOmits(n, corrected.Span{From: f.To(), To: c.end}) && !c.consideredDown(n)
 	continues := f.Holds || stillMissed
-	return f.Kind != claim.MessagesLost && continues && !omitted
+	return f.Kind != claim.MessagesLost && continues && !omitted && !c.mayHaveWrittenUnnamed(f, n)
+}
+
+// mayHaveWrittenUnnamed reports whether a node that seems to have no log may be the writer of a log without an id, and
+// that log goes on well after the node's fault began.
+func (c *cluster) mayHaveWrittenUnnamed(f *cause.Fault, n roster.NodeIndex) bool {
+	since := corrected.Span{From: f.From() + threshold.ShutdownTime, To: c.end}
+	return !c.Evidence.Node(n).HasLines && slices.ContainsFunc(c.Evidence.Peers(n), func(writer roster.NodeIndex) bool {
+		namesNode := c.Evidence.About(n).Find(func(l *timeline.Fact) bool { return l.Node == writer }) != nil
+		return c.Evidence.Roster.MayBeAnother(writer) && !namesNode && c.Evidence.Wrote(writer, since)
+	})
 }
 
 // markProcesses marks a node as down between its processes and after its last process. markFaults is not enough for

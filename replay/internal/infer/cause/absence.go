@@ -188,10 +188,11 @@ func (f *finder) showAbsence(n roster.NodeIndex, c *failedCalls) bool {
 		lasted := c.back == nil || until.Sub(first.At) >= threshold.PromptRead
 		return hadRun && lasted
 	}
-	if f.othersReached(n, c) {
+	severalCallers := c.lines.Find(func(l *timeline.Fact) bool { return l.Node != first.Node }) != nil
+	onlyLinkFailed := !severalCallers && f.campaignedMeanwhile(n, c)
+	if onlyLinkFailed || f.othersReached(n, c) {
 		return false
 	}
-	severalCallers := c.lines.Find(func(l *timeline.Fact) bool { return l.Node != first.Node }) != nil
 	if c.back == nil {
 		until += threshold.LateReport
 	}
@@ -203,6 +204,15 @@ func (f *finder) showAbsence(n roster.NodeIndex, c *failedCalls) bool {
 	}) != nil
 	callerWasConnected := severalCallers || heardOther || !missedOther
 	return callerWasConnected && c.lines.Last().At.Sub(c.begun) >= f.Timers(n).Negotiation
+}
+
+// campaignedMeanwhile reports whether a third node got a vote request from a server that already left its only caller
+// without an answer. The server was then running, and the two had probably lost each other.
+func (f *finder) campaignedMeanwhile(n roster.NodeIndex, c *failedCalls) bool {
+	first := c.lines[0]
+	requests := f.Reported(roster.None, n, voteRequests).Within(f.firstUnanswered(first, evidence.Dawn), first.At)
+	atThirdNode := func(l *timeline.Fact) bool { return l.Node != first.Node }
+	return requests.Find(atThirdNode) != nil && c.back != nil && atThirdNode(c.back)
 }
 
 func (f *finder) addAbsence(n roster.NodeIndex, c *failedCalls, absent []timeline.Spans) {

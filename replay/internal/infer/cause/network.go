@@ -53,7 +53,8 @@ func (f *finder) network() {
 			flush(cluster)
 			open[cluster] = &cut{finder: f, absent: absent}
 			if c != nil && len(c.all) <= threshold.MaxVoters {
-				ended := func(o *linkFailure) bool { return o.Until <= b.First }
+				// The campaign that reports a new failure may be the first message to show that an older one is over.
+				ended := func(o *linkFailure) bool { return o.Until <= b.First+threshold.ReorderWindow }
 				open[cluster].all = slices.DeleteFunc(slices.Clone(c.all), ended)
 			}
 		}
@@ -151,7 +152,7 @@ func (c *cut) explain() {
 	}
 	joined := components(c.members, func(p pair) bool {
 		worked := c.works(p, c.window()) || c.keptMaster(p[0], p[1]) || c.keptMaster(p[1], p[0])
-		return !c.failed[p] && worked
+		return !c.failed[p] && worked && !c.mayHaveFailedUnseen(p)
 	})
 	var links, others []*linkFailure
 	for _, b := range rest {
@@ -177,12 +178,34 @@ func (c *cut) explain() {
 	}
 }
 
+// mayHaveFailedUnseen reports whether a node without a log asked the other node of a pair for its vote, and nothing shows
+// that it could hear that node. It may have campaigned for that very reason.
+func (c *cut) mayHaveFailedUnseen(p pair) bool {
+	during, link := c.window(), evidence.Link{From: p[0], To: p[1]}
+	during.From = min(during.From, c.fresh[0].First)
+	return slices.ContainsFunc([]evidence.Link{link, link.Reverse()}, func(l evidence.Link) bool {
+		if c.Node(l.To).HasLines || c.follows(p, during.From) || !slices.Contains(ends(c.fresh), l.From) {
+			return false
+		}
+		asked := len(c.Reported(l.From, l.To, voteRequests).Within(during.From, during.To)) > 0
+		contact, heard := c.Heard(l, during.From)
+		return asked && (!heard || contact.At > during.To)
+	})
+}
+
 // logBeginsLate reports whether a node's log begins just before the cut, and after those of the others. Its other
 // links may then have failed in the lines that are missing.
 func (c *cut) logBeginsLate(n roster.NodeIndex) bool {
 	before := c.fresh[0].Begun - sameCutWindow
 	_, startIsLogged := c.Start(n, c.at)
 	return c.Node(n).HasLines && !startIsLogged && c.Extent(n).From < before && before < c.First(n)
+}
+
+// logBeginsInCut reports whether a node's log lacks the start of the cut, and has only its last seconds. The node may
+// have been stalled until its first line, which would look the same to its peers.
+func (c *cut) logBeginsInCut(n roster.NodeIndex) bool {
+	failure, begins := c.fresh[0], c.First(n)
+	return c.logBeginsLate(n) && max(failure.Begun, failure.Until-sameCutWindow) < begins && begins < failure.Until
 }
 
 // silentFollower handles a suspected network cut whose only evidence is timed-out calls to one silent follower. This is
@@ -323,7 +346,8 @@ func (c *cut) partitions(sides [][]roster.NodeIndex) (rest []*linkFailure) {
 			continue
 		}
 		proven := !slices.ContainsFunc(side, c.silent) && slices.ContainsFunc(crossing[i], c.proven)
-		if proven && !slices.ContainsFunc(crossing[i], c.coincidence) {
+		onsetIsLogged := !slices.ContainsFunc(sides[0], c.logBeginsInCut)
+		if proven && onsetIsLogged && !slices.ContainsFunc(crossing[i], c.coincidence) {
 			fault := c.fault(report.CausePartition, claim.CutOff, crossing[i])
 			fault.Others = sides[0]
 			fault.Claim = c.withDirection(fault, side)

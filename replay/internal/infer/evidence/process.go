@@ -132,7 +132,7 @@ func (r *Record) findStops(n roster.NodeIndex, unattributed [][]int64) {
 		for _, f := range r.Reported(roster.None, n, livenessReports).From(s.Last).Before(s.Next) {
 			if timeline.ShowsPeerRan(f) {
 				s.Missed = nil
-			} else if s.Missed == nil && !sealed && !r.mayBeCutOff(f) {
+			} else if s.Missed == nil && !sealed && !r.MayBeCutOff(f) {
 				s.Missed = &Contact{f.At, f.Ref}
 			}
 		}
@@ -148,9 +148,9 @@ var timeouts = Where(func(f *timeline.Fact) bool {
 	return f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonReplyTimeout
 })
 
-// mayBeCutOff reports whether a node missed one peer just as its calls to another timed out. It is then no witness
+// MayBeCutOff reports whether a node missed one peer just as its calls to another timed out. It is then no witness
 // of its peer's end.
-func (r *Record) mayBeCutOff(call *timeline.Fact) bool {
+func (r *Record) MayBeCutOff(call *timeline.Fact) bool {
 	toAnother := func(f *timeline.Fact) bool { return f.Peer != call.Peer && f.Peer != roster.None }
 	around := r.Stated(call.Node, timeouts).Within(call.At-threshold.StartBanner, call.At+threshold.StartBanner)
 	onlyHeardNothing := timeouts.keeps(call) || call.Kind == text.Stands

@@ -24,6 +24,10 @@ func leaderClaims(r *evidence.Record) []claim.Claim {
 		if !l.Own && 0 < l.Term && l.Term < highest[group] {
 			continue
 		}
+		// A candidate still names its lost leader in each further campaign, and its log may lack the first.
+		if !l.Own && r.Down(l.Node, l.From) {
+			continue
+		}
 		highest[group] = l.Term
 		replica := election.Replica{Node: l.Node, Group: l.Group}
 		if i, ok := latest[replica]; ok && reported[i].To > l.From {
@@ -73,6 +77,9 @@ func leaderClaim(r *evidence.Record, l election.Leadership) claim.Claim {
 	// No line states when the leadership ended. An idle leader writes nothing, so its followers may have heard from it
 	// after its last line.
 	heard := l.To - 1
+	if !l.Own && !l.Heard {
+		heard = whileRunning(r, l, heard)
+	}
 	own, wrote := lastLine(r, l.Node, heard)
 	wrote = wrote && own >= l.From
 	if !wrote {

@@ -243,7 +243,8 @@ func (l *tracker) wroteBefore(start *timeline.Fact) bool {
 		return false
 	}
 	if p.Profile.PeerStreams {
-		return start.Raw-p.First > threshold.StartupTime
+		silentAndMissed := p.SilenceUntil(start.Raw) > threshold.StartBanner && l.former[start.Node].missed > 0
+		return silentAndMissed && p.First < start.Raw || start.Raw-p.First > threshold.StartupTime
 	}
 	return p.OfKudu() && start.Raw-p.First > threshold.StartBanner
 }

@@ -77,13 +77,24 @@ func (s *silence) followedUntil() corrected.Time {
 var ignoring = evidence.Where(election.IgnoresVoteRequest)
 
 // mayBeFiltered makes a pause doubtful if its only proof is silence, and lines may be missing from the logs.
+// It drops the pause if even the node's first lines after the silence are missing.
 func (s *silence) mayBeFiltered(v verdict) sign {
+	if v.proof == bySilence && s.logBeginsAfterReturn() {
+		return sign{ranUntil: s.hi}
+	}
 	during := corrected.Span{From: v.start.likeliest(), To: s.hi + threshold.WakeWindow}
 	whole := s.Coverage(s.node).Level > coverage.SomeLines && !s.AnyOmits(s.node, during)
 	if v.proof != bySilence || whole {
 		return sign{}
 	}
 	return sign{doubt: CutOff}
+}
+
+// logBeginsAfterReturn reports whether a peer heard from the node again before the node's log begins, although the other
+// logs cover the whole silence. The log was then cut at an arbitrary line, and may have been busy until there.
+func (s *silence) logBeginsAfterReturn() bool {
+	beginsLate := s.gap.From < s.Node(s.node).First && s.Extent(s.node).From < s.lo
+	return beginsLate && s.About(s.node).After(s.hi-threshold.TooLate).Before(s.hi).Find(refusesOld) != nil
 }
 
 // mayBeStartup marks a pause as doubtful if Cassandra's failure detector may have mistaken the time that the process

@@ -55,6 +55,7 @@ func (found *Result) untilKilled(r *evidence.Record, n roster.NodeIndex) (all []
 // returns false if no closed connection dates the kill.
 func (s *silence) killedAt() (killed, silentBy corrected.Time, ok bool) {
 	silentBy = s.hi
+	wasCutOff := map[roster.NodeIndex]bool{}
 	for _, f := range s.About(s.node).After(s.lo).Before(s.hi) {
 		var waited int64
 		switch {
@@ -64,7 +65,11 @@ func (s *silence) killedAt() (killed, silentBy corrected.Time, ok bool) {
 			// connections too.
 			return 0, 0, false
 		case f.Kind == text.HangsUp, evidence.HangsUp(f):
-			return f.At, silentBy, true
+			// A peer that was cut off sees the connection close only when its network is back.
+			return f.At, silentBy, !wasCutOff[f.Node]
+		case s.MayBeCutOff(f):
+			wasCutOff[f.Node] = true
+			continue
 		case f.Kind == text.Stands:
 		case streamTimedOut(f):
 			waited = s.timers.Stream - s.timers.StreamHeartbeat
