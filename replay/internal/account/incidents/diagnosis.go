@@ -58,7 +58,8 @@ func (n *Incident) Observe(all *observe.Set, taken map[*observe.Observation]bool
 		return isOlder || !o.During(n.Span)
 	})
 	n.Logged = observe.Gravest(during, least)
-	// A headline dates its incident to the second, and must tell it from the other incidents.
+	// A headline shows its line's time in whole seconds, which must not be after the incident's end. Two incidents must
+	// not share a headline.
 	const second = 1_000_000
 	isUnfit := func(o *observe.Observation) bool { return o.From/second > n.To/second || taken[o] }
 	if n.Logged != nil && isUnfit(n.Logged) {

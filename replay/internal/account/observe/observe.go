@@ -187,8 +187,8 @@ func (s *Set) add(e entry) *Observation {
 	}
 	e.anonymous = e.writer == roster.None
 	_, statesFault := s.ofFaults[e.line]
-	// A count covers all lines between its first and its last, so it includes those that would be routine alone. A routine
-	// line that comes later is counted apart, and so must end the observation.
+	// An observation must count every line of its message between its first and last time. So a routine line within that
+	// time joins it. A later routine line closes it, because it would otherwise grow past a line that it has not counted.
 	serious := e.topic
 	serious.routine = false
 	if o := s.open[serious]; o != nil && e.routine {

@@ -206,7 +206,7 @@ func (j *pass) handovers(n roster.NodeIndex) {
 		if f.Peer != roster.None {
 			says = claim.New(claim.HandoverOrdered).Of(n, f.Peer)
 		}
-		// A member also hands over as it shuts down, so only a log that would show a shutdown shows an order.
+		// A member also hands over as it shuts down, so an operator's request is inferred only from a complete log.
 		mayHideShutdown := f.Peer != roster.None && !j.Coverage(n).HasEnd(f.At)
 		if !mayHideShutdown && len(j.Stated(n, evidence.Stopping).Within(f.At-threshold.ShutdownTime, f.At)) == 0 {
 			j.add(check.Handover, says.During(f.At, f.At).By(f.Ref))

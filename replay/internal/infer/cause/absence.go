@@ -206,8 +206,8 @@ func (f *finder) showAbsence(n roster.NodeIndex, c *failedCalls) bool {
 	return callerWasConnected && c.lines.Last().At.Sub(c.begun) >= f.Timers(n).Negotiation
 }
 
-// campaignedMeanwhile reports whether a third node got a vote request from a server that already left its only caller
-// without an answer. The server was then running, and the two had probably lost each other.
+// campaignedMeanwhile reports whether server n sent a vote request to a third node while one peer's calls to n went
+// unanswered. If so, n was running, and probably only its link to that peer had failed.
 func (f *finder) campaignedMeanwhile(n roster.NodeIndex, c *failedCalls) bool {
 	first := c.lines[0]
 	requests := f.Reported(roster.None, n, voteRequests).Within(f.firstUnanswered(first, evidence.Dawn), first.At)

@@ -53,7 +53,8 @@ func (f *finder) network() {
 			flush(cluster)
 			open[cluster] = &cut{finder: f, absent: absent}
 			if c != nil && len(c.all) <= threshold.MaxVoters {
-				// The campaign that reports a new failure may be the first message to show that an older one is over.
+				// A node that loses its leader asks its other peers for votes. If such a request arrives a moment later
+				// over a link that had failed earlier, that link works again and is no part of the new cut.
 				ended := func(o *linkFailure) bool { return o.Until <= b.First+threshold.ReorderWindow }
 				open[cluster].all = slices.DeleteFunc(slices.Clone(c.all), ended)
 			}
@@ -178,8 +179,8 @@ func (c *cut) explain() {
 	}
 }
 
-// mayHaveFailedUnseen reports whether a node without a log asked the other node of a pair for its vote, and nothing shows
-// that it could hear that node. It may have campaigned for that very reason.
+// mayHaveFailedUnseen reports whether a link is known to work in only one direction: a candidate whose log is missing
+// sent a vote request over it. The candidate may have campaigned because nothing arrived in the other direction.
 func (c *cut) mayHaveFailedUnseen(p pair) bool {
 	during, link := c.window(), evidence.Link{From: p[0], To: p[1]}
 	during.From = min(during.From, c.fresh[0].First)

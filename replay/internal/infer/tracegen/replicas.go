@@ -42,7 +42,8 @@ func (n *emitter) assumeReplicas(first *timeline.Fact) {
 		for _, t := range tablets {
 			t.members = t.holders
 			n.setReplica(server, t, n.stored(server, "others"))
-			// An even number of voters is a step in some change, so it says nothing about the time before its line.
+			// Replication factors are normally odd, so an even number of voters means that a replica is being added or
+			// removed. Assuming that configuration from the start would make the tablet look under-replicated.
 			if t.configured && len(t.holders)%2 == 1 {
 				n.b.SetCell(n.ids[server], n.b.Group(t.id), trace.Disk, votersCell, n.voterList(t.holders))
 			}
