@@ -5,6 +5,7 @@ import { element } from "../lib/controls.js";
 import { setText } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
+import { preventFling } from "../lib/touch.js";
 import { upcoming } from "./upcoming.js";
 
 /** @import { State } from "../protocol.js" */
@@ -25,6 +26,7 @@ export class Timeline {
     this.simulator = simulator;
     this.act = act;
     const { track } = this;
+    preventFling(track);
     // Do not take the focus on a drag, so that the arrow keys still step afterwards.
     track.addEventListener("mousedown", (event) => event.preventDefault());
     track.addEventListener("pointerdown", (event) => {

@@ -3,6 +3,7 @@
 
 import { el } from "../lib/dom.js";
 import { currentLayout } from "../lib/look.js";
+import { preventFling } from "../lib/touch.js";
 
 /** @import { Box, Handle } from "../protocol.js" */
 
@@ -52,6 +53,7 @@ export class Slider {
   constructor(drag) {
     const { box } = this;
     this.drag = drag;
+    preventFling(box);
     box.addEventListener("pointerdown", (event) => this.take(event));
     box.addEventListener("pointermove", (event) => this.follow(event));
     box.addEventListener("lostpointercapture", () => this.release());

@@ -5,6 +5,7 @@ import { $, setText } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
 import { learning, valuesOnly } from "../lib/learning.js";
 import { currentLayout, magnified } from "../lib/look.js";
+import { preventFling } from "../lib/touch.js";
 import { watchDrags } from "./wall.js";
 
 export class Stage {
@@ -118,6 +119,7 @@ class Lanes {
     this.inspect = inspect;
     this.resized = resized;
     this.box = $("lanes");
+    preventFling(this.box, () => this.moved);
     this.box.addEventListener("wheel", (e) => this.wheel(e), { passive: false });
     this.box.addEventListener("pointerdown", (e) => this.grab(e));
     this.box.addEventListener("pointermove", (e) => this.drag(e));

@@ -3,6 +3,7 @@
 
 import { svg } from "../lib/dom.js";
 import { learning } from "../lib/learning.js";
+import { preventFling } from "../lib/touch.js";
 
 /** @import { Actions } from "../actions/actions.js" */
 /** @import { Simulator } from "../runtime/simulator.js" */
@@ -56,8 +57,7 @@ export function watchDrags({ simulator, toast, actions, aim }, stage, scale) {
     if (from && dragged) drop(from.map((v) => v / scale()), point(event).map((v) => v / scale()));
     cancel();
   });
-  // Chromium treats a quick drag as a fling even where nothing scrolls, and would swallow the next tap to stop it.
-  stage.addEventListener("touchmove", (event) => dragged && event.cancelable && event.preventDefault(), { passive: false });
+  preventFling(stage, () => dragged);
   stage.addEventListener("pointercancel", cancel);
   stage.addEventListener("keydown", (event) => event.key === "Escape" && cancel());
   stage.addEventListener("click", (event) => dragged && event.stopImmediatePropagation(), { capture: true });

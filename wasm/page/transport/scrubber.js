@@ -5,6 +5,7 @@ import { el, setText } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
 import { currentLayout } from "../lib/look.js";
+import { preventFling } from "../lib/touch.js";
 import { showsRun } from "../screens/table.js";
 
 /** @import { State } from "../protocol.js" */
@@ -39,6 +40,7 @@ export class Scrubber {
     this.simulator = simulator;
     this.act = act;
     const { box } = this;
+    preventFling(box);
     // Do not take the focus on a drag, so that the arrow keys still step afterwards.
     box.addEventListener("mousedown", (/** @type {MouseEvent} */ event) => event.preventDefault());
     box.addEventListener("pointerdown", (/** @type {PointerEvent} */ event) => {

@@ -7,6 +7,7 @@
 import { $, svg } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
 import { stopCounter } from "../lib/stops.js";
+import { preventFling } from "../lib/touch.js";
 
 const bar = 24; // top of the bar
 
@@ -17,6 +18,7 @@ export class Tape {
     this.root = svg("svg", { "aria-hidden": "true" });
     this.box.append(this.root);
     this.box.setAttribute("aria-disabled", "false");
+    preventFling(this.box);
     this.box.addEventListener("pointerdown", (e) => this.grab(e));
     this.box.addEventListener("pointermove", (e) => this.dragging && this.seek(e));
     for (const end of ["pointerup", "pointercancel"]) this.box.addEventListener(end, () => (this.dragging = false));
