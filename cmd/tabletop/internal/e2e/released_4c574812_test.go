@@ -34,6 +34,7 @@ func TestReleasedScenesKeepTheirDefaultVariantAndSeed(t *testing.T) {
 	readJSON(t, releasedSixth+"defaults.json", &defaults) // Each later release's file adds the newer scenes.
 	readJSON(t, releasedSeventh+"defaults.json", &defaults)
 	readJSON(t, releasedEighth+"defaults.json", &defaults)
+	readJSON(t, releasedNinth+"defaults.json", &defaults)
 	require.NotEmpty(t, defaults)
 	for id, want := range defaults {
 		sc, err := scenes.Find(id)

@@ -27,10 +27,12 @@ const (
 	releasedSixth   = "testdata/6955af67/"
 	releasedSeventh = "testdata/5e0a983e/"
 	releasedEighth  = "testdata/7d67e866/"
+	releasedNinth   = "testdata/21adf1fe/"
 )
 
 var releases = []string{
 	released, releasedLater, releasedThird, releasedFourth, releasedFifth, releasedSixth, releasedSeventh, releasedEighth,
+	releasedNinth,
 }
 
 // corrected maps the hashes of released runs that had a wrong result to today's.
@@ -49,6 +51,8 @@ var corrected = map[string]string{
 	// In why-replicate, the read at the crashed server failed at once. etcd's client waits until its deadline.
 	"t1-ead71f2fd8292f1d499126a075ebd4ba7897bb308f211571de6c45f9e517958c": "t1-524f0a7f28389b6bcd0cce68ca82045fbb8b47d7666e94cbc9d00d5c4ea4307f",
 	"t1-8cc7d987e6822fbb4071c06a67222e4d4754e22e83e134ebb4936cc5ca3eef3f": "t1-2b966b8586d1ab2395e9ad4341029f28e7123c272e7820855e144a423c5a69c6",
+	// In kudu-1353, the master went on retrying a task that found no leader. Kudu 0.7 gives it up at once.
+	"t1-c89e4e4045c903452272e92395f60318725113f697b8b27da7fe092e6cd0e69d": "t1-20b23fdd19a9508d3174e08e04e65c13097f1da6beaf984e759b2c3421a4f03e",
 }
 
 // releasedNumber is the value that a release gave to a field.
@@ -57,7 +61,7 @@ type releasedNumber struct {
 	value float64
 }
 
-// recounted has today's event counts and last stops' times for the runs with maintenance mode.
+// recounted has today's event counts and last stops' times for the corrected runs.
 var recounted = map[releasedNumber]float64{
 	{"events", 9694}: 9700, {"at_us", 73774185}: 73774828,
 	{"events", 22327}: 22354, {"at_us", 73761496}: 73762809,
@@ -65,6 +69,8 @@ var recounted = map[releasedNumber]float64{
 	{"event", 6351}: 6402,
 	// why-replicate
 	{"event", 990}: 1100, {"at_us", 8073558}: 9067685, {"event", 1265}: 1375, {"at_us", 10304688}: 11300374,
+	// kudu-1353
+	{"events", 2994}: 2977,
 }
 
 // reworded maps the released texts of one question about a race to today's. Its options keep their order, so old
