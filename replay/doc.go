@@ -77,8 +77,8 @@
 // Package support decides whether the logs carry an inferred cause or a statement about a whole cluster. If they do
 // not, the gravest observation becomes the headline.
 //
-// A next step starts as a claim.Situation: a problem, and the conditions that package states finds when the logs end.
-// Package advice gives the first remedy whose preconditions are among them.
+// A next step starts as a claim.Situation: a problem, which package states adapts to how the logs end. Package advice
+// has one step for each problem, and no step changes anything.
 //
 // Report.Account collects the sentences, the chart and the observations of one incident. The terminal, the page, the
 // ticket and the post-mortem only lay it out.

@@ -51,6 +51,7 @@ func table() map[string]row {
 
 		"replay/internal/read/severity": {0, nil},
 		"replay/internal/read/wording":  {0, nil},
+		"replay/internal/withdrawn":     {0, nil},
 		"cmd/tabletop/internal/brief":   {12, []string{"github.com/mattn/go-runewidth", "github.com/mitchellh/go-wordwrap"}},
 		"replay/internal/read/ksck":     {0, nil},
 		"replay/internal/read/edn":      {4, []string{"olympos.io/encoding/edn"}},

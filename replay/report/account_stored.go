@@ -3,9 +3,15 @@ package report
 import (
 	"encoding/json"
 	"slices"
+
+	"tabletop/replay/internal/withdrawn"
 )
 
-const accountVersion = 1
+// Both versions have the same fields. In the first, a next step could prescribe a repair.
+const (
+	accountWithRepairs = 1
+	accountVersion     = 2
+)
 
 type storedAccount struct {
 	Version int `json:"version"`
@@ -29,12 +35,15 @@ func (a Account) Stored() json.RawMessage {
 }
 
 // ReadAccount decodes the result of Stored. It returns nil if the text is empty, damaged or of a later version, because
-// a post-mortem can still be shown without its account.
+// a post-mortem can still be shown without its account. A next step of the first version is withdrawn.
 func ReadAccount(text json.RawMessage) *Account {
 	var s storedAccount
 	err := json.Unmarshal(text, &s)
-	if err != nil || s.Version != accountVersion {
+	if err != nil || s.Version < accountWithRepairs || s.Version > accountVersion {
 		return nil
+	}
+	if s.Version == accountWithRepairs && s.NextStep != nil {
+		s.NextStep = &NextStep{Text: withdrawn.Notice, Link: withdrawn.Link(s.NextStep.Link)}
 	}
 	return &s.Account
 }

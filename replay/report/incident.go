@@ -55,7 +55,7 @@ type Incident struct {
 	Logged string `json:"logged,omitempty"`
 	// Unusual lists the observations from the time of the incident whose messages no dialect knows.
 	Unusual []Unusual `json:"unusual"`
-	// NextStep is what operators usually do about a failure that a log states.
+	// NextStep says what to look at after a failure, and what to keep safe. It changes nothing.
 	NextStep *NextStep `json:"next_step,omitempty"`
 	// Missing names the absent logs that could reveal an unknown cause.
 	Missing *MissingLogs `json:"missing_logs,omitempty"`

@@ -2,10 +2,12 @@ package realetcd
 
 import (
 	"bytes"
+	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -14,6 +16,8 @@ import (
 
 	"tabletop/replay"
 	"tabletop/replay/formats"
+	"tabletop/replay/internal/account/advice"
+	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/source"
 )
 
@@ -40,44 +44,102 @@ func (c *cluster) nextSteps(t require.TestingT) (steps []string) {
 	return steps
 }
 
-// operator follows a next step from its beginning to its end, so a test fails if the step lacks an instruction or has
-// it too late.
-type operator struct {
-	*cluster
-	unread   string
-	snapshot string
-}
-
-// awaitAdvice waits until the logs show enough for a next step with the given words.
-func (c *cluster) awaitAdvice(words string) *operator {
-	o := &operator{cluster: c, snapshot: c.newPath("snapshot")}
+// awaitAdvice waits until the logs show enough for a next step with the given words, and returns that step.
+func (c *cluster) awaitAdvice(words string) (step string) {
 	c.eventually(func(t *assert.CollectT) {
 		steps := c.nextSteps(t)
-		for _, step := range steps {
-			if strings.Contains(step, words) {
-				o.unread = step
-			}
-		}
-		assert.NotEmpty(t, o.unread, "the advice is %q", steps)
+		i := slices.IndexFunc(steps, func(step string) bool { return strings.Contains(step, words) })
+		require.GreaterOrEqual(t, i, 0, "the advice is %q", steps)
+		step = steps[i]
 	})
-	return o
+	return step
 }
 
-func (o *operator) reads(words string) {
-	o.t.Helper()
-	require.Contains(o.t, o.unread, words)
-	_, o.unread, _ = strings.Cut(o.unread, words)
+var etcdctlCommand = regexp.MustCompile("`etcdctl ([^`]*)`")
+
+// runAsPrinted runs each etcdctl command of a step, and returns their output. It fills in only the placeholders, and
+// a command for one endpoint goes to member m.
+func (c *cluster) runAsPrinted(step string, m *member) (printed string) {
+	c.t.Helper()
+	commands := etcdctlCommand.FindAllStringSubmatch(step, -1)
+	require.NotEmpty(c.t, commands, step)
+	fill := strings.NewReplacer("ENDPOINTS", c.endpoints(), "ENDPOINT", m.clientURL, "KEY", "old/0")
+	for _, command := range commands {
+		printed += c.insist(strings.Fields(fill.Replace(command[1]))...)
+	}
+	return printed
 }
 
-// runs fills in and runs the step's next command with the given verb. A command for one endpoint goes to member m.
-func (o *operator) runs(verb string, m *member) string {
-	o.t.Helper()
-	command := regexp.MustCompile("`etcdctl (" + verb + "[^`]*)`").FindStringSubmatch(o.unread)
-	require.NotNil(o.t, command, "no %s in %q", verb, o.unread)
-	o.reads(command[0])
-	fill := strings.NewReplacer("ENDPOINTS", o.endpoints(), "ENDPOINT", m.clientURL, "FILE", o.snapshot, "KEY", "old/0",
-		"REVISION", fmt.Sprint(oldKeys+1))
-	return o.insist(strings.Fields(fill.Replace(command[1]))...)
+// state is what a next step must leave as it was.
+type state struct {
+	Revisions []int64 // There is one for each running member.
+	Members   []string
+	Alarms    []string
+}
+
+func (c *cluster) revisions() (all []int64) {
+	var endpoints []struct {
+		Status struct{ Header struct{ Revision int64 } }
+	}
+	require.NoError(c.t, json.Unmarshal([]byte(c.insist("endpoint", "status", "-w=json", "--endpoints="+c.endpoints())), &endpoints))
+	for _, e := range endpoints {
+		all = append(all, e.Status.Header.Revision)
+	}
+	return all
+}
+
+// state needs a majority, without which etcd does not list its alarms.
+func (c *cluster) state() state {
+	sortedLines := func(args ...string) []string {
+		return slices.Sorted(strings.Lines(c.insist(append(args, "--endpoints="+c.endpoints())...)))
+	}
+	s := state{Members: sortedLines("member", "list"), Alarms: sortedLines("alarm", "list")}
+	c.eventually(func(t *assert.CollectT) { // A follower may not have applied the last write yet.
+		s.Revisions = c.revisions()
+		assert.Equal(t, slices.Min(s.Revisions), slices.Max(s.Revisions))
+	})
+	return s
+}
+
+// withAlarm returns a cluster that has run out of space, so that a command has an alarm that it could disarm.
+func withAlarm(t *testing.T) *cluster {
+	c := startCluster(t, "--quota-backend-bytes=500000")
+	large := strings.Repeat("x", 100_000)
+	for i := 0; ; i++ {
+		require.Less(t, i, 1000, "the quota is never reached")
+		refusal, _ := etcdctl("put", fmt.Sprint("large/", i), large, "--endpoints="+c.members[0].clientURL)
+		if strings.Contains(refusal, "database space exceeded") {
+			break
+		}
+	}
+	c.eventually(func(t *assert.CollectT) { assert.Contains(t, c.ctl(c.members[0], "alarm", "list"), "NOSPACE") })
+	return c
+}
+
+func TestEveryCommandOfEtcdctlRunsAndChangesNothing(t *testing.T) {
+	c := withAlarm(t)
+	m1 := c.members[0]
+	assert.Contains(t, c.runAsPrinted(c.awaitAdvice("dbSizeInUse"), m1), `"dbSizeInUse"`)
+
+	before, tried := c.state(), 0
+	for problem := range claim.Problems {
+		step := advice.NextStep(claim.Situation{Advice: claim.Advice(problem)}, "m1")
+		if step == nil || !etcdctlCommand.MatchString(step.Text) {
+			continue
+		}
+		c.runAsPrinted(step.Text, m1)
+		assert.Equal(t, before, c.state(), step.Text)
+		tried++
+	}
+	assert.Greater(t, tried, 10)
+
+	// These are the unsafe twins.
+	c.runAsPrinted("`etcdctl del KEY --endpoints=ENDPOINT`", m1)
+	assert.NotEqual(t, before.Revisions, c.state().Revisions)
+	c.runAsPrinted("`etcdctl alarm disarm --endpoints=ENDPOINTS`", m1)
+	assert.NotEqual(t, before.Alarms, c.state().Alarms)
+	c.runAsPrinted("`etcdctl member add m4 --learner --peer-urls="+freeURL(t)+" --endpoints=ENDPOINTS`", m1)
+	assert.NotEqual(t, before.Members, c.state().Members)
 }
 
 // withEmptiedMajority stops a cluster, and starts m1 and m2 again on empty directories.
@@ -95,69 +157,29 @@ func withEmptiedMajority(t *testing.T) (c *cluster, m1, m3 *member) {
 	return c, c.members[0], c.members[2]
 }
 
-func TestAnEmptiedMajority(t *testing.T) {
+func TestTheAdviceShowsThatAnEmptiedMajorityLacksTheKeys(t *testing.T) {
 	c, m1, m3 := withEmptiedMajority(t)
-	o := c.awaitAdvice("keep m3 stopped")
-	assert.NotContains(t, fmt.Sprint(c.nextSteps(t)), "Bring back")
-	assert.NotContains(t, o.runs("get", m1), oldValue)
-	o.reads("Keep a copy of every data directory")
-	copied := c.copyDirectory(m3)
-	o.reads("member/snap/db with --skip-hash-check, into new directories for all members")
-	c.restore(filepath.Join(copied, "member/snap/db"), "--skip-hash-check")
-	c.requireRecovered()
-	assert.NotContains(t, fmt.Sprint(c.nextSteps(t)), "earlier data", "the restored members have one history")
-}
+	step := c.awaitAdvice("can overwrite the earlier data on m3")
+	assert.NotContains(t, c.runAsPrinted(step, m1), oldValue)
 
-// This is the unsafe twin of the test above.
-func TestStartingTheThirdMemberDoesNotBringTheKeysBack(t *testing.T) {
-	c, m1, m3 := withEmptiedMajority(t)
+	require.Contains(t, step, "start no member")
 	c.start(m3)
-	c.awaitAdvice("can overwrite the earlier data on m3")
-	assert.Zero(t, c.countOldKeys(m1))
+	c.ctl(m1, "put", "after", "1")
+	assert.Zero(t, c.countOldKeys(m1), "starting the third member does not bring the keys back")
 }
 
-func TestALoneSurvivor(t *testing.T) {
+func TestTheAdviceForALoneSurvivorRunsWithoutAMajority(t *testing.T) {
 	c := startCluster(t)
 	survivor := c.members[2]
 	assert.NotContains(t, fmt.Sprint(c.nextSteps(t)), "Keep a copy", "the cluster is healthy")
 	c.kill(c.members[:2]...)
 
-	o := c.awaitAdvice("without a majority")
-	o.runs("endpoint status", survivor)
-	o.reads("Keep a copy of every data directory")
-	o.runs("snapshot save", survivor)
-	o.reads("restore the newest snapshot into new directories for all members")
-	c.restore(o.snapshot)
-	c.requireRecovered()
+	before := c.revisions()
+	assert.Contains(t, c.runAsPrinted(c.awaitAdvice("may have the only copy"), survivor), survivor.clientURL)
+	assert.Equal(t, before, c.revisions())
 }
 
-// replace follows etcd's procedure for replacing a member.
-func (c *cluster) replace(m *member, id string) {
-	c.kill(m)
-	m.dir = c.newPath("replaced")
-	c.ctl(c.members[0], "member", "remove", id)
-	c.ctl(c.members[0], "member", "add", m.name, "--peer-urls="+m.peerURL)
-	c.flags = append(c.flags, "--initial-cluster-state=existing")
-	c.start(m)
-}
-
-func TestAMemberThatLostItsDisk(t *testing.T) {
-	c := startCluster(t)
-	m1, m3 := c.members[0], c.members[2]
-	id := c.idOf(m3)
-	c.kill(m3)
-
-	o := c.awaitAdvice("Bring back m3 only if")
-	o.runs("endpoint status", m1)
-	o.reads("its data is lost")
-	o.runs("snapshot save", m1)
-	o.reads("follow the procedure for replacing it")
-	c.replace(m3, id)
-	c.requireRecovered()
-	assert.NotContains(t, fmt.Sprint(c.nextSteps(t)), "earlier data")
-}
-
-func TestACorruptMember(t *testing.T) {
+func TestTheAdviceShowsWhichMemberIsCorrupt(t *testing.T) {
 	c := startCluster(t)
 	m1, m3 := c.members[0], c.members[2]
 	id := c.idOf(m3)
@@ -167,23 +189,19 @@ func TestACorruptMember(t *testing.T) {
 	require.NoError(t, err)
 	damaged := bytes.ReplaceAll(intact, []byte(oldValue), bytes.ToUpper([]byte(oldValue)))
 	require.NoError(t, os.WriteFile(database, damaged, 0o600))
-	// Only the leader compares hashes. With m3 as the leader, its log shows that the two others agree.
+	// Only the leader compares hashes. With m3 as the leader, the alarm names the healthy members.
 	c.flags = []string{"--experimental-corrupt-check-time=1s"}
 	c.start(m3)
-	c.flags = nil
 	c.insist("move-leader", id, "--endpoints="+c.endpoints())
-
-	o := c.awaitAdvice("replace only the member that differs")
+	step := c.awaitAdvice("Do not disarm")
 	c.eventually(func(t *assert.CollectT) { assert.Contains(t, c.ctl(m1, "alarm", "list"), "CORRUPT") })
-	o.runs("alarm list", m1)
-	o.runs("endpoint hashkv", m1)
-	o.reads("Keep a copy of every member's data directory")
-	o.reads("replace only the member that differs")
-	c.replace(m3, id)
-	c.eventually(func(t *assert.CollectT) {
-		refusal, _ := etcdctl("put", "early", "1", "--endpoints="+m1.clientURL)
-		assert.Contains(t, refusal, "corrupt cluster", "the replacement alone does not end the alarm")
-	})
-	o.runs("alarm disarm", m1)
-	c.requireRecovered()
+
+	printed := c.runAsPrinted(step, m1)
+	assert.Contains(t, printed, "CORRUPT")
+	assert.Contains(t, printed, `"revision":`)
+	hashes := regexp.MustCompile(`"hash":\d+`).FindAllString(printed, -1)
+	require.Len(t, hashes, 3)
+	assert.Equal(t, hashes[0], hashes[1])
+	assert.NotEqual(t, hashes[0], hashes[2])
+	assert.Contains(t, c.ctl(m1, "alarm", "list"), "CORRUPT")
 }

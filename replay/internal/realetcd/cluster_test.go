@@ -79,7 +79,7 @@ func freeURL(t *testing.T) string {
 	return ""
 }
 
-// identity returns the flags that etcd and a restore have in common.
+// identity returns the flags that make a process a member of this cluster.
 func (c *cluster) identity(m *member) []string {
 	var peers []string
 	for _, peer := range c.members {
@@ -158,34 +158,4 @@ func (c *cluster) idOf(m *member) string {
 
 func (c *cluster) countOldKeys(m *member) int {
 	return strings.Count(c.ctl(m, "get", "old/", "--prefix"), oldValue)
-}
-
-func (c *cluster) copyDirectory(m *member) string {
-	copied := c.newPath("copy")
-	require.NoError(c.t, os.CopyFS(copied, os.DirFS(m.dir)))
-	return copied
-}
-
-// restore replaces the cluster with one that is restored from a snapshot into new directories.
-func (c *cluster) restore(snapshot string, flags ...string) {
-	tool, err := exec.LookPath("etcdutl")
-	if err != nil {
-		tool = "etcdctl" // Before 3.5 this tool restores.
-	}
-	c.kill(c.members...)
-	for _, m := range c.members {
-		m.dir = c.newPath("restored")
-		args := append([]string{"snapshot", "restore", snapshot}, c.identity(m)...)
-		printed, err := exec.Command(tool, append(args, flags...)...).CombinedOutput()
-		require.NoError(c.t, err, "%s", printed)
-	}
-	c.start(c.members...)
-}
-
-// requireRecovered reads the old keys and writes a new one, at every member.
-func (c *cluster) requireRecovered() {
-	for _, m := range c.members {
-		require.Equal(c.t, oldKeys, c.countOldKeys(m), m.name)
-		require.Contains(c.t, c.ctl(m, "put", "new/"+m.name, "1"), "OK")
-	}
 }

@@ -1,13 +1,8 @@
-// Package advice chooses the next step that a report recommends to an operator. Following a step must never lose data.
+// Package advice chooses the next step that a report recommends to an operator.
 //
-// Any change to a cluster can lose data. That includes starting a member, whose data the leader may overwrite. So each
-// step begins with a read-only command, and asks for a copy of what may be the only data before it names any change.
-// It orders a change only if the logs show that to be safe, and otherwise says what to check.
-//
-// After the command, a step continues with the first remedy whose preconditions the logs show.
-// Operators follow the documentation page that a remedy links to, so the preconditions are attached to that page. This
-// way no remedy can link to a procedure that deletes, replaces or adds a member unless it is safe. The last remedy of
-// each plan has no preconditions.
+// Logs cannot show that a repair is safe. Even starting a server can lose data, or crash the others. So a step never
+// tells anyone to change anything. It has three parts: commands that only look, what to keep safe meanwhile, and a link
+// to the maintainers' own procedure.
 //
 // Text in backticks is a complete command, which can be run once its upper-case placeholders are filled in.
 package advice
@@ -21,88 +16,68 @@ import (
 	"tabletop/replay/report"
 )
 
-// page is a section of a system's own documentation.
-type page struct {
-	address string
-	// safeIf lists the situations in which the page's procedure is safe. The logs must show at least one of them. It
-	// may be empty only if the procedure neither discards a member's data nor changes the membership.
-	safeIf []claim.Conditions
+// step is the advice for one kind of problem.
+type step struct {
+	look string // look names commands that change nothing, and what to look for in their output.
+	keep string // keep says what to keep safe meanwhile, and warns against actions. It may be empty.
+	link string // link is a section of the maintainers' documentation.
 }
 
 // nodesPlaceholder is replaced by the names of the affected nodes. A step may contain it only once, in a sentence that
 // works for both one node and several.
 const nodesPlaceholder = "{nodes}"
 
-// remedy is the action that an operator should take after running a plan's diagnostic command.
-type remedy struct {
-	when claim.Conditions // when holds the conditions that the text assumes, in addition to page.safeIf.
-	text string
-	page page
-}
+var stepsBySystem = []map[claim.Kind]step{kuduSteps, masterSteps, etcdSteps, cassandraSteps, vaultSteps, leaderlessSteps}
 
-func (r remedy) applies(shown claim.Conditions) bool {
-	isSafe := len(r.page.safeIf) == 0 || slices.ContainsFunc(r.page.safeIf, shown.Has)
-	return isSafe && shown.Has(r.when)
-}
-
-// plan is the advice for one kind of problem.
-type plan struct {
-	look     string
-	remedies []remedy
-}
-
-func (p *plan) step(r remedy) report.NextStep {
-	return report.NextStep{Text: p.look + " " + r.text, Link: r.page.address}
-}
-
-// always returns the remedies of a problem whose advice is the same in every situation.
-func always(p page, text string) []remedy { return []remedy{{text: text, page: p}} }
-
-func planFor(k claim.Kind) *plan {
-	return cmp.Or(kuduPlans[k], masterPlans[k], etcdPlans[k], cassandraPlans[k], vaultPlans[k], leaderlessPlans[k])
+// wording returns the step as a report has it, but still with its placeholder.
+func (s step) wording(afterForcedRepair bool) report.NextStep {
+	parts := []string{s.look, s.keep}
+	if afterForcedRepair {
+		parts = []string{s.look, forcedRepairWarning, strings.TrimSuffix(s.keep, beforeForcedRepair)}
+	}
+	parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
+	return report.NextStep{Text: strings.Join(parts, " "), Link: s.link}
 }
 
 // NextStep returns the advice for a situation, or nil if there is none. names lists the affected nodes as they should
 // appear in the text.
-func NextStep(s claim.Situation, names string) *report.NextStep {
-	p := planFor(claim.Kind(s.Advice))
-	if p == nil {
-		return nil
-	}
-	// If Kudu's masters have created a second catalog, advise on that first. Every other repair trusts the leading
-	// master, which may have the wrong catalog.
-	if s.Shown.Has(claim.TwoCatalogs) {
-		p = planFor(claim.SecondCatalog)
-	}
-	// The names come from the logs, so remove backticks that would make them look like a command to run.
-	names = strings.ReplaceAll(names, "`", "'")
-	for _, r := range p.remedies {
-		if r.applies(s.Shown) {
-			step := p.step(r)
-			step.Text = strings.Replace(step.Text, nodesPlaceholder, cmp.Or(names, "this server"), 1)
-			return &step
+func NextStep(situation claim.Situation, names string) *report.NextStep {
+	for _, steps := range stepsBySystem {
+		s, found := steps[claim.Kind(situation.Advice)]
+		if !found {
+			continue
 		}
+		// The names come from the logs, so remove backticks that would make them look like a command to run.
+		names = strings.ReplaceAll(names, "`", "'")
+		next := s.wording(situation.AfterForcedRepair)
+		next.Text = strings.Replace(next.Text, nodesPlaceholder, cmp.Or(names, "this server"), 1)
+		return &next
 	}
 	return nil
 }
 
 // IsCurrent reports whether this release still gives the step in some situation. It is used to check the advice in
-// saved reports. It compares only text and link, so reword a remedy whenever you make its preconditions stricter.
-func IsCurrent(step report.NextStep) bool {
-	for kind := range claim.Kinds {
-		p := planFor(kind)
-		if p != nil && slices.ContainsFunc(p.remedies, func(r remedy) bool { return matches(p.step(r), step) }) {
-			return true
+// saved reports.
+func IsCurrent(saved report.NextStep) bool {
+	for _, steps := range stepsBySystem {
+		for _, s := range steps {
+			if matches(s.wording(false), saved) || matches(s.wording(true), saved) {
+				return true
+			}
 		}
 	}
 	return false
 }
 
-// matches reports whether step equals template, with any node names in place of the placeholder.
-func matches(template, step report.NextStep) bool {
+// matches reports whether saved equals template, with any node names in place of the placeholder.
+func matches(template, saved report.NextStep) bool {
 	before, after, hasNames := strings.Cut(template.Text, nodesPlaceholder)
 	if !hasNames {
-		return template == step
+		return template == saved
 	}
-	return template.Link == step.Link && strings.HasPrefix(step.Text, before) && strings.HasSuffix(step.Text, after)
+	names, hasStart := strings.CutPrefix(saved.Text, before)
+	names, hasEnd := strings.CutSuffix(names, after)
+	// An earlier wording may have had further sentences at the place of the names.
+	onlyNames := !strings.Contains(names, ". ")
+	return template.Link == saved.Link && hasStart && hasEnd && onlyNames
 }

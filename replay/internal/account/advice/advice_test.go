@@ -2,7 +2,6 @@ package advice
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -13,101 +12,98 @@ import (
 	"tabletop/replay/report"
 )
 
-// stepsWithin returns every step that NextStep gives for any subset of the given conditions.
-func stepsWithin(t *testing.T, most claim.Conditions) map[report.NextStep]bool {
-	all := map[report.NextStep]bool{}
-	for kind := range claim.Kinds {
-		if planFor(kind) == nil {
-			continue
-		}
-		for shown := range claim.AllConditions + 1 {
-			if !most.Has(shown) {
-				continue
+// allSteps returns every step that NextStep can give.
+func allSteps(t *testing.T) (all []report.NextStep) {
+	for _, steps := range stepsBySystem {
+		for kind := range steps {
+			for _, forced := range []bool{false, true} {
+				step := NextStep(claim.Situation{Advice: claim.Advice(kind), AfterForcedRepair: forced}, "`m1`")
+				require.NotNil(t, step)
+				all = append(all, *step)
 			}
-			step := NextStep(claim.Situation{Advice: claim.Advice(kind), Shown: shown}, "`m1`")
-			require.NotNil(t, step, "every situation has a step")
-			all[*step] = true
 		}
 	}
 	require.NotEmpty(t, all)
 	return all
 }
 
-// harmless matches links to documentation sections that neither discard data nor change the membership. Read a section
-// before you add it here.
-var harmless = regexp.MustCompile(`(#(ksck|disk_full_recovery|directory_configuration|memory_limits|ntp|` +
-	`req_hole_punching|disk_issues|_changing_the_master_hostnames|space-quota|defragmentation|snapshot-backup|` +
-	`snapshotting-the-keyspace|majority-failure|network-partition|disks|member)|` +
-	`/(troubleshooting|repair|reading_logs)\.html|/seal|raft\.github\.io/)$`)
+// readOnly lists the commands that change nothing, with their required arguments. Package realetcd tries etcdctl's.
+var readOnly = regexp.MustCompile("^`(" + strings.Join([]string{
+	`etcdctl (alarm list|member list|endpoint (status|health|hashkv)) --endpoints=ENDPOINTS?( -w json)?`,
+	`etcdctl get KEY --consistency=s --endpoints=ENDPOINT`,
+	`kudu (cluster ksck|table list) MASTERS`,
+	`nodetool (status|status KEYSPACE|tpstats)`,
+	`vault status -address=URL`,
+	`(df|df -T|ls -la|namei -l) (DIRECTORY|PATH)`,
+	`ps -e -o pid,stat,comm|ss -ltnp|free|iostat -x|dmesg -T`,
+	`chronyc tracking|ntptime|ntpdate -q SERVER`,
+}, "|") + ")`$")
 
-func riskySteps(t *testing.T, most claim.Conditions) (all []report.NextStep) {
-	for step := range stepsWithin(t, most) {
-		if !harmless.MatchString(step.Link) || strings.Contains(step.Text, "procedure") {
-			all = append(all, step)
+var (
+	command = regexp.MustCompile("`[^`]*`")
+	// action matches a verb that changes a cluster, with the two words before it and the one after it.
+	action = regexp.MustCompile(`(?i)((?:\S+ ){0,2})\b(start|restart|stop|delete|remove|replace|restore|rebuild|compact|` +
+		`defragment|disarm|add|bring|force|unseal|make|move|raise|set|follow the|change|drop|correct)\b( [\w-]+)?`)
+	negatedBefore = regexp.MustCompile(`(?i)\b(not|cannot|dangerous to) $`)
+	negatedAfter  = regexp.MustCompile(`^ (no|nothing|none)$`)
+	asNoun        = regexp.MustCompile(`(?i)\b(a|no) $|-$`)
+)
+
+// changesIn returns the commands and instructions of a text that would change a cluster.
+func changesIn(text string) (all []string) {
+	for _, c := range command.FindAllString(text, -1) {
+		if !readOnly.MatchString(c) {
+			all = append(all, c)
+		}
+	}
+	prose := strings.NewReplacer("--force-new-cluster", "FLAG", "auto-unseal", "FEATURE").Replace(text)
+	for _, m := range action.FindAllStringSubmatch(prose, -1) {
+		before, after := m[1], m[3]
+		isWarning := negatedBefore.MatchString(before) || negatedAfter.MatchString(after)
+		if !isWarning && !asNoun.MatchString(before) {
+			all = append(all, m[0])
 		}
 	}
 	return all
 }
 
-func TestNoProcedureWithoutItsPreconditions(t *testing.T) {
-	assert.Empty(t, riskySteps(t, 0), "logs that do not tell")
-	assert.Empty(t, riskySteps(t, claim.SingleVoter|claim.RunsAgain|claim.MajorityLost), "a single node")
-	assert.Empty(t, riskySteps(t, claim.MajorityLost|claim.MajorityAgrees), "a lost majority")
-	withMajority := riskySteps(t, claim.MajorityRuns|claim.MajorityAgrees)
-	assert.NotEmpty(t, withMajority)
-	for _, step := range withMajority {
-		assert.Contains(t, strings.ToLower(step.Text), "keep a copy")
+func TestNoStepChangesAnything(t *testing.T) {
+	for _, step := range allSteps(t) {
+		assert.Empty(t, changesIn(step.Text), step.Text)
 	}
 }
 
-func TestAWithheldProcedureGivesWayToDeletingNothing(t *testing.T) {
-	for kind := range claim.Kinds {
-		if p := planFor(kind); p != nil && len(p.remedies) > 1 {
-			step := NextStep(claim.Situation{Advice: claim.Advice(kind)}, "")
-			assert.Contains(t, strings.ToLower(step.Text), "delete nothing")
-		}
+// This is the unsafe twin of the test above. Releases gave each of these instructions.
+func TestEarlierProceduresCountAsChanges(t *testing.T) {
+	for _, text := range []string{
+		"Bring it back, or add a tablet server.",
+		"Then compact, defragment one member at a time, and disarm the alarm.",
+		"If a majority still runs and agrees, replace only the member that differs from it.",
+		"Writes fail until you run `etcdctl alarm disarm --endpoints=ENDPOINTS`.",
+		"If a member still answers, also run `etcdctl snapshot save FILE --endpoints=ENDPOINT`.",
+		"The last resort is to restore the newest snapshot into new directories for all members.",
+		"If tables are missing, stop the masters and keep a copy of every master's directories.",
+		"Delete nothing. Start m1 with the list that it last ran with.",
+		"If not, follow the procedure for a dead master.",
+	} {
+		assert.NotEmpty(t, changesIn(text), text)
 	}
 }
 
-// readOnlyCommands matches the commands that change nothing, including their required arguments.
-const readOnlyCommands = `etcdctl (alarm list|member list|endpoint (status|health)) --endpoints=ENDPOINTS?( -w json)?|` +
-	`etcdctl endpoint hashkv --endpoints=ENDPOINTS --rev=REVISION|etcdctl get KEY --consistency=s --endpoints=ENDPOINT|` +
-	`kudu (cluster ksck|table list) MASTERS|nodetool status( KEYSPACE)?|vault status -address=URL|` +
-	`(df|df -T|ls -la|namei -l) (DIRECTORY|PATH)|ps -e -o pid,stat,comm|ss -ltnp|chronyc tracking|ntptime|` +
-	`ntpdate -q SERVER|free|iostat -x|dmesg -T|nodetool tpstats`
-
-func TestEachStepLooksFirstAndHasWholeCommands(t *testing.T) {
-	const writingCommands = `etcdctl snapshot save FILE --endpoints=ENDPOINT|nodetool repair --full|` +
-		`etcdctl alarm disarm --endpoints=ENDPOINTS|kudu master unsafe_rebuild --fs_wal_dir=NEW_DIRECTORY TSERVER\.\.\.`
-	for step := range stepsWithin(t, claim.AllConditions) {
-		assert.Regexp(t, "^Run `("+readOnlyCommands+")`", step.Text)
-		for _, command := range regexp.MustCompile("`[^`]*`").FindAllString(step.Text, -1) {
-			assert.Regexp(t, "^`("+readOnlyCommands+"|"+writingCommands+")`$", command)
-		}
+func TestEachStepBeginsWithACommandAndHasALink(t *testing.T) {
+	for _, step := range allSteps(t) {
+		assert.Regexp(t, "^Run `", step.Text)
+		assert.Regexp(t, "^https://", step.Link)
 		assert.NotContains(t, step.Text, nodesPlaceholder)
+	}
+}
+
+func TestOnlyTodaysWordingIsCurrent(t *testing.T) {
+	for _, step := range allSteps(t) {
 		assert.True(t, IsCurrent(step), step.Text)
+		step.Text = strings.Replace(step.Text+" Bring it back.", "'m1'", "m1. Start m1", 1)
+		assert.False(t, IsCurrent(step), step.Text)
 	}
-}
-
-// change matches the words with which a step has the operator start a node, or alter a cluster's data or members.
-var change = regexp.MustCompile(`(?i)\b(bring (\w+ )*back\b[^,]|bring it back|start (\{nodes\}|it|only)|restore|rebuild|` +
-	`follow the|then compact|disarm|unseal it|replace only|set --)`)
-
-func changesBeforeCopying(text string) bool {
-	beforeCopy, _, _ := strings.Cut(strings.ToLower(text), "keep a copy")
-	return change.MatchString(beforeCopy)
-}
-
-func TestACopyComesBeforeAnyChange(t *testing.T) {
-	assert.True(t, changesBeforeCopying("Bring back {nodes}. If its data is lost, keep a copy of the others'."))
-	for kind := range claim.Kinds {
-		p := planFor(kind)
-		if p == nil {
-			continue
-		}
-		for _, r := range p.remedies {
-			othersHaveTheData := slices.Contains(r.page.safeIf, claim.TabletsAvailable)
-			assert.True(t, othersHaveTheData || !changesBeforeCopying(r.text), r.text)
-		}
-	}
+	withProcedure := NextStep(claim.Situation{Advice: claim.Advice(claim.SlowDisk)}, "m1. Replace the disk where m1")
+	assert.False(t, IsCurrent(*withProcedure))
 }

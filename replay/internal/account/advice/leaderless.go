@@ -2,24 +2,28 @@ package advice
 
 import "tabletop/replay/internal/infer/claim"
 
-var aboutRaft = page{address: "https://raft.github.io/"}
+const (
+	checkVoters = " Electing a leader takes a majority of the voters, counting any that was just added. " +
+		"Check that they run and can reach each other."
+	forceNothing = "Delete nothing, and do not force a new configuration."
+)
 
-const withoutLeader = "Electing a leader takes a majority of the voters, counting any that was just added. " +
-	"Check that they run and can reach each other. Delete nothing, and force no change of members."
-
-// leaderlessPlans holds the advice for a cluster that has no leader when the logs end, if nothing more specific is
+// leaderlessSteps holds the advice for a cluster that has no leader when the logs end, if nothing more specific is
 // known.
-var leaderlessPlans = map[claim.Kind]*plan{
+var leaderlessSteps = map[claim.Kind]step{
 	claim.LacksLeader: {
-		look:     "Run `etcdctl endpoint status --endpoints=ENDPOINTS` to see whether any member leads by now.",
-		remedies: always(majorityFailure, withoutLeader),
+		look: endpointStatus + " to see whether any member leads by now." + checkVoters,
+		keep: forceNothing,
+		link: majorityFailure,
 	},
 	claim.LacksLeadingMaster: {
-		look:     "Run `kudu cluster ksck MASTERS` to see whether any master leads by now.",
-		remedies: always(ksck, withoutLeader),
+		look: runKsck + " to see whether any master leads by now." + checkVoters,
+		keep: forceNothing,
+		link: ksck,
 	},
 	claim.EndNoLeader: {
-		look:     "Run `ps -e -o pid,stat,comm` on each host to see which servers run.",
-		remedies: always(aboutRaft, withoutLeader),
+		look: "Run `ps -e -o pid,stat,comm` on each host to see which servers run." + checkVoters,
+		keep: forceNothing,
+		link: "https://raft.github.io/",
 	},
 }

@@ -140,7 +140,7 @@ func (m *Composer) addGraveLine(r *report.Report, o *observe.Observation) {
 	}
 	endsKuduServer := log.Profile().TabletServers && entry.Level.AtEnd()
 	if endsKuduServer || kudu.IsFailedCheck(entry.Text) {
-		situation := cause.KuduStart(kudu.ParseFatalError(entry.Text))
+		situation := claim.Situation{Advice: cause.KuduStart(kudu.ParseFatalError(entry.Text))}
 		if writer != roster.None {
 			situation.Nodes = claim.Nodes{writer}
 			situation = m.states[o.Cluster].End.Assess(situation)

@@ -221,8 +221,11 @@ func (n *Incident) Advice(end *states.End, nodes []roster.Node) claim.Situation 
 		}
 		mayBeOfNetwork := f.IsOfNetwork() || f.Kind == claim.StoppedAnswering
 		if mayBeOfNetwork && nodes[f.Nodes[0]].OfKudu() {
-			shown := claim.AlsoCrashed.If(crashed)
-			return end.Assess(claim.Situation{Advice: claim.Advice(claim.CutOff), Nodes: f.Nodes, Shown: shown})
+			problem := claim.CutOff
+			if crashed {
+				problem = claim.CutOffAndCrashed
+			}
+			return end.Assess(claim.Situation{Advice: claim.Advice(problem), Nodes: f.Nodes})
 		}
 	}
 	for _, f := range n.Faults {

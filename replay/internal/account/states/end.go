@@ -288,8 +288,11 @@ func (e voterSet) lacksMajority() bool {
 	// three, we have probably missed some, and cannot tell what a majority is.
 	const usual = 3
 	allKnown := e.listed || len(e.all) >= usual
-	return allKnown && 2*len(e.missing) >= len(e.all)
+	return allKnown && e.mayLackMajority()
 }
+
+// mayLackMajority reports whether at least half of the voters that the logs mention are absent.
+func (e voterSet) mayLackMajority() bool { return 2*len(e.missing) >= len(e.all) }
 
 // lacksSpare reports whether some voters are absent, and losing one more would cost the majority.
 func (e voterSet) lacksSpare() bool {

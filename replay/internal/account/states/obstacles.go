@@ -71,8 +71,11 @@ func (c *cluster) obstaclesOfVoters() []Obstacle {
 	case voters.lacksMajority():
 		return []Obstacle{{Claim: says.With("only", claim.Flag(len(voters.all) == 1)), Advice: advice, Outage: true}}
 	case voters.lacksSpare() && !majorityInDoubt:
-		if advice == claim.Advice(claim.LacksVoters) {
+		switch claim.Kind(advice) {
+		case claim.LacksVoters:
 			advice = claim.Advice(claim.LacksSpareVoter)
+		case claim.LacksMasters:
+			advice = claim.Advice(claim.LacksSpareMaster)
 		}
 		says = says.As(claim.LacksSpareVoter).With("masters", claim.Flag(c.ofKudu()))
 		return []Obstacle{{Claim: says, Advice: advice}}

@@ -29,13 +29,10 @@ type Fault struct {
 	Whole *corrected.Span // Whole is the time in which all nodes with logs were down together, or nil.
 	// Sync is the median duration of a slow disk's syncs, in microseconds. If the fault is described by late
 	// heartbeats, it is the typical time between them.
-	Sync   int64
-	Notice int64 // Notice is the time from announcing a shutdown to exiting, in microseconds.
-	Reason string
-	Advice claim.Advice // Advice is zero if there is no usual remedy.
-	// Shows holds what the fault's own lines prove about the cluster, such as that files are damaged. Some advice is
-	// given only under such conditions.
-	Shows      claim.Conditions
+	Sync       int64
+	Notice     int64 // Notice is the time from announcing a shutdown to exiting, in microseconds.
+	Reason     string
+	Advice     claim.Advice    // Advice is zero if the report has no next step for this fault.
 	Candidates claim.Causes    // Candidates are the causes that would fit if Cause is unknown.
 	Details    claim.Claims    // Details describe the evidence for a fault of the network.
 	Findings   []claim.Finding // Findings are the entries that the fault adds to the report's list.
@@ -143,7 +140,7 @@ func (f *Fault) Began() claim.Moment {
 
 // Situation returns what is known from the fault alone for choosing advice.
 func (f *Fault) Situation() claim.Situation {
-	return claim.Situation{Advice: f.Advice, Nodes: f.Nodes, Shown: f.Shows}
+	return claim.Situation{Advice: f.Advice, Nodes: f.Nodes}
 }
 
 // Stated reports whether a line says what the cause was.

@@ -31,10 +31,7 @@ func (f *finder) corruption() {
 			says.Kind = claim.CorruptEndUnlogged
 		}
 		says = says.With("difference", claim.If(known, difference))
-		fault := f.stated(check.Corruption, says, "corrupt cluster")
-		outvoted := difference.Kind == claim.DiffersFromMajority || difference.Kind == claim.DiffersFromAgreeing
-		fault.Shows = claim.MajorityAgrees.If(outvoted)
-		return fault
+		return f.stated(check.Corruption, says, "corrupt cluster")
 	})
 }
 

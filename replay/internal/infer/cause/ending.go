@@ -72,17 +72,14 @@ func (f *finder) statedExit(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	if f.Node(n).Profile.StartupChecks && cassandra.ParseFatalError(l.Died.Words).FileDamaged {
 		fault.Advice = claim.Advice(claim.DiskPolicy)
 	}
-	etcdError := etcd.ParseFatalError(l.Died.Words)
-	if etcdError.RaftLogLost && f.OfEtcdServer(n) {
+	if etcd.ParseFatalError(l.Died.Words).RaftLogLost && f.OfEtcdServer(n) {
 		fault.Advice = claim.Advice(claim.NeedsRaftLog)
 	}
 	if wording.PortTaken(l.Died.Words) && f.Node(n).Profile.PeerStreams {
 		fault.Advice = claim.Advice(claim.NeedsMemberPort)
 	}
-	fault.Shows = claim.FilesDamaged.If(etcdError.FileDamaged)
 	if f.Node(n).OfKudu() {
-		start := KuduStart(kudu.ParseFatalError(l.Died.Words))
-		fault.Advice, fault.Shows = start.Advice, start.Shown
+		fault.Advice = KuduStart(kudu.ParseFatalError(l.Died.Words))
 		fault.Claim = fault.With("why", claim.New(claim.Kind(fault.Advice)))
 	}
 	return fault, true

@@ -19,21 +19,21 @@ var adviceForKuduStart = map[kudu.StartProblem]claim.Kind{
 }
 
 // KuduStart chooses the advice for the error with which a Kudu server exited. An unknown error gets no advice.
-func KuduStart(fatal kudu.FatalError) claim.Situation {
+func KuduStart(fatal kudu.FatalError) claim.Advice {
 	if fatal.MastersOnDisk > 0 {
 		return changeOfMasters(fatal.MastersOnDisk, fatal.MastersProvided)
 	}
-	return claim.Situation{Advice: claim.Advice(adviceForKuduStart[fatal.Problem])}
+	return claim.Advice(adviceForKuduStart[fatal.Problem])
 }
 
 // changeOfMasters infers from the lengths of two master lists what the operator meant to do. Kudu's message does not
 // help, since it says "differ by more than one address" both for two new masters and for one renamed master.
-func changeOfMasters(onDisk, provided int) claim.Situation {
+func changeOfMasters(onDisk, provided int) claim.Advice {
 	switch {
 	case provided > onDisk:
-		return claim.Situation{Advice: claim.Advice(claim.NeedsMastersAdded), Shown: claim.OnlyMasterIntact.If(onDisk == 1)}
+		return claim.Advice(claim.NeedsMastersAdded)
 	case provided < onDisk:
-		return claim.Situation{Advice: claim.Advice(claim.NeedsMastersRemoved)}
+		return claim.Advice(claim.NeedsMastersRemoved)
 	}
-	return claim.Situation{Advice: claim.Advice(claim.NeedsMasterNames)}
+	return claim.Advice(claim.NeedsMasterNames)
 }

@@ -68,15 +68,3 @@ func oldestCatalog(lines Series) (first *timeline.Fact, certain bool) {
 	}
 	return onlyLoaded[0], len(onlyLoaded) == 1
 }
-
-// MayHaveOlderCatalog reports whether the other Kudu masters created a catalog, while this master never logged which
-// catalog it has. This master may then hold the original catalog. That happens when empty masters are added to a cluster
-// and outvote the existing one.
-func (r *Record) MayHaveOlderCatalog(master roster.NodeIndex) bool {
-	return r.InCluster(master, clusterIDs).Find(createsCatalog) != nil && !r.ReadCatalog(master)
-}
-
-// ReadCatalog reports whether a master has logged which catalog it has.
-func (r *Record) ReadCatalog(master roster.NodeIndex) bool {
-	return len(r.Stated(master, clusterIDs)) > 0
-}
