@@ -21,6 +21,9 @@ type Behaviour struct {
 	// LeaderFromRows finds a tablet's leader for tasks in the consensus state that is persisted (KUDU-1353, 0.10).
 	// Without it in the map of replicas.
 	LeaderFromRows bool
+	// DropsUnsentTasks ends a task at once if the master does not know where to send it, as Kudu did before 1.4. Only a
+	// later report starts another. Without it the master tries again until the task's deadline.
+	DropsUnsentTasks bool
 	// PersistServers writes tablet servers into the sys catalog (KUDU-1353's fourth proposal; never shipped).
 	PersistServers bool
 	// StickyReport keeps the note that a tablet server has reported beyond the leadership in which it did, so that a
@@ -51,18 +54,19 @@ type Behaviour struct {
 // Version07 is Kudu 0.7.0, which KUDU-1353 was seen in.
 func Version07() Behaviour {
 	return Behaviour{ReplicaMap: true, StickyReport: true, DeleteUnknown: true, TwoWrites: true, ComparesSchemas: true,
-		StaticMasters: true, PerServer: 20}
+		StaticMasters: true, DropsUnsentTasks: true, PerServer: 20}
 }
 
 // Version010 is Kudu 0.10.0 and 1.0.
 func Version010() Behaviour {
 	return Behaviour{HeartbeatAll: true, FollowersAccept: true, FullOnNewLeader: true, LeaderFromRows: true, StaticMasters: true,
-		PerServer: 20}
+		DropsUnsentTasks: true, PerServer: 20}
 }
 
 // Version117 is Kudu 1.17.
 func Version117() Behaviour {
 	b := Version010()
 	b.RangeAware, b.ClusterID, b.StaticMasters, b.PerServer = true, true, false, 60
+	b.DropsUnsentTasks = false
 	return b
 }

@@ -63,7 +63,8 @@
 // In KUDU-1353, an alter never finishes after a failover. In Kudu 0.7, Master.tabletLeader (master/tasks.go) looks for the
 // tablet's leader in processState.replicas, which loading the catalog empties. A master that leads for the second time
 // still has the servers in its registry, marked as having reported. So Master.wantsFullReport (master/servers.go) asks for
-// nothing, and the servers report only what changes. The example "kudu1353" runs this.
+// nothing, and the servers report only what changes. The task finds no leader, so taskRunner.unsent gives it up, and no
+// report starts another. The example "kudu1353" runs this.
 //
 // # Replicas
 //

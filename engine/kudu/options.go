@@ -98,6 +98,7 @@ func (o Options) forMasters(record *trace.Builder, founders []trace.NodeID) mast
 		FollowersRead:      o.Behaviour.FollowersRead,
 		ReplicaMap:         o.Behaviour.ReplicaMap,
 		LeaderFromRows:     o.Behaviour.LeaderFromRows,
+		DropsUnsentTasks:   o.Behaviour.DropsUnsentTasks,
 		PersistServers:     o.Behaviour.PersistServers,
 		StickyReport:       o.Behaviour.StickyReport,
 		DeleteUnknown:      o.Behaviour.DeleteUnknown,

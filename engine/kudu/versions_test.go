@@ -28,6 +28,7 @@ func TestVersions(t *testing.T) {
 		{"a follower, on a heartbeat", followerOnHeartbeat, [3]string{"not the leader, knows nobody",
 			"ok, knows 3 servers and no report", "ok, knows 3 servers and no report"}},
 		{"who leads a tablet, to a master elected again", tabletLeader, [3]string{"unknown: TimedOut", "from its rows: OK", "from its rows: OK"}},
+		{"an alter that finds no server", alterWithoutLeader, [3]string{"is given up", "is given up", "is tried again"}},
 		{"an unknown tablet in a report", unknownTablet, [3]string{"is deleted", "is ignored", "is ignored"}},
 		{"a request to a master that does not lead", leaderCheck, [3]string{"NOT_THE_LEADER", "NOT_THE_LEADER", "NOT_THE_LEADER"}},
 		{"a created table is written", createWrites, [3]string{"after its tablets", "with its tablets", "with its tablets"}},
@@ -145,6 +146,28 @@ func tabletLeader(r rig) string {
 		}
 	}
 	return "from its rows: " + result
+}
+
+// The masters restart while all tablet servers are down, so the new leader knows of no server to send an alter to.
+func alterWithoutLeader(r rig) string {
+	require.Equal(r.t, "OK", r.done("create-table", "t"))
+	for _, s := range r.System.servers {
+		s.Process.Crash(trace.NoEvent)
+	}
+	for _, m := range r.masters {
+		m.Process.Crash(trace.NoEvent)
+		m.Process.Restart(trace.NoEvent)
+	}
+	r.wait(5_000_000)
+	from := r.b.Len()
+	require.Equal(r.t, "TimedOut", r.done("alter-table", "t", "rename-to", "u", "within=7s"))
+	notes := strings.Join(r.notes(r.leader().ID, from), "\n")
+	require.Contains(r.t, notes, ", try 1: ")
+	if strings.Contains(notes, ", try 2: ") {
+		return "is tried again"
+	}
+	require.Contains(r.t, notes, " is given up")
+	return "is given up"
 }
 
 func unknownTablet(r rig) string {

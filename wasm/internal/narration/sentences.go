@@ -62,7 +62,7 @@ func (w wording) sentence(s story) string {
 		return fmt.Sprintf("%s learns the state of the tablets anew, and has full reports from %s.",
 			node, trace.Counted(f.count, "server"))
 	case taskWithoutLeader:
-		return node + " has work for a tablet, but does not know who leads it, and will try again."
+		return node + " has work for a tablet, but cannot send it, because it does not know who leads the tablet."
 	case countedDown:
 		return fmt.Sprintf("%s has stopped hearing from %s, and counts %s as down.",
 			w.name(f.peer), w.names(s.sortedNodes()), inflect(len(s) > 1, "it", "them"))

@@ -24,6 +24,7 @@ type Options struct {
 	FollowersRead      bool
 	ReplicaMap         bool
 	LeaderFromRows     bool
+	DropsUnsentTasks   bool
 	PersistServers     bool
 	StickyReport       bool
 	DeleteUnknown      bool

@@ -114,6 +114,12 @@ func (rec *recorder) taskWaits(k *task, a vocab.Attempt, cause trace.EventID) tr
 	return event
 }
 
+func (rec *recorder) taskDropped(k *task) {
+	m := rec.master
+	rec.Trace.EmitText(trace.Event{At: m.Now(), Kind: trace.Note, Node: m.ID, Group: m.Env.Catalog, Cause: k.waits},
+		taskName(k.Task, m.Env.Tablets)+" is given up")
+}
+
 func (rec *recorder) taskRetried(k *task) trace.EventID {
 	m := rec.master
 	return rec.Trace.EmitText(trace.Event{At: m.Now(), Kind: trace.Timer, Node: m.ID, Cause: k.waits},

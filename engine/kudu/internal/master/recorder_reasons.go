@@ -94,15 +94,13 @@ func (rec *recorder) explainUnfinishedAlter(request *netsim.Message) bool {
 		return false
 	}
 	why := "It has no task that sends the alter, and starts one only when a report shows an older version."
-	for _, k := range m.memory.leader.tasks.running {
-		if k.Kind != catalog.AlterReplica || k.Table.ID != table {
-			continue
-		}
+	isAlter := func(k *task) bool { return k.Kind == catalog.AlterReplica && k.Table.ID == table }
+	if slices.ContainsFunc(m.memory.leader.tasks.running, isAlter) {
 		why = "It is still sending the alter to the tablet's leader."
-		if m.tabletLeader(k.Tablet) == "" && !m.options.LeaderFromRows {
-			why = "It cannot send the alter, because no report has told it who leads the tablet."
-			break
-		}
+	}
+	lacksLeader := func(t catalog.Tablet) bool { return m.tabletLeader(t.ID) == "" }
+	if !m.options.LeaderFromRows && slices.ContainsFunc(m.memory.leader.image.TabletsOf(table), lacksLeader) {
+		why = "It cannot send the alter, because no report has told it who leads the tablet."
 	}
 	rec.ExplainReply(request.Sent, "%s ends an alter only when each tablet has reported the new version. %s", m.Name, why)
 	return true

@@ -27,6 +27,7 @@ type task struct {
 	deadline trace.Time
 	renewed  bool          // it was called for again since it was sent: that there is nothing to do it to is no answer any more
 	waits    trace.EventID // since when it waits to be tried again
+	dropped  bool          // it could not be sent, and its timer will end it
 }
 
 // The deadlines of tasks (tablet_creation_timeout_ms, unresponsive_ts_rpc_timeout_ms) and of one try
@@ -72,7 +73,7 @@ func (tr *taskRunner) try(k *task, cause trace.EventID) {
 		return
 	}
 	k.attempt++
-	k.renewed = false
+	k.renewed, k.dropped = false, false
 	server := k.Server
 	if server == "" {
 		server = m.tabletLeader(k.Tablet)
@@ -84,9 +85,9 @@ func (tr *taskRunner) try(k *task, cause trace.EventID) {
 	}
 	switch {
 	case server == "":
-		tr.later(k, vocab.Attempt{Obstacle: vocab.NoLeaderKnown}, cause)
+		tr.unsent(k, vocab.Attempt{Obstacle: vocab.NoLeaderKnown}, cause)
 	case !ok || m.memory.registry.descriptor(server) == nil:
-		tr.later(k, vocab.Attempt{Obstacle: vocab.NotRegistered, Server: server}, cause)
+		tr.unsent(k, vocab.Attempt{Obstacle: vocab.NotRegistered, Server: server}, cause)
 	case k.Kind == catalog.AddReplica && order.Member == "":
 		tr.later(k, vocab.Attempt{Obstacle: vocab.NoSpareServer}, cause)
 	default:
@@ -120,6 +121,20 @@ func taskName(t catalog.Task, n wire.TabletNames) string {
 	return what
 }
 
+// unsent handles a task whose tablet server the master does not know. Kudu before 1.4 fails such a task in
+// RetryingTSRpcTask::Run, which is how KUDU-1353's alter gets lost.
+func (tr *taskRunner) unsent(k *task, a vocab.Attempt, cause trace.EventID) {
+	m := tr.master
+	if !m.options.DropsUnsentTasks {
+		tr.later(k, a, cause)
+		return
+	}
+	k.call, k.dropped, a.Try = 0, true, k.attempt
+	k.waits = m.record.taskWaits(k, a, cause)
+	// The task ends in a step of its own, so that a scene can stop at the failed try.
+	m.Process.Arm(proc.Timer{Kind: taskTimer, Arg: k.number}, m.Process.Local())
+}
+
 // later tries a task again after a while.
 func (tr *taskRunner) later(k *task, a vocab.Attempt, cause trace.EventID) {
 	m := tr.master
@@ -133,11 +148,19 @@ func (tr *taskRunner) later(k *task, a vocab.Attempt, cause trace.EventID) {
 	m.Process.Arm(proc.Timer{Kind: taskTimer, Arg: k.number}, at)
 }
 
+// retry handles a task's timer.
 func (tr *taskRunner) retry(number uint64) {
-	if i := slices.IndexFunc(tr.running, func(k *task) bool { return k.number == number }); i >= 0 {
-		k := tr.running[i]
-		tr.try(k, tr.master.record.taskRetried(k))
+	i := slices.IndexFunc(tr.running, func(k *task) bool { return k.number == number })
+	if i < 0 {
+		return
 	}
+	k := tr.running[i]
+	if k.dropped && !k.renewed {
+		tr.master.record.taskDropped(k)
+		tr.end(k)
+		return
+	}
+	tr.try(k, tr.master.record.taskRetried(k))
 }
 
 func (tr *taskRunner) byCall(call uint64) *task {
