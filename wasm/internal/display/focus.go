@@ -82,6 +82,9 @@ func (d *Display) Selected() trace.NodeID { return d.model.Selected }
 // Deselect leaves no node selected.
 func (d *Display) Deselect() { d.model.Selected = 0 }
 
+// Reselect restores a selection that Selected returned.
+func (d *Display) Reselect(node trace.NodeID) { d.model.Selected = node }
+
 // Inspect puts an event into the inspector. NoEvent closes it.
 func (d *Display) Inspect(event trace.EventID) {
 	d.model.Inspected = nil

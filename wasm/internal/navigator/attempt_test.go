@@ -26,6 +26,26 @@ func TestAnotherMoveThatReachesTheGoalGoesOnWithTheLesson(t *testing.T) {
 	assert.Equal(t, learning(t, "kudu-3266&at=4").State().Caption, n.State().Caption)
 }
 
+func TestARefusedIntentKeepsTheAttempt(t *testing.T) {
+	for _, refused := range []protocol.Intent{
+		{Type: "attempt", Text: "pause nobody"},
+		{Type: "cure", Variant: "no-such-cure"},
+		{Type: "screen", Screen: "no-such-screen"},
+		{Type: "set", Key: "no-such-setting", Value: "1"},
+		{Type: "open", Scene: "no-such-scene"},
+	} {
+		n := learning(t, "kudu-3266&at=3")
+		do(t, n, protocol.Intent{Type: "attempt", Text: "split A"})
+		place, state, address := n.Place(), n.State(), n.Address()
+
+		state.Error = n.Do(refused).Error
+		require.NotEmpty(t, state.Error, refused.Type)
+		assert.Equal(t, place.Attempt, n.Place().Attempt, refused.Type)
+		assert.Equal(t, state, n.State(), refused.Type)
+		assert.Equal(t, address, n.Address(), refused.Type)
+	}
+}
+
 func TestAMoveThatMissesTheGoalCanBeTriedAgain(t *testing.T) {
 	n := learning(t, "kudu-3266&guess=4:0&at=inbox")
 	do(t, n, protocol.Intent{Type: "attempt", Text: "pause C"})

@@ -140,10 +140,16 @@ func (n *Navigator) keepsAttempt(x protocol.Intent) bool {
 // leaveAttemptFor leaves the run in which the learner tried a command of their own, and returns to the stop that asked
 // for a command. It then carries out the intent, unless the intent was only to go back.
 func (n *Navigator) leaveAttemptFor(x protocol.Intent) error {
+	attempt, shown := n.session.KeepAttempt(), n.shown
 	if err := n.endAttempt(); err != nil || x.Type == "previous" || x.Type == "back" {
 		return err
 	}
-	return n.dispatch(x)
+	err := n.dispatch(x)
+	if err != nil { // An intent can only be checked in the lesson's own run, but a refused one must change nothing.
+		n.session.ResumeAttempt(attempt)
+		n.shown = shown
+	}
+	return err
 }
 
 // keepsScreen reports whether an intent of the session leaves the current screen in place.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"tabletop/engine"
+	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
 	"tabletop/render/player"
 	"tabletop/scenes"
@@ -134,6 +135,31 @@ func (s *Session) EndAttempt() {
 	s.Display.Deselect()
 	s.enter(s.tree.Current)
 	s.player.SeekStop(task)
+}
+
+// KeptAttempt is an attempt that was shown, with the learner's place in it.
+type KeptAttempt struct {
+	run      runs.Run
+	stop     int
+	selected trace.NodeID
+	// These are restored too, because the page takes other numbers for another run.
+	version, revision int
+}
+
+// KeepAttempt returns what ResumeAttempt needs to undo a later EndAttempt.
+func (s *Session) KeepAttempt() KeptAttempt {
+	return KeptAttempt{
+		run: s.run, stop: s.player.StopNumber(), selected: s.Display.Selected(), version: s.version, revision: s.revision,
+	}
+}
+
+// ResumeAttempt shows a kept attempt again.
+func (s *Session) ResumeAttempt(kept KeptAttempt) {
+	s.enterWith(s.tree.Current, kept.run)
+	s.version, s.revision = kept.version, kept.revision
+	s.player.SeekStop(kept.stop)
+	s.Display.Reselect(kept.selected)
+	s.Display.FollowAtOnce()
 }
 
 func (s *Session) describeOwnMove() *protocol.Attempt {
