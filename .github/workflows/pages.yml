@@ -32,7 +32,7 @@ jobs:
           go-version: "1.26"
           check-latest: true
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - run: go run ./cmd/tabletop bundle --out site --url "$SITE_URL"
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}

@@ -1,5 +1,5 @@
 // Fetches one of the two Go programs, or the recorded logs. A static site has gzipped copies, because its server may
-// not compress. The browser caches those for offline visits.
+// not compress. The browser caches those for offline visits, and the site's service worker removes old versions.
 
 const cacheName = "tabletop programs";
 
@@ -27,7 +27,7 @@ export async function fetchProgram(address, version, priority) {
   if (!cache) return { response, keep };
   const copy = response.clone();
   // If storing fails, only the offline copy is lost.
-  return { response, keep: () => store(cache, packed, copy).catch(() => {}) };
+  return { response, keep: () => cache.put(packed, copy).catch(() => {}) };
 }
 
 // Returns the cache, or undefined if there is none. Storage may be blocked, and a page served over plain HTTP from
@@ -38,16 +38,6 @@ async function openCache() {
   } catch {
     return undefined;
   }
-}
-
-/**
- * @param {Cache} cache
- * @param {URL} address
- * @param {Response} response
- */
-async function store(cache, address, response) {
-  await cache.put(address, response);
-  for (const old of await cache.keys(address, { ignoreSearch: true })) if (old.url !== address.href) await cache.delete(old);
 }
 
 /**
@@ -81,11 +71,12 @@ export function keepForOffline(version) {
   const later = 30_000; // In milliseconds.
   if (!version) return;
   (async () => {
-    await navigator.serviceWorker.register("offline.js");
+    const registration = await navigator.serviceWorker.register("offline.js");
     await new Promise((resolve) => setTimeout(resolve, later));
     for (const name of ["worker.wasm", "recordings.zip"]) {
       const { response, keep } = await fetchProgram(name, version, "low");
       if (!response.headers.get("Content-Type")?.startsWith("text/html")) await keep();
     }
+    await registration.update(); // After a deployment, the new service worker takes over only now that these are stored.
   })().catch(() => {}); // The page works without the offline copy.
 }

@@ -3,14 +3,17 @@ package e2e
 import (
 	"bytes"
 	"compress/gzip"
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"sync/atomic"
 	"testing"
 
+	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -88,6 +91,9 @@ func TestAClassroomsNetwork(t *testing.T) {
 	p.run(chromedp.Navigate(p.base + "lessons/soft-state/"))
 	p.ready()
 	assert.Equal(t, "soft-state", p.state().Scene, "offline, the link to an article opens its lesson")
+	p.run(chromedp.Navigate("about:blank"), chromedp.Navigate(p.base+"lessons/create-through-failover/index.html"))
+	p.ready()
+	assert.Equal(t, "today", p.state().Variant, "and in the variant that the article shows")
 
 	bundle("--scenes", markedUpScenes(t))
 	again(false)
@@ -103,4 +109,70 @@ func TestAClassroomsNetwork(t *testing.T) {
 		[]byte(strings.Replace(string(page), `data-programs="`, `data-programs="new`, 1)), 0o600))
 	again(false)
 	assert.Greater(t, server.sent.Load(), int64(4_000_000), "other programs are fetched")
+}
+
+// deployOtherPrograms changes a bundle as a new release would: its page and its service worker ask for other programs.
+func deployOtherPrograms(t *testing.T, dir string) (version string) {
+	old := regexp.MustCompile(`data-programs="(\w+)"`).FindStringSubmatch(readText(t, filepath.Join(dir, "index.html")))[1]
+	version = "new" + old
+	newer := strings.NewReplacer(old, version, `"version":"`, `"version":"new`)
+	for _, name := range []string{"index.html", "offline.js"} {
+		file := filepath.Join(dir, name)
+		require.NoError(t, os.WriteFile(file, []byte(newer.Replace(readText(t, file))), 0o600))
+	}
+	return version
+}
+
+// shortDelays lets the page store its programs for offline visits at once, instead of after half a minute.
+const shortDelays = `{
+	const set = setTimeout;
+	globalThis.setTimeout = (call, ms, ...rest) => set(call, ms === 30000 ? 0 : ms, ...rest);
+}`
+
+func TestAnOfflineVisitAfterADeploymentGetsOneWholeVersion(t *testing.T) {
+	longtest.Only(t)
+	t.Parallel()
+	command(t)
+	dir := t.TempDir()
+	require.NoError(t, os.CopyFS(dir, os.DirFS(filepath.Join(work, "site"))))
+	server := plainServer(t, dir)
+	p := openTab(t, startBrowser(t), "about:blank", "", 1280, 720)
+	p.base = server.URL + "/course/"
+	visit := func(address string) { p.run(chromedp.Navigate("about:blank"), chromedp.Navigate(p.base+address)) }
+	const storedVersions = `caches.open("tabletop programs").then((cache) => cache.keys())
+		.then((all) => all.map(({url}) => new URL(url).searchParams.get("v")).join(" "))`
+	awaitOfflineCopy := func(version string) {
+		p.until(fmt.Sprintf(`%s.then((stored) => stored === %q)`, storedVersions, version+" "+version+" "+version))
+		p.until(`navigator.serviceWorker.ready.then(({active}) => active.state === "activated")`)
+	}
+	takeALessonOffline := func() (version string) {
+		server.down.Store(true)
+		defer server.down.Store(false)
+		p.run(network.ClearBrowserCache())
+		visit("#scene=kudu-3266")
+		p.ready()
+		require.Empty(t, p.do(`{type: "seek", step: 8}`))
+		assert.Contains(t, p.state().Caption, "no table-1")
+		require.Empty(t, p.do(`{type: "open", scene: "kudu-3266-recorded"}`), "this needs the worker and the recordings")
+		return p.attribute("html", "data-programs")
+	}
+
+	p.run(beforeEachPage(shortDelays))
+	visit("")
+	p.ready()
+	first := p.attribute("html", "data-programs")
+	awaitOfflineCopy(first)
+
+	second := deployOtherPrograms(t, dir)
+	visit("lessons/kudu-3266/")
+	// The browser looks for a new service worker some seconds after a page has loaded. This does it at once.
+	p.run(chromedp.Evaluate(`navigator.serviceWorker.ready.then((registration) => registration.update())`, nil, awaited))
+	p.until(`navigator.serviceWorker.ready.then(({installing, waiting, active}) =>
+		!installing && !waiting && active.state === "activated")`)
+	assert.Equal(t, first, takeALessonOffline(), "an article does not fetch the new programs")
+
+	visit("")
+	p.ready()
+	awaitOfflineCopy(second)
+	assert.Equal(t, second, takeALessonOffline())
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"html"
+	"image"
 	"image/png"
 	"net/http"
 	"os"
@@ -50,7 +51,10 @@ func TestAnOwnLessonsArticleKeepsItsTextAndFollowsItsFile(t *testing.T) {
 
 	preview, err := png.DecodeConfig(get(s, "/lessons/mine/preview.png").Body)
 	require.NoError(t, err)
-	assert.Equal(t, 1200, preview.Width)
+	assert.Equal(t, image.Pt(1200, 630), image.Pt(preview.Width, preview.Height))
+	for _, tag := range []string{`"og:type" content="website"`, `width" content="1200"`, `height" content="630"`} {
+		assert.Contains(t, article, tag)
+	}
 
 	require.NoError(t, os.WriteFile(file, sceneSaying("mine", "Reworded"), 0o600))
 	assert.Contains(t, get(s, "/lessons/mine/index.html").Body.String(), "<h1>Reworded")

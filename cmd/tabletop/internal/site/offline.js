@@ -1,20 +1,30 @@
 // This is the service worker of a static site. It tries the network first, so that a new version is used at once, and
 // falls back to its cache. It does not cache the WebAssembly programs; wasm/page/runtime/program.js does that.
+//
+// The offline copy is always one whole version. After a deployment the old worker goes on answering from the old files,
+// until the page has stored the new programs.
 
 /**
  * @typedef {object} Scope the global object of this worker; bundle writes `site` in front of this script
- * @property {{version: string, files: string[], digests: string[]}} site
- * @property {{scope: string}} registration
+ * @property {Site} site
+ * @property {{scope: string, active: object | null}} registration
  * @property {{claim(): Promise<void>, matchAll(options: object): Promise<{url: string}[]>}} clients
  * @property {() => Promise<void>} skipWaiting
  * @property {(type: string, listener: (event: WorkerEvent) => void) => void} addEventListener
  * @typedef {{request: Request, waitUntil(work: Promise<unknown>): void, respondWith(response: Promise<Response>):
  *   void}} WorkerEvent
+ * @typedef {object} Site
+ * @property {string} version the version of the files
+ * @property {string} programs the version of the programs
+ * @property {string[]} files
+ * @property {string[]} digests
+ * @property {Record<string, string>} articles for each article's folder, the link that opens its lesson in the player
  */
 
 const worker = /** @type {Scope} */ (/** @type {unknown} */ (self));
 const { scope } = worker.registration;
 const family = `tabletop site ${scope} `, cacheName = family + worker.site.version;
+const programCache = "tabletop programs";
 const addresses = worker.site.files.map((file) => scope + file.split("/").map(encodeURIComponent).join("/"));
 
 // A classroom's network may hang instead of failing. After one request has timed out, later requests use the cache at
@@ -23,10 +33,44 @@ const patience = 3000, retryAfter = 30_000; // Both are in milliseconds.
 let failedAt = -Infinity;
 
 worker.addEventListener("install", (event) => event.waitUntil((async () => {
+  await removeUnusedPrograms();
+  // The browser tries again at the next visit, and the page does so once it has stored the programs.
+  if (worker.registration.active && await lacksPrograms()) throw new Error("the new programs are not stored yet");
   const cache = await caches.open(cacheName);
   await Promise.all(addresses.map((address, i) => keep(cache, address, worker.site.digests[i])));
   await worker.skipWaiting();
 })()));
+
+// Returns the stored programs of this site, in all versions. Other sites of the same origin use the same cache.
+async function storedPrograms() {
+  const requests = await (await caches.open(programCache)).keys();
+  return requests
+    .map(({ url }) => ({ url, path: url.replace(/\?.*/, ""), version: new URL(url).searchParams.get("v") }))
+    .filter(({ path }) => new URL(".", path).href === scope);
+}
+
+// Reports whether any program is stored only in another version, so that this version would offer less offline.
+async function lacksPrograms() {
+  const stored = await storedPrograms();
+  const own = stored.filter(({ version }) => version === worker.site.programs).map(({ path }) => path);
+  return stored.some(({ path }) => !own.includes(path));
+}
+
+// Removes the programs that neither this version nor a cached page asks for.
+async function removeUnusedPrograms() {
+  const used = new Set([worker.site.programs]);
+  for (const name of await cacheNames()) {
+    const page = await caches.match(`${scope}index.html`, { cacheName: name });
+    used.add((await page?.text())?.match(/data-programs="(\w+)"/)?.[1] ?? "");
+  }
+  const cache = await caches.open(programCache);
+  for (const { url, version } of await storedPrograms()) if (!version || !used.has(version)) await cache.delete(url);
+}
+
+// Returns the names of this site's caches of files, one for each version.
+async function cacheNames() {
+  return (await caches.keys()).filter((name) => name.startsWith(family));
+}
 
 /**
  * Stores a file in the cache. The page has just loaded most files, so the browser's HTTP cache is used if its copy has
@@ -45,7 +89,8 @@ async function keep(cache, address, integrity) {
 }
 
 worker.addEventListener("activate", (event) => event.waitUntil((async () => {
-  for (const name of await caches.keys()) if (name.startsWith(family) && name !== cacheName) await caches.delete(name);
+  for (const name of await cacheNames()) if (name !== cacheName) await caches.delete(name);
+  await removeUnusedPrograms();
   await worker.clients.claim();
 })()));
 
@@ -56,9 +101,9 @@ worker.addEventListener("fetch", (event) => {
   if (address) event.respondWith(answer(event.request, address));
 
   // Articles are not cached, so without a network the link to one opens its lesson in the player.
-  const lesson = path.slice(scope.length).match(/^lessons\/([^/~]+)\/(index\.html)?$/)?.[1];
-  if (lesson && event.request.mode === "navigate") {
-    event.respondWith(fetch(event.request).catch(() => Response.redirect(`${scope}#scene=${lesson}`)));
+  const folder = decodeURIComponent(path.slice(scope.length)).replace(/index\.html$/, "");
+  if (Object.hasOwn(worker.site.articles, folder) && event.request.mode === "navigate") {
+    event.respondWith(fetch(event.request).catch(() => Response.redirect(scope + worker.site.articles[folder])));
   }
 });
 

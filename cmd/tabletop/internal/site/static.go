@@ -13,6 +13,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"tabletop/cmd/tabletop/internal/material"
 )
 
 //go:embed offline.js
@@ -55,15 +57,21 @@ func (p *Page) static(address Address) (map[string][]byte, error) {
 	}
 	// The WebAssembly programs get a version hash apart from that of the other files, so that students need not
 	// download them again when only a lesson has changed.
-	page := files["index.html"]
-	files["index.html"] = bytes.Replace(page, []byte("<html "), fmt.Appendf(nil, `<html data-programs="%s" `, version(programs)), 1)
+	page, programsVersion := files["index.html"], version(programs)
+	files["index.html"] = bytes.Replace(page, []byte("<html "), fmt.Appendf(nil, `<html data-programs="%s" `, programsVersion), 1)
 	kept := slices.DeleteFunc(slices.Sorted(maps.Keys(files)), func(name string) bool { return strings.HasPrefix(name, "assets/") })
 	var digests []string
 	for _, name := range kept {
 		sum := sha256.Sum256(files[name])
 		digests = append(digests, "sha256-"+base64.StdEncoding.EncodeToString(sum[:]))
 	}
-	site, err := json.Marshal(map[string]any{"version": version(files), "files": kept, "digests": digests})
+	articles := map[string]string{}
+	for _, sc := range p.lessonList().Scenes() {
+		articles[articleFolder(sc.ID)] = material.PlayerLink(sc)
+	}
+	site, err := json.Marshal(map[string]any{
+		"version": version(files), "programs": programsVersion, "files": kept, "digests": digests, "articles": articles,
+	})
 	if err != nil {
 		return nil, err
 	}
