@@ -49,17 +49,22 @@ func (a *Article) Preview() ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// inPreviewFormat centres a slide in a preview, which is a little wider, and fills the sides with the slide's background.
+// inPreviewFormat centres a slide in a preview, which is a little wider, and continues the slide's edges to both sides.
 func inPreviewFormat(picture image.Image) image.Image {
 	const width = previewHeight * slide.Width / slide.Height
 	const side = (previewWidth - width) / 2
 	preview := image.NewRGBA(image.Rect(0, 0, previewWidth, previewHeight))
-	scaling.Draw(preview, preview.Bounds(), image.NewUniform(picture.At(0, 0)), image.Point{}, scaling.Src)
 	middle := image.Rect(side, 0, side+width, previewHeight)
 	if picture.Bounds().Size() == middle.Size() {
 		scaling.Draw(preview, middle, picture, image.Point{}, scaling.Src)
 	} else {
 		scaling.CatmullRom.Scale(preview, middle, picture, picture.Bounds(), scaling.Src, nil)
+	}
+	for y := range previewHeight {
+		for x := range side {
+			preview.SetRGBA(x, y, preview.RGBAAt(middle.Min.X, y))
+			preview.SetRGBA(middle.Max.X+x, y, preview.RGBAAt(middle.Max.X-1, y))
+		}
 	}
 	return preview
 }
