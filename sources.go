@@ -6,7 +6,20 @@ import (
 	"io/fs"
 )
 
-//go:embed go.mod go.sum index.html assets engine incident internal render replay scenes wasm
+// The binary carries no tests or fixtures, but a pattern cannot exclude anything. So each line of Go files, for one depth
+// of folders, spells out the ways in which a name can differ from _test.go. A pattern that matches no file is an error,
+// so a line has only those that are needed. A test of wasmbuild names any file that is missing or should not be here.
+// The letters in brackets leave out cmd and docs.
+//
+//go:embed go.mod go.sum index.html
+//go:embed [aeirsw]*/*[^t].go [aeirsw]*/*[^s]t.go
+//go:embed [aeirsw]*/*/*[^t].go [aeirsw]*/*/*[^s]t.go [aeirsw]*/*/*[^e]st.go [aeirsw]*/*/*[^_]test.go
+//go:embed [aeirsw]*/*/*/*[^t].go [aeirsw]*/*/*/*[^s]t.go [aeirsw]*/*/*/*[^e]st.go [aeirsw]*/*/*/*[^t]est.go
+//go:embed [aeirsw]*/*/*/*[^_]test.go
+//go:embed [aeirsw]*/*/*/*/*[^t].go [aeirsw]*/*/*/*/*[^s]t.go [aeirsw]*/*/*/*/*[^t]est.go [aeirsw]*/*/*/*/test.go
+//go:embed [aeirsw]*/*/*/*/*/*[^t].go [aeirsw]*/*/*/*/*/*[^s]t.go [aeirsw]*/*/*/*/*/*[^_]test.go
+//go:embed assets/fonts/*.ttf assets/fonts/*.txt render/postmortem/*.css replay/text/*.s wasm/page
+//go:embed scenes/lessons scenes/recorded/*/* scenes/class/*.json scenes/internal/glossary/*.txt
 var sources embed.FS
 
 // Sources returns the files that the page is built from, laid out as in the repository.

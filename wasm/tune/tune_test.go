@@ -38,7 +38,7 @@ func mazes(seed uint64, count int) []byte {
 
 const mazeSeed = 1
 
-// trial builds testdata/trial.go.
+// trial builds testdata/trial.go.txt.
 func trial(t *testing.T, ldflags string) []byte {
 	if !Knows(runtime.Version()) {
 		require.NotContains(t, os.Getenv("TABLETOP_REQUIRE"), "tuning", "Knows does not have %s", runtime.Version())
@@ -46,7 +46,7 @@ func trial(t *testing.T, ldflags string) []byte {
 	}
 	dir := t.TempDir()
 	written, generated, wasm := filepath.Join(dir, "trial.go"), filepath.Join(dir, "mazes.go"), filepath.Join(dir, "trial.wasm")
-	source, err := os.ReadFile("testdata/trial.go")
+	source, err := os.ReadFile("testdata/trial.go.txt")
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(written, source, 0o644))
 	require.NoError(t, os.WriteFile(generated, mazes(mazeSeed, 200), 0o644))

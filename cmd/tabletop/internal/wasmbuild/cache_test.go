@@ -2,6 +2,7 @@ package wasmbuild
 
 import (
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -27,6 +28,18 @@ func TestSweepKeepsTheLatestBuilds(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, left, keptBuilds)
 	assert.Equal(t, "build-5", left[2].Name())
+}
+
+func TestTheBinaryCarriesEverySourceAndNoTestOrFixture(t *testing.T) {
+	require.NoError(t, eachSource(os.DirFS(findCheckout()), func(name string, _ []byte) error {
+		_, err := fs.Stat(tabletop.Sources(), name)
+		assert.NoError(t, err, "add a pattern for this file to sources.go")
+		return nil
+	}))
+	require.NoError(t, fs.WalkDir(tabletop.Sources(), ".", func(name string, _ fs.DirEntry, err error) error {
+		assert.NotRegexp(t, `_test\.go$|\.test\.js$|/testdata$|/_`, name, "a pattern in sources.go matches this")
+		return err
+	}))
 }
 
 func TestTheBinaryCarriesTheSourcesAndAnEditChangesTheirHash(t *testing.T) {

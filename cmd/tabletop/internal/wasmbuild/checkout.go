@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"strings"
 )
@@ -46,9 +47,12 @@ func eachSource(sources fs.FS, visit func(name string, data []byte) error) error
 			}
 			ignoredByGo := d.Name() == "testdata" || strings.HasPrefix(d.Name(), "_")
 			notCompiled := name == "wasm/page" || name == "render/export"
+			isForDevelopers := path.Ext(name) == ".md" || path.Ext(name) == ".py"
 			switch {
 			case d.IsDir() && (ignoredByGo || notCompiled):
 				return fs.SkipDir
+			case isForDevelopers:
+				return nil
 			// go:embed skips the same hidden files.
 			case !d.Type().IsRegular() || strings.HasSuffix(name, "_test.go") || strings.ContainsAny(d.Name()[:1], "._"):
 				return nil

@@ -59,20 +59,23 @@ func sizeOfFiles(dir string, names []string) (size int64) {
 	return size
 }
 
-// report prints the job's progress once a second until it ends. On a terminal it rewrites one line, so that the page's
-// address stays visible above it.
+// report prints the job's progress until it ends. On a terminal it rewrites one line every second, so that the page's
+// address stays visible above it. Anywhere else, such as in a log, it prints one line for each phase.
 func (j *Job) report() {
-	format := "%s\n"
+	format, line := "%s\n", phaseLine
 	if isTerminal(j.progress) {
-		format = "\r%-78s"
+		format, line = "\r%-78s", progressLine
 		defer fmt.Fprintln(j.progress)
 	}
 	ticker := time.NewTicker(time.Second)
 	defer ticker.Stop()
-	for {
+	for printed := ""; ; {
+		if text := line(j.Status(), time.Since(j.began)); text != printed {
+			fmt.Fprintf(j.progress, format, text)
+			printed = text
+		}
 		select {
 		case <-ticker.C:
-			fmt.Fprintf(j.progress, format, progressLine(j.Status(), time.Since(j.began)))
 		case <-j.ended:
 			if j.err == nil {
 				fmt.Fprintf(j.progress, format, fmt.Sprintf("built the page in %.0f s", time.Since(j.began).Seconds()))
@@ -82,15 +85,23 @@ func (j *Job) report() {
 	}
 }
 
+func phaseLine(s Status, _ time.Duration) string {
+	return "building the page: " + phase(s, "compiling the simulator, which can take some minutes")
+}
+
 func progressLine(s Status, elapsed time.Duration) string {
-	state := fmt.Sprintf("%d %% of the simulator", s.Percent)
+	return fmt.Sprintf("building the page: %.0f s, %s", elapsed.Seconds(), phase(s, fmt.Sprintf("%d %% of the simulator", s.Percent)))
+}
+
+// phase says what a job is doing. The caller words the first phase.
+func phase(s Status, first string) string {
 	switch {
 	case s.Worker:
-		state = "all is compiled, now saving it for the next start"
+		return "all is compiled, now saving it for the next start"
 	case s.Main:
-		state = "the simulator is ready, now the reader of logs"
+		return "the simulator is ready, now the reader of logs"
 	}
-	return fmt.Sprintf("building the page: %.0f s, %s", elapsed.Seconds(), state)
+	return first
 }
 
 func isTerminal(w io.Writer) bool {
