@@ -45,16 +45,24 @@ func PlayerLink(sc *scenes.Scene) string {
 	return link
 }
 
-// HTML returns the whole document. Address is the URL of its folder, or "" if that is unknown.
-func (a *Article) HTML(address string) ([]byte, error) {
-	sc := a.scene
+// previewTagsMark stands where WithPreviewTags puts the tags. Users' text is escaped, so it cannot contain this.
+const previewTagsMark = "<!-- preview -->"
+
+// WithPreviewTags completes the HTML of a scene's article. Address is the URL of its folder, or "" if that is unknown.
+// This is a step of its own, so that an article need not be drawn again for another address.
+func WithPreviewTags(article []byte, sc *scenes.Scene, address string) []byte {
 	description := cmp.Or(strings.TrimSpace(sc.Question+" "+sc.Story), sc.Title)
+	return bytes.Replace(article, []byte(previewTagsMark), []byte(PreviewTags(sc.Heading(), description, address)), 1)
+}
+
+// HTML returns the whole document, except for what WithPreviewTags adds.
+func (a *Article) HTML() ([]byte, error) {
 	body, failure := a.body()
 	var out bytes.Buffer
 	err := template.Must(template.New("article").Parse(articleTemplate)).Execute(&out, map[string]any{
-		"Scene":   sc,
+		"Scene":   a.scene,
 		"Player":  a.player(),
-		"Tags":    template.HTML(PreviewTags(sc.Heading(), description, address)),
+		"Tags":    template.HTML(previewTagsMark),
 		"Body":    template.HTML(body),
 		"Failure": failure,
 	})

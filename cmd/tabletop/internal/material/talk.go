@@ -115,9 +115,15 @@ func find(own []*scenes.Scene, id string) (*scenes.Scene, error) {
 	return scenes.Find(id)
 }
 
+// CountVariant runs a variant with as many seeds as a comparison needs.
+func CountVariant(sc *scenes.Scene, variant string) (compare.Counts, error) {
+	o, _ := compare.Setup(sc, scenes.Options{Variant: variant})
+	return onAllCores(compare.Count, sc, o, compare.PairRuns)
+}
+
 // CountCures runs many seeds of each variant that a talk compares, and stores the results in c.Counts. The audience
-// then does not have to wait for these runs.
-func CountCures(c *scenes.PackedCourse, own []*scenes.Scene) error {
+// then does not have to wait for these runs. The function count is CountVariant, or a cache of it.
+func CountCures(c *scenes.PackedCourse, own []*scenes.Scene, count func(*scenes.Scene, string) (compare.Counts, error)) error {
 	c.Counts = map[string]map[string][]scenes.Result{}
 	for _, p := range c.Parts {
 		if p.Lesson == "" || !c.Talk {
@@ -135,8 +141,7 @@ func CountCures(c *scenes.PackedCourse, own []*scenes.Scene) error {
 			c.Counts[sc.ID] = map[string][]scenes.Result{}
 		}
 		for _, variant := range append([]string{sc.DefaultVariant}, cures...) {
-			o, _ := compare.Setup(sc, scenes.Options{Variant: variant})
-			c.Counts[sc.ID][variant], err = compare.Count(sc, o, 1, compare.PairRuns)
+			c.Counts[sc.ID][variant], err = count(sc, variant)
 			if err != nil {
 				return err
 			}

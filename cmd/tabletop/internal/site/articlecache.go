@@ -3,14 +3,19 @@ package site
 import (
 	"cmp"
 	"crypto/sha256"
+	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
 	"sync"
 	"time"
+
+	"tabletop/cmd/tabletop/internal/material"
+	"tabletop/scenes"
+	"tabletop/scenes/compare"
 )
 
-// articleCache is a folder that keeps the files of articles between commands, because counting the runs of a lesson's
+// articleCache is a folder that keeps the files of articles and the counts of talks between commands, because counting the runs of a lesson's
 // cures takes seconds. If it is "" or cannot be written, the files are simply made each time.
 type articleCache string
 
@@ -58,4 +63,20 @@ func (c articleCache) get(key string, build func() ([]byte, error)) ([]byte, err
 		_ = os.WriteFile(file, pack(content), 0o600)
 	}
 	return content, err
+}
+
+// countOnce is material.CountVariant, but counts again only if the scene has changed.
+func countOnce(sc *scenes.Scene, variant string) (counts compare.Counts, err error) {
+	text, err := thisProgramsCache().get("counts of "+variant+"\n"+sc.Text, func() ([]byte, error) {
+		counted, err := material.CountVariant(sc, variant)
+		if err != nil {
+			return nil, err
+		}
+		return json.Marshal(counted)
+	})
+	if err != nil {
+		return nil, err
+	}
+	err = json.Unmarshal(text, &counts)
+	return counts, err
 }

@@ -22,24 +22,29 @@ const stillsFile = "stills.json.gz"
 // delay the start of a server.
 type articles map[string]func() ([]byte, error)
 
-func newArticles(listed []*scenes.Scene, site Address) articles {
+// newArticles returns the files of the listed lessons. They are drawn again only if their scene has changed. A server
+// sets readerWaits, because a lesson's first picture waits for its stills.
+func newArticles(listed []*scenes.Scene, site Address, readerWaits bool) articles {
 	files := articles{material.PreviewFile: sync.OnceValues(frontpage.Preview)}
 	for _, sc := range listed {
 		folder := articleFolder(sc.ID)
 		// Each file has a run of its own, which is cheap, so that files can be made at the same time.
-		add := func(name string, content func(*material.Article) ([]byte, error)) {
-			build := func() ([]byte, error) { return content(material.NewArticle(sc)) }
-			files[folder+name] = sync.OnceValues(func() ([]byte, error) {
-				// A lesson's first picture waits for its stills, and they are made faster than the cache is opened.
-				if name == stillsFile {
-					return build()
-				}
-				return thisProgramsCache().get(fmt.Sprintln(site, name, sc.Text), build)
-			})
+		cached := func(name string, content func(*material.Article) ([]byte, error)) ([]byte, error) {
+			return thisProgramsCache().get(name+"\n"+sc.Text, func() ([]byte, error) { return content(material.NewArticle(sc)) })
 		}
-		add("index.html", func(a *material.Article) ([]byte, error) { return a.HTML(site.of(folder)) })
-		add(material.PreviewFile, (*material.Article).Preview)
-		add(stillsFile, packedStills)
+		files[folder+"index.html"] = sync.OnceValues(func() ([]byte, error) {
+			article, err := cached("index.html", (*material.Article).HTML)
+			return material.WithPreviewTags(article, sc, site.of(folder)), err
+		})
+		files[folder+material.PreviewFile] = sync.OnceValues(func() ([]byte, error) {
+			return cached(material.PreviewFile, (*material.Article).Preview)
+		})
+		files[folder+stillsFile] = sync.OnceValues(func() ([]byte, error) {
+			if readerWaits { // One lesson's stills are made faster than the cache is opened.
+				return packedStills(material.NewArticle(sc))
+			}
+			return cached(stillsFile, packedStills)
+		})
 	}
 	return files
 }

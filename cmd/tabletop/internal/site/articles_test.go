@@ -70,7 +70,7 @@ func TestAPreviewHasTheSitesAddress(t *testing.T) {
 	} {
 		address, err := ParseAddress(typed)
 		require.NoError(t, err)
-		files, err := newArticles([]*scenes.Scene{sc}, address).all()
+		files, err := newArticles([]*scenes.Scene{sc}, address, false).all()
 		require.NoError(t, err)
 		assert.Contains(t, string(files["lessons/mine/index.html"]), `<meta property="og:image" content="`+want+`">`)
 	}

@@ -61,7 +61,7 @@ func (p *Page) WithTalk(talk Talk) (*Page, error) {
 	}
 	own := (&lastGood{}).offer(files)
 	own.course = talk.Course
-	if err := material.CountCures(own.course, own.scenes); err != nil {
+	if err := material.CountCures(own.course, own.scenes, countOnce); err != nil {
 		return nil, err
 	}
 	return p.with(own)

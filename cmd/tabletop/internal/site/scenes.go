@@ -42,7 +42,7 @@ func (p *Page) WithScenes(dir string) (with *Page, problems []string, err error)
 		return nil, nil, err
 	}
 	if own.course != nil && len(own.problems) == 0 {
-		if err := material.CountCures(own.course, own.scenes); err != nil {
+		if err := material.CountCures(own.course, own.scenes, countOnce); err != nil {
 			return nil, nil, err
 		}
 	}

@@ -44,7 +44,7 @@ func (p *Page) Handler(scenesDir string) (h http.Handler, problems []string, err
 func (p *Page) server() (*server, error) {
 	list := p.lessonList()
 	files, err := p.withFrontPage(list, "", articleFolder)
-	return &server{files: files, articles: newArticles(list.Scenes(), ""), viewed: map[string]source.File{}, job: p.job}, err
+	return &server{files: files, articles: newArticles(list.Scenes(), "", true), viewed: map[string]source.File{}, job: p.job}, err
 }
 
 // ServeHTTP serves the page's files and the viewed files, and answers 404 for any other path.

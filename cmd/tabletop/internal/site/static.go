@@ -28,7 +28,7 @@ func (p *Page) WriteDir(dir string, address Address) error {
 		return err
 	}
 	// The offline copy leaves out the articles, because its simulator can show every lesson.
-	made, err := newArticles(p.lessonList().Scenes(), address).all()
+	made, err := newArticles(p.lessonList().Scenes(), address, false).all()
 	if err != nil {
 		return err
 	}
