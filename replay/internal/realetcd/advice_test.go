@@ -123,7 +123,7 @@ func TestEveryCommandOfEtcdctlRunsAndChangesNothing(t *testing.T) {
 
 	before, tried := c.state(), 0
 	for problem := range claim.Problems {
-		step := advice.NextStep(claim.Situation{Advice: claim.Advice(problem)}, "m1")
+		step := advice.NextStep(claim.Situation{Advice: claim.Advice(problem)}, func(claim.Nodes) string { return "m1" })
 		if step == nil || !etcdctlCommand.MatchString(step.Text) {
 			continue
 		}

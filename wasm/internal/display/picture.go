@@ -96,6 +96,9 @@ func (d *Display) pictureModel(p *Pane) *view.Model {
 	}
 	if p.run.Scene.Challenge != nil && d.Learning() { // A challenge omits what its lesson's picture omits.
 		m.Focus.Omit |= p.run.Scene.Omitted()
+		if m.HasTabletServers() { // Following a request through the masters' logs would hide the soft state.
+			m.Narrated = nil
+		}
 	}
 	wantsRace := d.asked != 0 || p.run.Scene.Challenge != nil
 	atRest := !p.player.Playing() && !p.player.Moving()

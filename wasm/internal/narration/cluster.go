@@ -64,6 +64,8 @@ type node struct {
 	maintained  []trace.NodeID
 	rebuilds    bool           // whether the master has restarted, and still waits for servers to register
 	fullReports []trace.NodeID // the servers that have sent a full report since the master's election
+	// seeksLeaderOf is the last tablet for which a task found no leader. It is cleared by any news of that tablet.
+	seeksLeaderOf string
 }
 
 func newCluster(t *trace.Trace, main trace.GroupID) cluster {
@@ -265,17 +267,20 @@ func (c *cluster) readNote(id trace.EventID) {
 		c.changed = true
 	}
 	attempt, failed := failedAttempt(text)
-	if !failed || attempt.Obstacle != vocab.NoSpareServer {
+	if !failed {
 		return
 	}
 	task, _, _ := strings.Cut(text, ", ")
-	if g := c.tablets[vocab.TaskTablet(task)]; g != nil {
+	if attempt.Obstacle == vocab.NoLeaderKnown {
+		c.nodes[e.Node].seeksLeaderOf = vocab.TaskTablet(task)
+	}
+	if g := c.tablets[vocab.TaskTablet(task)]; g != nil && attempt.Obstacle == vocab.NoSpareServer {
 		g.retry = retry{master: e.Node, at: e.At + attempt.Backoff()}
 		c.changed = true
 	}
 }
 
-// failedAttempt parses the note that a master records when it has to retry a task.
+// failedAttempt parses the note that a master records when a try of a task has failed.
 func failedAttempt(note string) (vocab.Attempt, bool) {
 	_, attempt, found := strings.Cut(note, ", ")
 	if !found {
@@ -310,6 +315,9 @@ func (c *cluster) readCell(change *trace.Change) {
 	n, key, text := &c.nodes[change.Node], c.trace.Text(change.Key), ""
 	if change.Field == trace.FieldCell {
 		text = c.trace.Text(trace.StringID(change.Value))
+	}
+	if sought := n.seeksLeaderOf; sought != "" && (key == vocab.Replicas.Key(sought) || key == vocab.Tablet.Key(sought)) {
+		n.seeksLeaderOf = ""
 	}
 	if tablet, ok := vocab.Replica.Name(key); ok {
 		g := c.group(change.Group)

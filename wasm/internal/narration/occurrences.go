@@ -232,7 +232,8 @@ func (n *Narrator) noteNote(g *group, id trace.EventID) {
 	case isSlow && !n.isRoutine(id):
 		n.announce(about(slowSync), n.until(e.At+write.Takes))
 	case hasFailed && attempt.Obstacle == vocab.NoLeaderKnown:
-		n.announce(about(taskWithoutLeader), n.until(e.At+attempt.Backoff()+second))
+		c := n.cluster
+		n.announce(about(taskWithoutLeader), func() bool { return c.main.elected == node && c.nodes[node].seeksLeaderOf != "" })
 	case text == vocab.MaintenanceTimedOutNote && e.Peer != 0:
 		n.announceMove(fact{topic: topic{kind: maintenanceTimesOut, node: e.Peer}, event: id}, always)
 	case text == vocab.CopyFailedNote:

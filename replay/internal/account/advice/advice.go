@@ -9,6 +9,7 @@ package advice
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -23,13 +24,15 @@ type step struct {
 	link string // link is a section of the maintainers' documentation.
 }
 
-// nodesPlaceholder is replaced by the names of the affected nodes. A step may contain it only once, in a sentence that
-// works for both one node and several.
-const nodesPlaceholder = "{nodes}"
+// These placeholders are replaced by names of nodes. A sentence with one must work for both one node and several.
+const (
+	nodesPlaceholder   = "{nodes}"    // the nodes that have the problem
+	leftOutPlaceholder = "{left out}" // the servers that a forced repair left out
+)
 
 var stepsBySystem = []map[claim.Kind]step{kuduSteps, masterSteps, etcdSteps, cassandraSteps, vaultSteps, leaderlessSteps}
 
-// wording returns the step as a report has it, but still with its placeholder.
+// wording returns the step as a report has it, but still with its placeholders.
 func (s step) wording(afterForcedRepair bool) report.NextStep {
 	parts := []string{s.look, s.keep}
 	if afterForcedRepair {
@@ -39,18 +42,21 @@ func (s step) wording(afterForcedRepair bool) report.NextStep {
 	return report.NextStep{Text: strings.Join(parts, " "), Link: s.link}
 }
 
-// NextStep returns the advice for a situation, or nil if there is none. names lists the affected nodes as they should
+// NextStep returns the advice for a situation, or nil if there is none. The function names lists nodes as they should
 // appear in the text.
-func NextStep(situation claim.Situation, names string) *report.NextStep {
+func NextStep(situation claim.Situation, names func(claim.Nodes) string) *report.NextStep {
+	// The names come from the logs, so remove backticks that would make them look like a command to run.
+	plain := func(nodes claim.Nodes) string { return strings.ReplaceAll(names(nodes), "`", "'") }
 	for _, steps := range stepsBySystem {
 		s, found := steps[claim.Kind(situation.Advice)]
 		if !found {
 			continue
 		}
-		// The names come from the logs, so remove backticks that would make them look like a command to run.
-		names = strings.ReplaceAll(names, "`", "'")
 		next := s.wording(situation.AfterForcedRepair)
-		next.Text = strings.Replace(next.Text, nodesPlaceholder, cmp.Or(names, "this server"), 1)
+		next.Text = strings.NewReplacer(
+			nodesPlaceholder, cmp.Or(plain(situation.Nodes), "this server"),
+			leftOutPlaceholder, cmp.Or(plain(situation.LeftOut), "the servers that were down at the time"),
+		).Replace(next.Text)
 		return &next
 	}
 	return nil
@@ -69,15 +75,14 @@ func IsCurrent(saved report.NextStep) bool {
 	return false
 }
 
-// matches reports whether saved equals template, with any node names in place of the placeholder.
+// matches reports whether saved equals template, with any names in place of the placeholders.
 func matches(template, saved report.NextStep) bool {
-	before, after, hasNames := strings.Cut(template.Text, nodesPlaceholder)
-	if !hasNames {
-		return template == saved
+	if template.Link != saved.Link {
+		return false
 	}
-	names, hasStart := strings.CutPrefix(saved.Text, before)
-	names, hasEnd := strings.CutSuffix(names, after)
-	// An earlier wording may have had further sentences at the place of the names.
-	onlyNames := !strings.Contains(names, ". ")
-	return template.Link == saved.Link && hasStart && hasEnd && onlyNames
+	// Names never span the end of a sentence. An earlier wording may have had further sentences in their place.
+	const names = `([^.]|\.\S)+`
+	pattern := strings.NewReplacer(regexp.QuoteMeta(nodesPlaceholder), names, regexp.QuoteMeta(leftOutPlaceholder), names).
+		Replace(regexp.QuoteMeta(template.Text))
+	return regexp.MustCompile("^" + pattern + "$").MatchString(saved.Text)
 }

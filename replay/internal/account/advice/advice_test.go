@@ -12,12 +12,14 @@ import (
 	"tabletop/replay/report"
 )
 
+func named(names string) func(claim.Nodes) string { return func(claim.Nodes) string { return names } }
+
 // allSteps returns every step that NextStep can give.
 func allSteps(t *testing.T) (all []report.NextStep) {
 	for _, steps := range stepsBySystem {
 		for kind := range steps {
 			for _, forced := range []bool{false, true} {
-				step := NextStep(claim.Situation{Advice: claim.Advice(kind), AfterForcedRepair: forced}, "`m1`")
+				step := NextStep(claim.Situation{Advice: claim.Advice(kind), AfterForcedRepair: forced}, named("`m1`"))
 				require.NotNil(t, step)
 				all = append(all, *step)
 			}
@@ -94,7 +96,7 @@ func TestEachStepBeginsWithACommandAndHasALink(t *testing.T) {
 	for _, step := range allSteps(t) {
 		assert.Regexp(t, "^Run `", step.Text)
 		assert.Regexp(t, "^https://", step.Link)
-		assert.NotContains(t, step.Text, nodesPlaceholder)
+		assert.NotContains(t, step.Text, "{")
 	}
 }
 
@@ -104,6 +106,6 @@ func TestOnlyTodaysWordingIsCurrent(t *testing.T) {
 		step.Text = strings.Replace(step.Text+" Bring it back.", "'m1'", "m1. Start m1", 1)
 		assert.False(t, IsCurrent(step), step.Text)
 	}
-	withProcedure := NextStep(claim.Situation{Advice: claim.Advice(claim.SlowDisk)}, "m1. Replace the disk where m1")
+	withProcedure := NextStep(claim.Situation{Advice: claim.Advice(claim.SlowDisk)}, named("m1. Replace the disk where m1"))
 	assert.False(t, IsCurrent(*withProcedure))
 }

@@ -32,8 +32,8 @@ const (
 
 var afterNoSpace = step{
 	look: "Run `etcdctl alarm list --endpoints=ENDPOINTS` to see whether the alarm still holds. " +
-		"Run `etcdctl endpoint status --endpoints=ENDPOINTS -w json`, and compare dbSizeInUse with the quota: " +
-		"it counts the live keys and their history.",
+		"Run `etcdctl endpoint status --endpoints=ENDPOINTS -w json`, and compare dbSize with the quota. " +
+		"Of that size, dbSizeInUse holds the keys and their history, and the rest is free pages.",
 	keep: "Keep a snapshot, because compacting discards history. Delete nothing in the data directories.",
 	link: spaceQuota,
 }
@@ -118,7 +118,7 @@ var etcdSteps = map[claim.Kind]step{
 		look: endpointStatus + " to see which members answer.",
 		keep: "A member that is down may have the only copy of some writes, so delete nothing. " +
 			"Keep a copy of every data directory, and a snapshot from any member that still answers. " +
-			"Start no member on an empty directory, because empty members can outvote the rest.",
+			"Start no member on an empty directory, because empty members can found a cluster without your data.",
 		link: disasterRecovery,
 	},
 	claim.LacksSpareVoter: {
@@ -126,6 +126,12 @@ var etcdSteps = map[claim.Kind]step{
 		keep: "Stop no other member, and delete nothing. Keep a copy of each missing member's data directory." +
 			noChangeWithoutMajority,
 		link: replaceMember,
+	},
+	claim.MemberUnreached: {
+		look: endpointStatus + " to see whether you can reach {nodes}. A member that does not answer may only hang. " +
+			"One that answers may be cut off from the others, so check the paths between their peer ports.",
+		keep: "Stop no other member, and delete nothing.",
+		link: networkPartition,
 	},
 	claim.LeaderDidNotAnswer: {
 		look: "Run `etcdctl endpoint health --endpoints=ENDPOINT` against that member, to see whether it reaches a leader. " +

@@ -22,12 +22,12 @@ const (
 // forcedRepairWarning is part of every step for a cluster whose logs show a forced repair. The replicas that were left
 // out are still a majority of the old configuration. In Kudu 1.17.1, a server that meets one of their leaders can end
 // with "Unexpected new leader in same term!".
-const forcedRepairWarning = "The logs show a forced repair, so do not start the servers that it left out. " +
-	"Their old replicas can elect leaders of their own, which can crash the running servers."
+const forcedRepairWarning = "A forced repair left out {left out}. Do not start a server that was left out: its old " +
+	"replicas can elect leaders of their own, which can crash the other servers. If one runs already, check whether " +
+	"that has happened."
 
 // beforeForcedRepair gives the same warning in advance, with the link to that procedure.
-const beforeForcedRepair = " A forced repair can lose writes, and after one it is dangerous to start the servers " +
-	"that it left out."
+const beforeForcedRepair = " After one, it is dangerous to start the servers that it left out."
 
 const (
 	runKsck       = "Run `kudu cluster ksck MASTERS`"
@@ -40,7 +40,7 @@ const (
 		"in `dmesg -T` on its host."
 
 	keepKuduFiles     = "Delete nothing among Kudu's data and WAL files."
-	keepMissingServer = "Stop no other server, and delete nothing on the missing one."
+	keepMissingServer = "Stop no other server, and delete nothing on those that are missing."
 )
 
 // kuduSteps holds the advice for problems with tablets, and for problems that any Kudu server can have.
@@ -121,7 +121,7 @@ var kuduSteps = map[claim.Kind]step{
 	claim.TabletsRecovered: {look: lookForHealth + checkCrash, keep: "Delete nothing.", link: ksck},
 	claim.CutOff:           {look: lookForHealth + checkNetwork, keep: "Delete nothing.", link: ksck},
 	claim.CutOffAndCrashed: {look: lookForHealth + checkNetwork + checkCrash, keep: "Delete nothing.", link: ksck},
-	claim.ConfigForced:     {look: lookForHealth, keep: "Delete nothing.", link: lostMajority},
+	claim.ConfigForced:     {look: lookForHealth, keep: "Delete nothing.", link: ksck},
 	claim.EndUnreached: {
 		look: "Run `ps -e -o pid,stat,comm` on the host that does not answer: its process may only hang, or be cut off. " +
 			"Then `kudu cluster ksck MASTERS` shows what still needs it.",
@@ -131,7 +131,7 @@ var kuduSteps = map[claim.Kind]step{
 	claim.LacksMajority: {
 		look: runKsck + " to see which servers the unavailable tablets need. Check that their disks are mounted.",
 		keep: "The missing replicas may have the latest writes, so delete nothing, and keep a copy of those servers' " +
-			"directories." + beforeForcedRepair,
+			"directories. A forced repair can lose writes." + beforeForcedRepair,
 		link: lostMajority,
 	},
 	claim.LacksOnlyReplica: {
@@ -140,7 +140,7 @@ var kuduSteps = map[claim.Kind]step{
 		link: ksck,
 	},
 	claim.LacksSpareServer: {
-		look: runKsck + " to see which server is missing, and whether every tablet still has a majority.",
+		look: runKsck + " to see which servers are missing, and whether every tablet still has a majority.",
 		keep: keepMissingServer,
 		link: addServer,
 	},

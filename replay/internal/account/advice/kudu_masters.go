@@ -5,7 +5,6 @@ import "tabletop/replay/internal/infer/claim"
 const (
 	deadMaster    = kuduAdministration + "#_recovering_from_a_dead_kudu_master_in_a_multi_master_deployment"
 	addMasters    = kuduAdministration + "#migrate_to_multi_master"
-	removeMasters = kuduAdministration + "#_removing_kudu_masters_from_a_multi_master_deployment"
 	renameMasters = kuduAdministration + "#_changing_the_master_hostnames"
 )
 
@@ -42,7 +41,7 @@ var masterSteps = map[claim.Kind]step{
 	// The maintainers' procedures for masters need a majority, so this step links to none of them.
 	claim.LacksMasters: {
 		look: runKsck + " to see which masters answer.",
-		keep: "Kudu cannot replace {nodes} without a majority, and a master that is down may have the only catalog. " +
+		keep: "A master that is down may have the only catalog, and Kudu cannot replace it without a running majority. " +
 			keepMasters + noEmptyMaster,
 		link: ksck,
 	},
@@ -76,10 +75,11 @@ var masterSteps = map[claim.Kind]step{
 			"they can form a majority with an empty catalog.",
 		link: addMasters,
 	},
+	// A shorter list is usually a mistake, so this step does not link to the procedure for removing masters.
 	claim.NeedsMastersRemoved: {
-		look: compareLists,
-		keep: keepMasters + " Do not remove a master while the others lack a leader or your tables.",
-		link: removeMasters,
+		look: compareLists + " Check whether --master_addresses lacks one of them by mistake.",
+		keep: "A shorter list does not remove a master. " + keepMasters,
+		link: ksck,
 	},
 	claim.NeedsMasterNames: {
 		look: runKsck + ", and compare the two lists in the error. " +

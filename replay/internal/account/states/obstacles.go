@@ -71,11 +71,14 @@ func (c *cluster) obstaclesOfVoters() []Obstacle {
 	case voters.lacksMajority():
 		return []Obstacle{{Claim: says.With("only", claim.Flag(len(voters.all) == 1)), Advice: advice, Outage: true}}
 	case voters.lacksSpare() && !majorityInDoubt:
-		switch claim.Kind(advice) {
-		case claim.LacksVoters:
-			advice = claim.Advice(claim.LacksSpareVoter)
-		case claim.LacksMasters:
+		switch {
+		case advice == 0:
+		case c.ofKudu():
 			advice = claim.Advice(claim.LacksSpareMaster)
+		case every(voters.missing, c.isDown):
+			advice = claim.Advice(claim.LacksSpareVoter)
+		default:
+			advice = claim.Advice(claim.MemberUnreached)
 		}
 		says = says.As(claim.LacksSpareVoter).With("masters", claim.Flag(c.ofKudu()))
 		return []Obstacle{{Claim: says, Advice: advice}}

@@ -4,9 +4,12 @@ import (
 	"slices"
 
 	"tabletop/engine/check"
+	"tabletop/engine/trace/query"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/analyze"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
 )
 
@@ -20,7 +23,7 @@ func (e *End) Assess(s claim.Situation) claim.Situation {
 	if e.split.Kind != claim.None && !slices.Contains(aboutSpace, problem) {
 		return e.Situation()
 	}
-	s.AfterForcedRepair = c.hadForcedRepair()
+	s.AfterForcedRepair, s.LeftOut = len(c.forcedRepairs()) > 0, c.leftOutOfForcedRepairs()
 	_, hasTwoCatalogs := c.Evidence.SecondCatalog(c.Members[0])
 	runsAgain := !e.doubted && len(s.Nodes) > 0 && every(s.Nodes, c.takesPart)
 	switch {
@@ -66,7 +69,7 @@ func (e *End) Situation() claim.Situation {
 		return e.Assess(claim.Situation{Advice: c.adviceWithoutLeader()})
 	case c != nil && len(c.downVoters()) > 0:
 		return e.Assess(claim.Situation{Advice: claim.Advice(claim.LacksSpareVoter), Nodes: c.downVoters()})
-	case c != nil && c.hadForcedRepair() && slices.ContainsFunc(c.Members, c.isMissing):
+	case c != nil && len(c.forcedRepairs()) > 0 && slices.ContainsFunc(c.Members, c.isMissing):
 		// The tablets may all be healthy again, but the missing servers still have their old replicas.
 		return e.Assess(claim.Situation{Advice: claim.Advice(claim.ConfigForced)})
 	}
@@ -93,10 +96,28 @@ func (c *cluster) adviceWithoutLeader() claim.Advice {
 	return claim.Advice(claim.EndNoLeader)
 }
 
-func (c *cluster) hadForcedRepair() bool {
-	return slices.ContainsFunc(c.Findings, func(f analyze.Finding) bool {
-		return f.Cluster == c.number && f.Claim.Kind == claim.ConfigForced
-	})
+// forcedRepairs returns the times at which an operator forced a configuration on Kudu's tablets.
+func (c *cluster) forcedRepairs() (all []corrected.Time) {
+	for _, f := range c.Findings {
+		if f.Cluster == c.number && f.Claim.Kind == claim.ConfigForced {
+			all = append(all, f.Claim.From())
+		}
+	}
+	return all
+}
+
+// leftOutOfForcedRepairs returns the servers that unavailable tablets had lost when a repair was forced.
+func (c *cluster) leftOutOfForcedRepairs() (all claim.Nodes) {
+	for _, at := range c.forcedRepairs() {
+		for _, s := range c.Tables.Spells {
+			// The forced configuration ends the outage, and its line may be logged a moment later.
+			lastedUntilThen := s.From <= at && at <= s.To+threshold.WakeWindow
+			if s.Tablet.Cluster == c.number && s.Health == query.Unavailable && lastedUntilThen {
+				all = append(all, s.Lost...)
+			}
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(all)))
 }
 
 func (c *cluster) isDown(n roster.NodeIndex) bool { return c.last(n).State == report.StateDown }

@@ -85,8 +85,10 @@ func (w *Writer) value(v claim.Value, form string) (text string, known bool) {
 
 // NextStep returns the advice for a situation with the names of its nodes, or nil if there is none.
 func (w *Writer) NextStep(s claim.Situation) *report.NextStep {
-	names, _ := w.value(s.Nodes, "")
-	return advice.NextStep(s, names)
+	return advice.NextStep(s, func(nodes claim.Nodes) string {
+		names, _ := w.value(nodes, "")
+		return names
+	})
 }
 
 // claims formats a list of claims. Without a form, each begins a new sentence. Otherwise the form is the text that joins

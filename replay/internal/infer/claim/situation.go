@@ -8,6 +8,8 @@ type Advice Kind
 const (
 	// MemberRunsAgain means that a member of etcd was removed or had lost its log, but takes part when the logs end.
 	MemberRunsAgain = Kinds + iota
+	// MemberUnreached means that the others do not reach a member of etcd whose process is not known to have ended.
+	MemberUnreached
 	// MasterRunsAgain means that a Kudu master could not start, but takes part when the logs end.
 	MasterRunsAgain
 	// LacksSpareMaster means that some of Kudu's masters are missing, and that one more would cost the majority.
@@ -25,6 +27,7 @@ type Situation struct {
 	Nodes  Nodes // Nodes lists the nodes that have the problem.
 	// AfterForcedRepair is true if an operator has forced a Raft configuration on some of Kudu's tablets.
 	AfterForcedRepair bool
+	LeftOut           Nodes // LeftOut lists the servers that those tablets had lost by then, as far as the logs show.
 }
 
 func (Situation) value() {}

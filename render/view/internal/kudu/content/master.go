@@ -16,7 +16,7 @@ type Master struct {
 	Memory Memory
 	// LostVote is true if the master has lost its disk while the other masters still list its old identity.
 	LostVote bool
-	// Stuck is the task that the master could not send at its latest try, or nil.
+	// Stuck is the task that the master could not send at its latest try, or nil. It may have been given up.
 	Stuck *Task
 	// Tasks lists the requests that the master has yet to send to tablet servers. It is filled only if ListsTasks is
 	// true, which means that the stop is about the tasks and none of them is stuck.
@@ -71,6 +71,9 @@ func (r masterReader) read() Master {
 		m.Stuck = &tasks.Latest
 	} else {
 		m.Tasks, m.ListsTasks = tasksInFocus(r.Node, r.isCloseUp() && r.Frame.History.Altered)
+	}
+	if m.Stuck == nil && !m.ListsTasks && r.Leads() { // A list of tasks shows by itself that the alter's is gone.
+		m.Stuck = r.lostAlter()
 	}
 	return m
 }

@@ -73,6 +73,27 @@ func ReadTasks(n *viewmodel.Node) (tasks Tasks) {
 	return tasks
 }
 
+// lostAlter returns the task of an alter that a master has given up because no report has named the tablet's leader, or
+// nil. Early versions of Kudu drop such a task, but the alter is stuck all the same.
+func (r masterReader) lostAlter() *Task {
+	if !r.Frame.History.Altered {
+		return nil
+	}
+	t := r.Frame.Trace()
+	for range query.Cells(t, r.State, trace.Memory, vocab.Tasks) {
+		return nil
+	}
+	for _, tablet := range r.tablets() {
+		table, _ := query.Find(t, r.State, trace.Disk, vocab.Table.Key(tablet.StoredTable))
+		replicas, _ := query.Find(t, r.State, trace.Memory, vocab.Replicas.Key(tablet.Tablet))
+		isUnsent := vocab.ParseTableRow(table.Text).State == vocab.Altering && tablet.Highest < tablet.Disk
+		if isUnsent && replicas.Text == vocab.Unknown {
+			return &Task{What: "alter schema " + tablet.Tablet, Attempt: vocab.Attempt{Obstacle: vocab.NoLeaderKnown}}
+		}
+	}
+	return nil
+}
+
 // tasksInFocus returns the tasks in a master's memory if the stop is about them, or if always is set. Otherwise it
 // reports false.
 func tasksInFocus(n *viewmodel.Node, always bool) (all []Task, inFocus bool) {
