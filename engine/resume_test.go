@@ -9,6 +9,7 @@ import (
 
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 )
 
 // script runs each line as a command. A line that is a duration lets that much time pass instead.
@@ -23,6 +24,7 @@ func (c *Cluster) script(t require.TestingT, lines ...string) {
 }
 
 func TestWhoIsReadFirstDecidesTheStaleAnswer(t *testing.T) {
+	shortrun.Skip(t)
 	const seeds = 100
 	for _, test := range []struct {
 		read, resume string

@@ -14,6 +14,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/incident/internal/etcdconf"
 	"tabletop/incident/internal/remedy"
+	"tabletop/internal/shortrun"
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/scenes"
@@ -47,6 +48,7 @@ func TestCuresStartFromTheLoggedTimers(t *testing.T) {
 }
 
 func TestWhatTheCuresStartFrom(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	const flap, kudu = "captures/etcd-faults/flap-3.4", "captures/kudu/run1-3266"
 	for name, c := range map[string]struct {
@@ -125,6 +127,7 @@ func TestAdvisedTimersKeepEtcdsRules(t *testing.T) {
 }
 
 func TestALongerTimeoutOnlyOutlastsTheRecordedPause(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	longer := cureOf(t, assessStaleLeader(t), remedy.LongerTimeout)
 	assert.NotEqual(t, Helps, longer.Effect)
@@ -146,6 +149,7 @@ func TestALongerTimeoutOnlyOutlastsTheRecordedPause(t *testing.T) {
 }
 
 func TestRareWrongAnswersGetMoreRuns(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	const asked = 10
 	a, err := ofLogs(t, logsBelow(t, capturetest.Path(t, "captures/kudu/run1-3266")), Options{}).Assess(asked, nil)

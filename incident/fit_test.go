@@ -14,6 +14,7 @@ import (
 	"tabletop/incident/internal/recorded"
 	"tabletop/incident/internal/remedy"
 	"tabletop/incident/internal/sample"
+	"tabletop/internal/shortrun"
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
@@ -53,6 +54,7 @@ func cureOf(t *testing.T, a *Assessment, variant string) Cure {
 }
 
 func TestAWrongCauseFitsWorse(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	for name, plant := range map[string]func(*report.Incident){
 		"slow-leader-3.7": func(n *report.Incident) { n.Cause.Kind = report.CauseCrash },
@@ -72,6 +74,7 @@ func TestAWrongCauseFitsWorse(t *testing.T) {
 }
 
 func TestRecordingsArePlayedWithTheirTrueFaults(t *testing.T) {
+	shortrun.Skip(t)
 	for name, want := range map[string][]string{
 		"flap-3.4": {"partition"}, "partial-3.4": {"partition"}, "rejoin-3.7": {"split", "split"},
 		"kill-pause-3.4":     {"crash", "pause"},
@@ -110,6 +113,7 @@ func preVoteDespiteTheFit(t *testing.T, a *Assessment) Cure {
 // client of the member at the far end of the bad link failed, 19 or 20 times. With the longer timeout all clients
 // failed, 18 or 19 times instead of 8.
 func TestPredictions(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	prevote := preVoteDespiteTheFit(t, assessTrueCause(t, "flap-3.4", 1))
 	assert.Equal(t, []any{HelpsPartly, 0, "--pre-vote=true"}, []any{prevote.Effect, prevote.LeaderLost, prevote.Flag})
@@ -126,6 +130,7 @@ func TestPredictions(t *testing.T) {
 
 // On the real cluster, a longer timeout doubled the number of failed requests.
 func TestWithoutAHistoryKeepingASlowLeaderIsNoPlainCure(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	logs := logsAnd(t, capturetest.Path(t, "captures/etcd-faults/slow-leader-3.7"))
 	number := len(logs.Report.Incidents)
@@ -142,6 +147,7 @@ func TestWithoutAHistoryKeepingASlowLeaderIsNoPlainCure(t *testing.T) {
 }
 
 func TestRecordedRequestsArePlayedInPlaceOfAssumedOnes(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	a := assessStaleLeader(t)
 	assert.Positive(t, cureOf(t, a, remedy.AsRecorded).WrongAnswers)
@@ -152,6 +158,7 @@ func TestRecordedRequestsArePlayedInPlaceOfAssumedOnes(t *testing.T) {
 }
 
 func TestTheSceneOfEtcdRunsInAllVariants(t *testing.T) {
+	shortrun.Skip(t)
 	r, scene := rehearse(t, ofLogs(t, trueCauses(t, "slow-leader-3.7"), Options{Incident: 2}), 3)
 	assert.Contains(t, r.Variants, remedy.ReadIndex)
 	assert.Equal(t, 3, strings.Count(r.Text, "\nworkload "))
@@ -188,6 +195,7 @@ func TestHashicorpsTimingIsNotPlayed(t *testing.T) {
 }
 
 func TestNamesOfTheLogsStayWords(t *testing.T) {
+	shortrun.Skip(t)
 	in := ofLogs(t, trueCauses(t, "slow-leader-3.7"), Options{Incident: 2})
 	in.Members[0].Was, in.Members[1].Was, in.Members[2].Was, in.Clients[0].Was = "leader", "db.1\ncrash A", "db.1 crash A", ""
 	_, scene := rehearse(t, in.Named(), 1)

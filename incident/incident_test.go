@@ -18,6 +18,7 @@ import (
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/incident/internal/scenefile"
+	"tabletop/internal/shortrun"
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/formats"
@@ -95,6 +96,7 @@ func TestTheSceneOfARecording(t *testing.T) {
 }
 
 func TestStaleAnswersOfKudu(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	n := seeds(100, Seeds)
 	r, scene := rehearse(t, ofLogs(t, logsBelow(t, capturetest.Path(t, "captures/kudu/run1-3266")), Options{}), n)
@@ -104,6 +106,7 @@ func TestStaleAnswersOfKudu(t *testing.T) {
 }
 
 func TestLeaderChangesOfEtcd(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	logs := logsBelow(t, capturetest.Path(t, "captures/etcd/run1"))
 	in := ofLogs(t, logs, Options{})
@@ -243,6 +246,7 @@ func TestWhatCannotBeRehearsed(t *testing.T) {
 }
 
 func TestAFitOfZeroAllowsNoConclusion(t *testing.T) {
+	shortrun.Skip(t)
 	in, err := Find(written([]string{"a", "b", "c"}, "partition b c", "heal"),
 		[]check.Finding{{Kind: check.DualLeader, From: 3e6, To: 4e6}}, Options{})
 	require.NoError(t, err)

@@ -4,11 +4,13 @@ import (
 	"testing"
 
 	"tabletop/incident/internal/remedy"
+	"tabletop/internal/shortrun"
 
 	"github.com/stretchr/testify/assert"
 )
 
 func TestACureLinksToAChangeOfMastersOnlyAfterTheyRecovered(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	for name, recovered := range map[string]bool{"followers-down": true, "only-master-killed": false,
 		"master-wiped-kill": false} {

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/check"
+	"tabletop/internal/shortrun"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
 )
@@ -48,6 +49,7 @@ func TestNoCureIsJudgedWithoutTheRecordedRoles(t *testing.T) {
 }
 
 func TestAHandoverThatIsLoggedInWholeSecondsIsPlayed(t *testing.T) {
+	shortrun.Skip(t)
 	logs := logsBelow(t, capturetest.Path(t, "random-faults/11104-all"))
 	require.Equal(t, "2026-12-31T07:07:59.677955000Z", logs.Report.Leaders[1].From)
 	logs.Report.Leaders[1].From = "2026-12-31T07:07:59.000000000Z"
@@ -67,6 +69,7 @@ func TestMembersThatBeganAnewHaveNotRecovered(t *testing.T) {
 }
 
 func TestTheRemarksNameTheMainHarmAndAskForABackup(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	_, a := assessKudu(t, "kudu-cures/one-replica")
 	remarks := a.Remarks()

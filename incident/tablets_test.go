@@ -14,6 +14,7 @@ import (
 
 	"tabletop/engine/trace/query"
 	"tabletop/incident/internal/remedy"
+	"tabletop/internal/shortrun"
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/formats"
@@ -74,6 +75,7 @@ func TestKuduIsOfferedOnlyTheCuresThatBearOnTheCause(t *testing.T) {
 		"kudu/pause-longer": {},
 	} {
 		t.Run(name, func(t *testing.T) {
+			shortrun.Only(t, "failover", "cold")
 			t.Parallel()
 			_, a := assessKudu(t, name)
 			require.True(t, a.Fit.Good(), "%v", a.Fit.Observations())
@@ -90,6 +92,7 @@ func TestKuduIsOfferedOnlyTheCuresThatBearOnTheCause(t *testing.T) {
 }
 
 func TestPredictedCuresAreWhatRealKuduDid(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	for name, variant := range map[string]string{
 		"one-replica": remedy.MoreReplicas, "late-replacement": remedy.EarlierReplacement,
@@ -112,6 +115,7 @@ func TestPredictedCuresAreWhatRealKuduDid(t *testing.T) {
 }
 
 func TestARehearsalOfTabletsWithoutItsFaultsOrWithOthersDoesNotFit(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	logs := kuduLogs(t, "kudu-cures/late-replacement", "*")
 	for name, spoil := range map[string]func(*Incident){
@@ -133,6 +137,7 @@ func TestARehearsalOfTabletsWithoutItsFaultsOrWithOthersDoesNotFit(t *testing.T)
 }
 
 func TestTheFitHasTheFiguresOfTheAccount(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	for _, name := range []string{"kudu-cures/no-spare", "kudu-operations/followers-down"} {
 		logs, a := assessKudu(t, name)
@@ -148,6 +153,7 @@ func TestTheFitHasTheFiguresOfTheAccount(t *testing.T) {
 }
 
 func TestASceneOfTabletsHidesNamesAndRunsAsItSays(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	in := ofLogs(t, kuduLogs(t, "kudu-cures/stop-while-one-hangs", "*"), Options{})
 	sent, err := json.Marshal(in) // The page's workers pass an incident as JSON.

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/shortrun"
 	"tabletop/replay/report"
 )
 
@@ -185,6 +186,7 @@ func (j truthJudge) steps(n report.Incident) {
 }
 
 func TestRecordedFaultsBearOutTheAccounts(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	judged := 0
 	for _, name := range sweptRecordings(t) {

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/sweeptest"
+	"tabletop/internal/shortrun"
 	"tabletop/replay"
 	"tabletop/replay/internal/casefile"
 	"tabletop/replay/report"
@@ -53,12 +54,12 @@ func parts(all []captured, whole *replay.Import) map[string][]captured {
 func TestAuditOfAllInputs(t *testing.T) {
 	t.Parallel()
 	inputs := sweptInputs(t)
-	require.Greater(t, len(inputs), 250)
+	require.Greater(t, len(inputs), shortrun.Choose(50, 250))
 	var mu sync.Mutex
 	compared := map[string]int{}
 	// A cleanup function runs after all parallel subtests have finished.
 	t.Cleanup(func() {
-		const least = 5
+		least := shortrun.Choose(0, 5) // The short run's sample does not meet every rule.
 		for _, rule := range auditRules {
 			assert.GreaterOrEqual(t, compared[rule], least, "comparisons of the rule %q", rule)
 		}
@@ -106,6 +107,7 @@ func TestAuditOfSavedTraces(t *testing.T) {
 }
 
 func TestAuditOfPartialInputs(t *testing.T) {
+	shortrun.Skip(t)
 	eachVariedInput(t, anyName, func(t *testing.T, in *input) {
 		whole, err := in.whole()
 		require.NoError(t, err)
@@ -164,6 +166,7 @@ func TestAuditOfUnrelatedLogsTogether(t *testing.T) {
 }
 
 func TestTheAuditCatchesPlantedFaults(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	for name, c := range map[string]struct {
 		caseName, want string

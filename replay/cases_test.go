@@ -12,6 +12,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
+	"tabletop/internal/shortrun"
 	"tabletop/replay"
 	"tabletop/replay/internal/casefile"
 	"tabletop/replay/internal/infer/cause"
@@ -27,7 +29,11 @@ func TestCases(t *testing.T) {
 	for _, name := range caseNames(t) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			c, in := parseCase(t, name), caseInput(t, name)
+			c := parseCase(t, name)
+			if len(c.Recordings) > 0 && !sweeptest.Takes(name, 20) { // Importing a recording takes far longer.
+				shortrun.Skip(t)
+			}
+			in := caseInput(t, name)
 			imported, err := in.whole()
 			if c.Refused {
 				require.ErrorIs(t, err, replay.ErrNothing, "%s expects the import to be refused", c.Path)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/shortrun"
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
@@ -95,6 +96,7 @@ func TestClocksSetBack(t *testing.T) {
 // A clock that is set back between a kill and the next start, or in a pause shortly before, is set back there, and changes nothing
 // of what came before: the file says which process was first, and not the stamps.
 func TestClockSetBackBesideARestart(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	for _, c := range []struct{ path, node, from string }{
 		{accidentsDir, "m1", "2026-11-21T20:02:40Z"},
@@ -134,6 +136,7 @@ func requireOneFindingMore(t *testing.T, clean, got report.Report) {
 // A clock that is set by less than its node was down leaves no sign in its file; the others' lines show it within a time in which
 // the node started once. It was set then: a leader that was killed does not lead on.
 func TestClockSetByLessThanItsNodeWasDown(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	for _, c := range []struct {
 		path, node, from string
@@ -161,6 +164,7 @@ func TestClockSetByLessThanItsNodeWasDown(t *testing.T) {
 
 // Where each process writes files of its own only their stamps say which was first, and those may lie: terms do not.
 func TestClockSetBackBetweenFiles(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	var recorded []captured
 	for _, c := range kuduLogs(t, kuduNodes...) {

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/sweeptest"
+	"tabletop/internal/shortrun"
 	"tabletop/replay/report"
 )
 
@@ -303,6 +304,7 @@ func TestManyThings(t *testing.T) {
 	}
 	for _, c := range manyThings() {
 		t.Run(c.name, func(t *testing.T) {
+			shortrun.Only(t, "role_flips", "tablets", "late_lines")
 			r := read(t, c.log(times), options()).Report
 			kinds := map[string]int{}
 			for _, f := range r.Findings {
@@ -339,6 +341,7 @@ func BenchmarkMany(b *testing.B) {
 
 // What there is too much of is left out, and the report says how much.
 func TestTooManyFindings(t *testing.T) {
+	shortrun.Skip(t)
 	for _, c := range manyThings() {
 		switch c.name {
 		case "up and down":

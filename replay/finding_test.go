@@ -14,6 +14,7 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"tabletop/engine/check"
+	"tabletop/internal/shortrun"
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
@@ -195,6 +196,7 @@ func told(r report.Report) string {
 // Made logs show what no recording has; the others are read where they are.
 func TestFindingTexts(t *testing.T) {
 	datadriven.Walk(t, "testdata/findings", func(t *testing.T, path string) {
+		shortrun.Only(t, "cassandra", "etcd", "kudu")
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			if d.Cmd == "recording" {
 				var path string

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/txtar"
 
+	"tabletop/internal/shortrun"
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/formats"
@@ -162,10 +163,10 @@ func (s sweptInput) input(t *testing.T) *input { return s.load(t, s.name) }
 
 // sweptInputs returns the recordings, and the cases that have logs of their own.
 func sweptInputs(t *testing.T) (all []sweptInput) {
-	for _, name := range sweptRecordings(t) {
+	for _, name := range shortrun.Choose(alwaysVaried[:1], sweptRecordings(t)) {
 		all = append(all, sweptInput{name, recordedInput})
 	}
-	for _, name := range capturetest.CasesWithLogs(t) {
+	for _, name := range shortrun.Sample(capturetest.CasesWithLogs(t), 60) {
 		all = append(all, sweptInput{name, caseInput})
 	}
 	return all

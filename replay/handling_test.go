@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"tabletop/engine/sweeptest"
+	"tabletop/internal/shortrun"
 	"tabletop/replay/internal/casefile"
 	"tabletop/replay/report"
 )
@@ -181,6 +182,7 @@ func namedByPath(r report.Report) bool {
 }
 
 func TestAllLinesGiveTheSameAccountHoweverTheyAreHandedIn(t *testing.T) {
+	shortrun.Skip(t)
 	eachRecording(t, func(t *testing.T, files []captured, whole report.Report) {
 		logs, others := split(files, whole)
 		for seed := range sweeptest.Size[uint64](1, 3) {

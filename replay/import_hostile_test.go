@@ -15,6 +15,7 @@ import (
 
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 	"tabletop/replay"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
@@ -44,6 +45,7 @@ func repeated(n int, line func(i int) string) captured {
 
 // The page gets an import as a trace file, of which one node may hold only so much.
 func TestANodeOfVeryManyGroupsIsCutToWhatCanBeReadBack(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	log := repeated(17_000, func(i int) string { return leads(int64(i), uuid(i+7), uuid(0), 1) })
 	m := read(t, []captured{log}, options())
@@ -58,6 +60,7 @@ func TestANodeOfVeryManyGroupsIsCutToWhatCanBeReadBack(t *testing.T) {
 
 // More nodes and groups than a trace can hold are left out, and the report says how many.
 func TestLimitsOfNodesAndGroups(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	const n, crowd = 70_000, text.MaxNames + 1000
 	type limit struct {

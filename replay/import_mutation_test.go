@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"tabletop/engine/sweeptest"
+	"tabletop/internal/shortrun"
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/source"
@@ -48,6 +49,7 @@ func mutated(t *rapid.T, b []byte) []byte {
 
 // Whatever a log holds, an import ends, its report is JSON, and the order of the files does not matter.
 func TestImportsOfMutatedLogs(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	var sets [][]captured
 	for _, id := range []string{"kudu-3266-log", "kudu-3266-recorded"} {

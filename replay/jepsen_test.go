@@ -15,6 +15,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/internal/casefile"
@@ -268,6 +269,7 @@ func TestFailuresOfDatedAndUndatedHistoriesHaveNoSpan(t *testing.T) {
 }
 
 func TestVerdictsOfJepsenHistories(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	dir := capturetest.Path(t, "captures/jepsen-etcd")
 	b, err := os.ReadFile(filepath.Join(dir, "verdicts.json"))

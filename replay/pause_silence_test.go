@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/shortrun"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
 )
@@ -16,6 +17,7 @@ import (
 // A clock is often set while its node is stopped: that of a virtual machine stands meanwhile. The pause is told as if it had not
 // been set, as sure as the step is known.
 func TestClocksSetInAPause(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	const masters, members, tickets, run = mastersDir, accidentsDir, "captures/kudu/run1-3266", "captures/etcd/run1"
 	for name, c := range map[string]struct {

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"tabletop/engine/sweeptest"
+	"tabletop/internal/shortrun"
 	"tabletop/replay/report"
 
 	"github.com/stretchr/testify/assert"
@@ -39,6 +40,7 @@ func isVaried(name string) bool {
 // eachVariedInput runs a test on a sample of the inputs that have servers' logs and a matching name.
 // Such a test imports many variations of each input, so the short run takes only a few small recordings.
 func eachVariedInput(t *testing.T, names *regexp.Regexp, test func(t *testing.T, in *input)) {
+	shortrun.Skip(t)
 	t.Parallel()
 	sample := slices.DeleteFunc(sweptInputs(t), func(swept sweptInput) bool {
 		return !names.MatchString(swept.name) || !isVaried(swept.name)

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/shortrun"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
 )
@@ -165,6 +166,7 @@ func assertTotalsAreKscks(t *testing.T, r report.Report, truth []trialEvent) {
 }
 
 func TestLogsThatBeginAfterTheTablesWereMade(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	for _, name := range kuduTrials {
 		t.Run(name, func(t *testing.T) {

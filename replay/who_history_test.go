@@ -10,6 +10,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
 )
@@ -125,6 +126,7 @@ func TestHistoriesTwice(t *testing.T) {
 
 // Recordings that are read together are judged as each of them is alone.
 func TestCapturesTogether(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	for _, x := range []struct {
 		path         string

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"tabletop/internal/shortrun"
 )
 
 // A run that copies or reads its whole trace after each event shows here, however fast the machine is.
@@ -15,7 +17,7 @@ func TestARunAllocatesInProportionToItsEvents(t *testing.T) {
 		bytesPerEvent = 2 << 10
 		bytesForSetup = 512 << 10
 	)
-	for _, s := range Catalogue() {
+	for _, s := range shortrun.Sample(Catalogue(), 4) {
 		if s.Kind == Recorded {
 			continue
 		}

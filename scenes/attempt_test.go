@@ -14,6 +14,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 )
 
 const withATask = `lead A
@@ -87,6 +88,7 @@ func TestEveryTaskJudgesAPauseACrashAndACut(t *testing.T) {
 			continue
 		}
 		t.Run(s.ID, func(t *testing.T) {
+			shortrun.Only(t, "kudu-3266", "raft-leader-election")
 			got := verdictsAtTasks(t, s.AsTaught())
 			if got == "" {
 				return

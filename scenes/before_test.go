@@ -9,6 +9,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 )
 
 // What was shown before a fault by hand stays as it was: a crash or a pause at a stop changes nothing of it nor of those before.
@@ -19,6 +20,7 @@ func TestFaultLeavesWhatCameBefore(t *testing.T) {
 			continue
 		}
 		t.Run(s.ID, func(t *testing.T) {
+			shortrun.Only(t, "kudu-3266", "paxos-basics")
 			original, compared := run(t, s, Options{}), 0
 			for i, stop := range original.Stops {
 				if !stop.Occurred || i+1 == late[s.ID] || os.Getenv("TABLETOP_LONG") == "" && i%3 != 0 {

@@ -10,6 +10,7 @@ import (
 
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 )
 
 // recorded is what was measured on a real Kudu 1.17.1 cluster (release build, three masters, loopback, two cores): 88
@@ -82,6 +83,7 @@ func hunt(t *testing.T, s *Scene, o Options, seeds uint64) (tally Tally) {
 
 // The engine lands where the real cluster landed. The bounds are wide enough for the few recorded runs and no wider.
 func TestCalibration(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	s := find(t, "kudu-3266")
 	seeds := sweeptest.Size[uint64](150, 2000)

@@ -12,11 +12,13 @@ import (
 	"tabletop/engine/cassandra"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 )
 
 // The bounds are wide, because the real test was run only a few times. scenes/calibration.md has the table that this test
 // prints.
 func TestCalibrationOfTheEchoRace(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	s, seeds, before := find(t, "cassandra-17461"), seedsOf(300, 4000), 0
 	for _, c := range []struct {
@@ -42,6 +44,7 @@ func TestCalibrationOfTheEchoRace(t *testing.T) {
 }
 
 func TestTheFixesOfTheEchoRaceNeverFail(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	s := find(t, "cassandra-17461")
 	for _, o := range []Options{{Variant: "v2-retry"},

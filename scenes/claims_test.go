@@ -9,6 +9,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 )
 
 // seedsOf returns how many seeds a claim is tried with: few in an ordinary test, many in a long one.
@@ -16,6 +17,7 @@ func seedsOf(few, many uint64) uint64 { return sweeptest.Size(few, many) }
 
 // What scenes/calibration.md says of the switches, beside the table of the recorded cluster.
 func TestWhatTheSwitchesDo(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	s := find(t, "kudu-3266")
 	n := seedsOf(100, 2000)
@@ -37,6 +39,7 @@ func TestWhatTheSwitchesDo(t *testing.T) {
 
 // Reads that a quorum or a lease vouches for are never stale, whatever the machine.
 func TestVouchedReadsAreNeverStale(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	s := find(t, "kudu-3266")
 	for _, machine := range []string{"idle", "loaded", "slow-build"} {
@@ -56,6 +59,7 @@ func TestVouchedReadsAreNeverStale(t *testing.T) {
 
 // Who notices last wins, and a burnt term beside a frozen voter costs two calls that time out.
 func TestElectionsOfKudu(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	tally := hunt(t, find(t, "kudu-3266"), Options{Settings: set("machine", "idle")}, seedsOf(300, 2000))
 	require.Greater(t, float64(tally.Measures.LastWon), 0.95*float64(tally.Measures.Detected))

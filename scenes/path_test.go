@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"tabletop/internal/shortrun"
 )
 
 func TestTheCorePathHasAllFourTickets(t *testing.T) {
@@ -108,7 +110,7 @@ func TestALessonNamesOnlyVariantsAndLessonsThatExist(t *testing.T) {
 // hold.
 func TestWhatStopsWithTheOnlyMaster(t *testing.T) {
 	sc := find(t, "kudu-422")
-	for seed := range uint64(40) {
+	for seed := range shortrun.Choose[uint64](3, 40) {
 		for variant, bad := range map[string]bool{"default": true, "two-masters": true, "three-masters": false} {
 			r := run(t, sc, Options{Variant: variant, Seed: seed + 1})
 			assert.True(t, r.AsDocumented, "%s %d", variant, seed+1)

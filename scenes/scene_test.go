@@ -12,6 +12,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 	"tabletop/scenes/internal/course"
 )
 
@@ -136,6 +137,7 @@ func seeds(t *testing.T, s *Scene, o Options, n uint64) (anomalies int) {
 }
 
 func TestWithoutTheCauseThereIsNoAnomaly(t *testing.T) {
+	shortrun.Skip(t)
 	s := find(t, "kudu-3266")
 	const n = 100
 	share := seeds(t, s, Options{}, n)

@@ -12,6 +12,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 )
 
 // faultKinds are the verbs that schedules draw.
@@ -130,6 +131,7 @@ func exerciseSeeds(from, to uint64) exercise {
 }
 
 func TestRandomSchedules(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	long := sweeptest.Whole()
 	n := seedsOf(150, 10_000)

@@ -11,6 +11,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 	"tabletop/scenes/internal/search"
 )
 
@@ -79,6 +80,7 @@ func TestShrinkingFindsTheLinesThatMatter(t *testing.T) {
 // The planted failure is the one that Kudu has: reads from a stale leader's memory, taken for a fault of the engine.
 // Random schedules come upon KUDU-3266 by themselves, and what is left of one is a handful of lines.
 func TestShrinkingRediscoversKudu3266(t *testing.T) {
+	shortrun.Skip(t)
 	notFound := func(f check.Finding) bool { return f.Kind == check.NotFoundAfterCreate }
 	stale := func(s Schedule) string {
 		r, broken := violation(s)

@@ -7,12 +7,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/shortrun"
 	"tabletop/scenes"
 )
 
 // Each scene restates the test or rule that its line "source" names. Package kudutest does the same for Kudu.
 func TestTheOwnTestsOfCassandraAndEtcd(t *testing.T) {
-	const seeds = 50
+	seeds := shortrun.Choose[uint64](2, 50)
 	files, err := filepath.Glob("testdata/upstream/*.scene")
 	require.NoError(t, err)
 	require.NotEmpty(t, files)

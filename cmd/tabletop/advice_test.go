@@ -6,11 +6,13 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"tabletop/internal/shortrun"
 	"tabletop/replay/capturetest"
 )
 
 // Each case checks an answer against the behaviour or the source code of the real system.
 func TestKnownCasesGetTheirRightAnswers(t *testing.T) {
+	shortrun.Skip(t)
 	for _, c := range []struct {
 		command   string // The command's second word names a test case.
 		says, not string // The output must match the pattern says, and must not match the pattern not.

@@ -14,9 +14,12 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"tabletop/internal/shortrun"
 )
 
 // row is one row of the import table: a package may import packages of lower layers only, and of third parties those
@@ -104,7 +107,8 @@ func table() map[string]row {
 		"scenes/storyboard": {10, nil}, "render/view/internal/picturetest": {0, nil},
 		"render/view/internal/viewmodel/frametest": {10, nil},
 
-		"engine/sweeptest":               {0, []string{"pgregory.net/rapid"}},
+		"internal/shortrun":              {0, nil},
+		"engine/sweeptest":               {1, []string{"pgregory.net/rapid"}},
 		"cmd/tabletop/internal/longtest": {0, nil},
 	}
 	for _, stage := range stages() {
@@ -198,6 +202,23 @@ func (p listed) own() string {
 // list returns the module's packages as they are built for a platform. Packages that do not build are listed too.
 func list(t *testing.T, env ...string) []listed {
 	t.Helper()
+	listings.Lock()
+	defer listings.Unlock()
+	key := strings.Join(env, " ")
+	if listings.byEnv[key] == nil {
+		listings.byEnv[key] = goList(t, env)
+	}
+	return listings.byEnv[key]
+}
+
+// listings keeps the results of go list, which takes half a second, for all tests.
+var listings = struct {
+	sync.Mutex
+	byEnv map[string][]listed
+}{byEnv: map[string][]listed{}}
+
+func goList(t *testing.T, env []string) []listed {
+	t.Helper()
 	cmd := exec.Command("go", "list", "-e", "-deps", "-json=ImportPath,Dir,Doc,Standard,Module,Imports,GoFiles,Error", "./...")
 	cmd.Dir, cmd.Env = root(t), append(os.Environ(), env...)
 	var stderr bytes.Buffer
@@ -233,6 +254,7 @@ func root(t *testing.T) string {
 func everyPlatform(t *testing.T, find func(listed) []string) {
 	for name, env := range map[string][]string{"native": nil, "browser": {"GOOS=js", "GOARCH=wasm"}} {
 		t.Run(name, func(t *testing.T) {
+			shortrun.Only(t, "native")
 			t.Parallel()
 			var found []string
 			for _, p := range list(t, env...) {
@@ -388,7 +410,7 @@ func TestKudusProcessesReachTheTraceOnlyThroughTheirRecorders(t *testing.T) {
 		if kuduLevels()[p.own()] != kuduProcessLevel {
 			continue
 		}
-		p.GoFiles = slices.DeleteFunc(p.GoFiles, func(name string) bool { return strings.HasPrefix(name, "recorder") })
+		p.GoFiles = slices.DeleteFunc(slices.Clone(p.GoFiles), func(name string) bool { return strings.HasPrefix(name, "recorder") })
 		eachFile(p, &found, func(set *token.FileSet, f *ast.File) {
 			for n := range ast.Preorder(f) {
 				selector, isSelector := n.(*ast.SelectorExpr)

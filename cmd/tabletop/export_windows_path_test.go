@@ -7,9 +7,12 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"tabletop/internal/shortrun"
 )
 
 func TestAnExportNamesOnlyTheLastFolderOfAWindowsPath(t *testing.T) {
+	shortrun.Skip(t)
 	// On other systems this is one folder, with backslashes in its name.
 	logs := filepath.Join(t.TempDir(), `Users\secret-customer\last-night`)
 	require.NoError(t, os.CopyFS(logs, os.DirFS("../../replay/capturetest/_recorded/recovery/etcd/one-down")))

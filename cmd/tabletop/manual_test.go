@@ -11,6 +11,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"tabletop/internal/shortrun"
 )
 
 // sourceTexts returns the repository's files whose names match a pattern, by their paths.
@@ -95,6 +97,7 @@ func argumentsAtTheRoot(line string) (args []string) {
 }
 
 func TestTheManualsExamplesAreWhatIsPrinted(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	example, shown := regexp.MustCompile(`\n    \$ tabletop ((?:run|explore|replay) .*?)(?: --out \S+)?\n((?:    .*\n)+)`), 0
 	for _, text := range manual(t) {

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/sweeptest"
+	"tabletop/internal/shortrun"
 	"tabletop/scenes"
 )
 
@@ -49,6 +50,7 @@ func TestNoSceneIsWrittenOfNothing(t *testing.T) {
 }
 
 func TestTicketAndTheChoiceOfAnIncident(t *testing.T) {
+	shortrun.Skip(t)
 	const logs = "../../scenes/recorded/kudu-3266-recorded"
 	status, stdout, stderr := call("export", logs, "--to", "ticket", "--out", "-")
 	require.Equal(t, exitOK, status, stderr)

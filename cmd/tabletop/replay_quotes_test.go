@@ -14,6 +14,7 @@ import (
 
 	"tabletop/cmd/tabletop/internal/logfs"
 	"tabletop/incident"
+	"tabletop/internal/shortrun"
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/formats"
@@ -88,7 +89,7 @@ func TestAPrintedQuoteIsInTheLineThatItCites(t *testing.T) {
 		}
 	}
 	word, compared := regexp.MustCompile(`[[:alpha:]]+|\d+`), map[string]int{}
-	for _, dir := range folders {
+	for _, dir := range shortrun.Sample(folders, 12) {
 		printed, folder := terminalAndTickets(t, dir)
 		for form, pattern := range printedQuotes {
 			for _, m := range pattern.FindAllStringSubmatch(printed, -1) {

@@ -7,11 +7,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/shortrun"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
 )
 
 func TestRecordedCallsOfStudentsGiveTheirMistakes(t *testing.T) {
+	shortrun.Skip(t)
 	for name, want := range map[string]struct{ kind, says, not string }{
 		"false-stall-1":            {"", "Replication looks sound", "elections"},
 		"false-stall-3":            {"", "Replication looks sound", "elections"},

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"tabletop/internal/shortrun"
 	"tabletop/replay/capturetest"
 
 	"github.com/stretchr/testify/assert"
@@ -29,6 +30,7 @@ func TestTheTerminalShowsTheDecidingLines(t *testing.T) {
 }
 
 func TestATicketShowsItsLinesAndItsLimits(t *testing.T) {
+	shortrun.Skip(t)
 	ticket := func(caseName string, more ...string) string {
 		logs := capturetest.CaseLogs(t, caseName)
 		out, _ := printedBy(t, append([]string{"export", logs, "--to", "ticket", "--out", "-"}, more...)...)

@@ -1,13 +1,49 @@
 package main
 
 import (
+	"bufio"
+	"io"
 	"net"
+	"net/http"
+	"os"
+	"runtime"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
+
+// The server answers while the page is still being built, so this does not wait for the build.
+func TestServeAnswersAtTheAddressThatItPrints(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows cannot send the interrupt that ends the server")
+	}
+	printed, stdout := io.Pipe()
+	status := make(chan int)
+	go func() {
+		code := Main([]string{"serve", "--addr", "127.0.0.1:0"}, strings.NewReader(""), stdout, io.Discard)
+		_ = stdout.Close()
+		status <- code
+	}()
+	address, err := bufio.NewReader(printed).ReadString('\n')
+	require.NoError(t, err)
+	defer func() {
+		self, err := os.FindProcess(os.Getpid())
+		require.NoError(t, err)
+		require.NoError(t, self.Signal(os.Interrupt))
+		assert.Equal(t, exitOK, <-status)
+	}()
+	require.Regexp(t, `^http://127\.0\.0\.1:\d+/\n$`, address)
+
+	response, err := http.Get(strings.TrimSpace(address))
+	require.NoError(t, err)
+	defer response.Body.Close()
+	page, err := io.ReadAll(response.Body)
+	require.NoError(t, err)
+	assert.Equal(t, http.StatusOK, response.StatusCode)
+	assert.True(t, strings.Contains(string(page), "Start the course"))
+}
 
 func TestTakenPort(t *testing.T) {
 	taken, err := net.Listen("tcp", "127.0.0.1:0")

@@ -16,6 +16,7 @@ import (
 	"tabletop/engine/calls"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 )
 
 func TestTheSameCallsWrittenOtherwiseShowTheSame(t *testing.T) {
@@ -136,7 +137,7 @@ func TestAMalformedLineIsNamed(t *testing.T) {
 
 func TestAFileThatIsCutOffAnywhereAccusesNobody(t *testing.T) {
 	text := sample(t, "healthy")
-	for end := strings.IndexByte(text, '\n'); end < len(text); end++ {
+	for end := strings.IndexByte(text, '\n'); end < len(text); end += shortrun.Choose(13, 1) {
 		r := judge(t, []byte(text[:end]))
 		require.Empty(t, r.Findings, end)
 		if whole := text[end] == '\n' || text[end-1] == '\n'; !whole {

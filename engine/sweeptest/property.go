@@ -3,9 +3,12 @@ package sweeptest
 import (
 	"flag"
 	"os"
+	"sync"
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"tabletop/internal/shortrun"
 )
 
 // defaultSeed makes a property test draw the same cases in every clone.
@@ -27,9 +30,22 @@ func setFlag(name, value string) {
 	}
 }
 
+// checkFewerCases lowers rapid's number of cases, unless the user has chosen one.
+var checkFewerCases = sync.OnceFunc(func() {
+	isChosen := os.Getenv("RAPID_CHECKS") != ""
+	flag.Visit(func(f *flag.Flag) { isChosen = isChosen || f.Name == "rapid.checks" })
+	if !isChosen {
+		setFlag("rapid.checks", "20")
+	}
+})
+
 // Check is like [rapid.Check], but uses a fixed seed and writes no file. Property tests must use it in place of
-// rapid's. RAPID_SEED=0 draws fresh seeds, and RAPID_CHECKS sets the number of cases. A failure prints its seed.
+// rapid's. RAPID_SEED=0 draws fresh seeds, and RAPID_CHECKS sets the number of cases, which is 20 in the short run and
+// 100 in any other. A failure prints its seed.
 func Check(t testing.TB, property func(*rapid.T)) {
 	t.Helper()
+	if shortrun.Is() {
+		checkFewerCases()
+	}
 	rapid.Check(t, property)
 }

@@ -1,5 +1,6 @@
 // Package sweeptest decides which cases a sweep or a property test runs. They are fixed, so a test gives the same result
 // every time. A sweep's sample is small by default, larger with TABLETOP_LONG=1, and everything with TABLETOP_LONG=all.
+// A plain go test takes less than the default, as package internal/shortrun describes.
 //
 // It is for this module's tests only; the product never imports it.
 //
@@ -7,7 +8,7 @@
 //
 //   - A sweep that takes seconds even as a sample begins with sweeptest.SkipInShortRun(t). Any other slow test below
 //     cmd/tabletop begins with longtest.Only(t).
-//   - A test may skip only as TABLETOP_LONG and TABLETOP_REQUIRE allow, or because it is about another platform.
+//   - A test may skip only as TABLETOP_FULL, TABLETOP_LONG and TABLETOP_REQUIRE allow, or because it is about another platform.
 //   - A sweep must fail when the code under test returns an error, or returns nothing. So a failed import fails its
 //     test, unless the test lists the input as unreadable or has cut it at random.
 //   - A test that something bad does not happen also checks that the cluster ran, or that something was drawn.

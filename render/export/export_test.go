@@ -18,6 +18,7 @@ import (
 	"tabletop/assets"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 	"tabletop/render/export"
 	"tabletop/render/slide"
 )
@@ -83,10 +84,13 @@ func TestPerfetto(t *testing.T) {
 
 // TestGIF: there is a long frame for the opening and for each stop, whose picture is that of the stop.
 func TestGIF(t *testing.T) {
+	shortrun.Skip(t)
 	s := story(t)
 	var out bytes.Buffer
 	require.NoError(t, export.GIF(&out, s, assets.Dark()))
-	require.Less(t, out.Len(), 500_000)
+	// Each step plays the causes of its subject one after the other. That takes about 100 frames and 370 kB, twice as
+	// much as showing only the messages in flight.
+	require.Less(t, out.Len(), 400_000)
 	film, err := gif.DecodeAll(&out)
 	require.NoError(t, err)
 	screen, rests := image.NewRGBA(image.Rect(0, 0, film.Config.Width, film.Config.Height)), 0
@@ -121,6 +125,7 @@ func like(t *testing.T, want, got *image.RGBA) {
 }
 
 func TestSheetHasEveryStopInOrder(t *testing.T) {
+	shortrun.Skip(t)
 	s := story(t)
 	var out bytes.Buffer
 	require.NoError(t, export.Sheet(&out, s, assets.Dark()))

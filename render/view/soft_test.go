@@ -10,6 +10,7 @@ import (
 
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 	"tabletop/render/draw"
 	"tabletop/render/draw/drawtest"
 	"tabletop/render/view"
@@ -103,7 +104,7 @@ func (f *fixture) reports() {
 
 // TestSoftStateIsReadable: at any instant, with any number of tablets, no words lie on others.
 func TestSoftStateIsReadable(t *testing.T) {
-	for _, tablets := range []int{1, 3, 7, 12, 200} {
+	for _, tablets := range shortrun.Sample([]int{1, 3, 7, 12, 200}, 2) {
 		tr := softState(tablets).Trace()
 		for _, size := range []draw.Point{{X: 860, Y: 396}, {X: 1500, Y: 756}, {X: 604, Y: 534}, {X: 390, Y: 330}} {
 			layout := view.NewLayout(size, tr, 0)

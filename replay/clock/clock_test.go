@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"tabletop/engine/sweeptest"
+	"tabletop/internal/shortrun"
 	"tabletop/replay/clock"
 )
 
@@ -426,6 +427,7 @@ func TestMilliseconds(t *testing.T) {
 }
 
 func TestManyNodes(t *testing.T) {
+	shortrun.Skip(t)
 	for _, nodes := range []int{12, 30, 60} {
 		planted := truth{}
 		for i := range nodes {

@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/shortrun"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/kudu"
 	"tabletop/replay/text"
@@ -78,6 +79,7 @@ func TestRegionsMakeNoDifference(t *testing.T) {
 }
 
 func TestRegionsOfCapturesMakeNoDifference(t *testing.T) {
+	shortrun.Skip(t)
 	files := captures(t)
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		b := files[name]

@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"tabletop/engine/sweeptest"
+	"tabletop/internal/shortrun"
 	"tabletop/replay/kudu"
 	"tabletop/replay/text"
 )
@@ -31,7 +32,7 @@ func TestWhatIsToldAgainIsLeftOutTheSame(t *testing.T) {
 	for range map[bool]int{false: 1, true: 5}[testing.Short()] { // rapid then makes a fifth of its checks, too few for the count below
 		sweeptest.Check(t, property)
 	}
-	require.Greater(t, passed, 100)
+	require.Greater(t, passed, shortrun.Choose(20, 100))
 }
 
 // almost returns a line with another number, thread or end.

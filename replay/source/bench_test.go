@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/shortrun"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/source"
 	"tabletop/replay/source/unpack"
@@ -18,6 +19,7 @@ import (
 
 // Every capture is text, as it lies, packed one by one and packed together.
 func TestCaptures(t *testing.T) {
+	shortrun.Skip(t)
 	var files []source.File
 	var items []item
 	captures, sizes := capturetest.Captures(t), map[string]int{}

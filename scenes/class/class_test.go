@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/shortrun"
 	"tabletop/scenes"
 	"tabletop/scenes/drill"
 )
@@ -67,6 +68,7 @@ func TestTheCSVHasANumberForEachQuestion(t *testing.T) {
 }
 
 func TestASolutionIsRunAgainAndNotTrusted(t *testing.T) {
+	shortrun.Skip(t)
 	changed := func(change func(*Solution)) Solution {
 		s := staleAnswer()
 		change(&s)
@@ -151,6 +153,7 @@ func TestNamesStayText(t *testing.T) {
 }
 
 func TestFiveHundredLinks(t *testing.T) {
+	shortrun.Skip(t)
 	var lines []string
 	for i := range 500 {
 		s := staleAnswer()

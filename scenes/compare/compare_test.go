@@ -11,6 +11,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
 )
@@ -76,6 +77,7 @@ func knobs() map[string]struct {
 func TestTheBarsOfAKnobAreTheCountsOfAHunt(t *testing.T) {
 	for _, sc := range scenesWithAKnob() {
 		t.Run(sc.ID, func(t *testing.T) {
+			shortrun.Only(t, "cassandra-echo-race")
 			t.Parallel()
 			lesson, err := sc.Run(scenes.Options{})
 			require.NoError(t, err)
@@ -107,6 +109,7 @@ func TestTheEndsOfAKnobDifferAsItsSentencesSay(t *testing.T) {
 	for _, sc := range scenesWithAKnob() {
 		require.Contains(t, knobs(), sc.ID)
 		t.Run(sc.ID, func(t *testing.T) {
+			shortrun.Only(t, "cassandra-echo-race")
 			t.Parallel()
 			k, want := sc.Knob, knobs()[sc.ID]
 			for i, value := range []string{k.Values[0], k.Values[len(k.Values)-1]} {
@@ -129,6 +132,7 @@ func TestTheEndsOfAKnobDifferAsItsSentencesSay(t *testing.T) {
 }
 
 func TestTheModelIsNearTheRealPoints(t *testing.T) {
+	shortrun.Skip(t)
 	points := 0
 	for _, sc := range scenesWithAKnob() {
 		for _, real := range sc.Knob.Real {
@@ -164,7 +168,7 @@ func history(r *scenes.Run, stop int) (all []string) {
 
 func TestRunsAreEqualBeforeTheStopAtWhichTheyPart(t *testing.T) {
 	pairs, differing := 0, 0
-	for _, sc := range scenes.Catalogue() {
+	for _, sc := range shortrun.Sample(scenes.Catalogue(), 8) {
 		if sc.Kind == scenes.Recorded || sc.Sandbox {
 			continue
 		}
@@ -216,6 +220,7 @@ func TestACureIsShownWhereItActsAndSaysWhy(t *testing.T) {
 }
 
 func TestNoSentenceIsSaidOfABadRunAndOfAGoodOne(t *testing.T) {
+	shortrun.Skip(t)
 	for _, id := range []string{"kudu-3266", "cassandra-17461"} {
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/shortrun"
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
 )
@@ -112,6 +113,7 @@ func TestEachChangeDiffersAsItsSentencesSay(t *testing.T) {
 			continue
 		}
 		t.Run(sc.ID, func(t *testing.T) {
+			shortrun.Only(t, "keeping-copies", "cassandra-echo-race", "etcd-slow-disk")
 			t.Parallel()
 			o, _ := compare.Setup(sc, scenes.Options{})
 			before, original := count(t, sc, o, seeds(compare.PairRuns)), run(t, sc, scenes.Options{})

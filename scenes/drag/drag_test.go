@@ -12,6 +12,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
 	"tabletop/scenes/drag"
@@ -39,6 +40,7 @@ func forEachRace(t *testing.T, test func(*testing.T, *drag.Race)) {
 	for _, sc := range scenes.Catalogue() {
 		if sc.Knob != nil {
 			t.Run(sc.ID, func(t *testing.T) {
+				shortrun.Only(t, "cassandra-echo-race", "etcd-slow-disk")
 				t.Parallel()
 				test(t, raceOf(t, sc.ID))
 			})
@@ -87,6 +89,7 @@ func TestTheOutcomeChangesOnlyWhereTheRacersChangeOrder(t *testing.T) {
 }
 
 func TestOnlySeparateDrawsKeepTheOutcomeFromFlippingBackAndForth(t *testing.T) {
+	shortrun.Skip(t)
 	sc := raceOf(t, "kudu-3266").Scene
 	flipsOf := func(draws string, seed uint64) int {
 		var bad []bool
@@ -120,6 +123,7 @@ func TestOnlySeparateDrawsKeepTheOutcomeFromFlippingBackAndForth(t *testing.T) {
 }
 
 func TestTheOtherRacerStaysWhereItIs(t *testing.T) {
+	shortrun.Skip(t)
 	for id, still := range map[string]int{"kudu-3266": 1, "soft-state": 1, "cassandra-17461": 0} {
 		race := raceOf(t, id)
 		var times []trace.Time
@@ -133,6 +137,7 @@ func TestTheOtherRacerStaysWhereItIs(t *testing.T) {
 }
 
 func TestSeparateDrawsGoWrongAsOftenAsSharedOnes(t *testing.T) {
+	shortrun.Skip(t)
 	const runs = 600
 	for id, at := range map[string]trace.Time{"kudu-3266": 10_000, "cassandra-17461": 2000} {
 		sc := raceOf(t, id).Scene
@@ -145,6 +150,7 @@ func TestSeparateDrawsGoWrongAsOftenAsSharedOnes(t *testing.T) {
 }
 
 func TestACureHoldsAtEveryPositionAndWhatIsNoCureDoesNot(t *testing.T) {
+	shortrun.Skip(t)
 	for name, cures := range map[string]bool{
 		"kudu-3266 read-index": true, "kudu-3266 clock-lease": true, "kudu-3266 check-quorum": false, "kudu-3266 retry": false,
 		"cassandra-17461 v2-wait": true, "cassandra-17461 v2-retry": true,

@@ -14,6 +14,7 @@ import (
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/shortrun"
 	"tabletop/scenes"
 	"tabletop/scenes/drill"
 )
@@ -98,6 +99,7 @@ func (known trials) effect(t *testing.T, a drill.Answer, first uint64, runs int)
 }
 
 func TestTheUsefulChangeHelpsInEachIncidentOfTheLessons(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	runs, known := 10, trials{}
 	if sweeptest.Whole() {
@@ -141,6 +143,7 @@ func TestNoOtherChangeHelpsWithoutAReason(t *testing.T) {
 }
 
 func TestWithReadIndexBobIsToldThatTheTableExists(t *testing.T) {
+	shortrun.Skip(t)
 	for _, drillSeed := range []uint64{2, 4} {
 		text, err := drill.Trial(drill.Answer{Set: drill.Lessons, Seed: drillSeed}.Corrected())
 		require.NoError(t, err)

@@ -12,6 +12,7 @@ import (
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/shortrun"
 	"tabletop/scenes"
 	"tabletop/scenes/explore"
 )
@@ -39,6 +40,7 @@ func TestAFindNamesItsCauseAndItsLesson(t *testing.T) {
 		"condition": {"sandbox", options("elections 2 since start", "crash", ""), "", "", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
+			shortrun.Only(t, "condition")
 			t.Parallel()
 			told := story(t, search(t, c.scene, c.Options), 1)
 			scene, lesson := asTold(t, told), ""
@@ -57,6 +59,7 @@ func TestAFindNamesItsCauseAndItsLesson(t *testing.T) {
 }
 
 func TestTheRuleOfAWrongAnswerIsThatOfEachSeed(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	scene, rules := parse(t, story(t, search(t, "sandbox", options("", "split", "")), 1).Scene), map[string]bool{}
 	for seed := uint64(1); seed <= 40; seed++ {
@@ -75,6 +78,7 @@ func TestTheRuleOfAWrongAnswerIsThatOfEachSeed(t *testing.T) {
 }
 
 func TestAFindMarksTheClientsCutLink(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	told := story(t, search(t, "sandbox", explore.Options{}), 1)
 	require.Equal(t, []string{"isolate leader-1", "create-table table-1", "heal", "open-table table-1"}, told.Commands)

@@ -14,6 +14,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 	"tabletop/scenes"
 	"tabletop/scenes/explore"
 )
@@ -138,6 +139,7 @@ func TestKnownFailuresAreFound(t *testing.T) {
 			"power-off .*restart .*get ", "before-ack"},
 	} {
 		t.Run(name, func(t *testing.T) {
+			shortrun.Only(t, "stale_ring")
 			t.Parallel()
 			s, from := search(t, c.scene, c.Options), []uint64{1}
 			if sweeptest.Whole() {
@@ -175,6 +177,7 @@ func TestBothInsertsAreAppliedUnderPaxosV1(t *testing.T) {
 // Finding nothing is evidence only if the same number of runs finds a failure in a twin scene that differs in one
 // setting.
 func TestNothingIsFoundWhereItIsSafe(t *testing.T) {
+	shortrun.Skip(t)
 	for name, c := range map[string]struct {
 		scene, find, faults, safe, unsafe string
 		runs, longRuns                    uint64 // runs is 0 if the case needs too many runs for a short test
@@ -201,6 +204,7 @@ func TestNothingIsFoundWhereItIsSafe(t *testing.T) {
 
 // With the seed that this search finds first, check-quorum gives no wrong answer, by luck.
 func TestASettingThatCuresNothingDoesNotPass(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	told := story(t, search(t, "sandbox", options("", "suspend,clock-rate", "read=clock-lease")), 1)
 	minimal(t, told)
@@ -269,6 +273,7 @@ func TestAConditionIsFoundBehindTheScenesOwnScript(t *testing.T) {
 }
 
 func TestAScriptThatFailsByItselfNeedsNoCommand(t *testing.T) {
+	shortrun.Skip(t)
 	told := story(t, search(t, "kudu-3266", explore.Options{}), 1)
 	assert.Empty(t, told.Commands)
 	asTold(t, told)
@@ -324,6 +329,7 @@ func lastStop(t *testing.T, scene *scenes.Scene, seed uint64, says string) (last
 }
 
 func TestTheMajorityWithoutALeaderIsThatOfEachSeed(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	scene := asTold(t, story(t, search(t, "sandbox", options(explore.NoLeader, "", "master-count=5")), 395))
 	for seed := uint64(1); seed <= 8; seed++ {
@@ -337,6 +343,7 @@ func TestTheMajorityWithoutALeaderIsThatOfEachSeed(t *testing.T) {
 }
 
 func TestALeaderThatIsHeardIsNotSaidToReachNobody(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	scene := asTold(t, story(t,
 		search(t, "sandbox-etcd", options(explore.NoLeader, "partition,crash,cut", "check-quorum=false")), 136))
@@ -345,6 +352,7 @@ func TestALeaderThatIsHeardIsNotSaidToReachNobody(t *testing.T) {
 }
 
 func TestTheNoteOnIdleConnectionsFitsAStoryWithoutAPause(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	told := story(t, search(t, "sandbox", options("", "isolate,crash,split", "machine=loaded")), 214)
 	require.Contains(t, told.Scene, "Over a minute has passed")
@@ -352,6 +360,7 @@ func TestTheNoteOnIdleConnectionsFitsAStoryWithoutAPause(t *testing.T) {
 }
 
 func TestAResumeNamesItsFirstSenderOnlyWhereThatIsAskedFor(t *testing.T) {
+	shortrun.Skip(t)
 	for faults, chooses := range map[string]bool{"pause": false, "resume-first": true} {
 		s := search(t, "sandbox", options("", faults, ""))
 		seed := firstFailure(t, s, 1, 5000)

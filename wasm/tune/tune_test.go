@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/sweeptest"
+	"tabletop/internal/shortrun"
 )
 
 // mazes writes functions whose jumps lead anywhere: into loops, out of several at once, and across each other.
@@ -93,6 +94,7 @@ func TestATunedProgramDoesTheSame(t *testing.T) {
 
 // A function that is not recognized stays slow, and nothing else would tell.
 func TestAllThatGoCompilesIsRecognized(t *testing.T) {
+	shortrun.Skip(t)
 	m, err := parseModule(trial(t, ""))
 	require.NoError(t, err)
 	names, code := m.takeNames(), m.section(codeSection)
@@ -112,6 +114,7 @@ func TestAllThatGoCompilesIsRecognized(t *testing.T) {
 }
 
 func TestWhatCannotBeTuned(t *testing.T) {
+	shortrun.Skip(t)
 	stripped := trial(t, "-s")
 	for want, program := range map[string][]byte{
 		"expected a WebAssembly module":         []byte("\x7fELF"),

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 	"tabletop/scenes"
 )
 
@@ -16,7 +17,7 @@ func seeds() uint64 {
 	if os.Getenv("TABLETOP_LONG") != "" {
 		return 50
 	}
-	return 3
+	return shortrun.Choose[uint64](1, 3)
 }
 
 // runAsDocumented runs a scene, and fails unless every line of it has done what it says.

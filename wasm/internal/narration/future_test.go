@@ -13,6 +13,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/service"
+	"tabletop/internal/shortrun"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -124,6 +125,7 @@ func (p playground) checkWorkingGroups(t *testing.T, s sandbox) {
 }
 
 func TestTroublesHoldAgainstTheFuture(t *testing.T) {
+	shortrun.Skip(t)
 	kudu := []string{"clients=2", "considered-failed=25s"}
 	etcd, opening := []string{"clog NODE ANY", "cut ANY NODE", "slow-disk NODE 200ms"}, []string{"3s", "workload x"}
 	for i, p := range []playground{

@@ -15,6 +15,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/service"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/shortrun"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 )
@@ -141,7 +142,7 @@ func (s sandbox) newsAtTime(at trace.Time) told {
 // Run this test with -v to read the transcripts.
 func TestRandomMovesAreToldTruly(t *testing.T) {
 	for _, p := range playgrounds {
-		for seed := range sweeptest.Size[uint64](6, 150) {
+		for seed := range sweeptest.Size(shortrun.Choose[uint64](1, 6), 150) {
 			t.Run(fmt.Sprint(p.scene, "/", seed), func(t *testing.T) {
 				s, script := p.improvise(t, seed)
 				t.Log(strings.Join(script, ", "))
@@ -195,6 +196,7 @@ func (s sandbox) checkTimer() {
 }
 
 func TestTheJudgeCatchesANarratorThatLagsOrLeavesThingsOut(t *testing.T) {
+	shortrun.Skip(t)
 	for _, p := range playgrounds[:2] {
 		s, _ := p.improvise(t, 1)
 		lagging := faultsOf(s, func(at trace.Time) told { return s.newsAtTime(at - 2*second) })

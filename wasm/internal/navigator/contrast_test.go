@@ -12,6 +12,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/shortrun"
 	"tabletop/render/draw"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
@@ -35,6 +36,7 @@ func TestKnobsKeepTheLessonsRolesAndTheirRacersAgreeWithTheOutcome(t *testing.T)
 			continue
 		}
 		t.Run(sc.ID, func(t *testing.T) {
+			shortrun.Only(t, "kudu-3266")
 			t.Parallel()
 			n := learning(t, sc.ID)
 			lesson := n.session.Run()
@@ -71,6 +73,7 @@ func TestKnobsKeepTheLessonsRolesAndTheirRacersAgreeWithTheOutcome(t *testing.T)
 }
 
 func TestTheKnobAndTheCuresCountTheSameRuns(t *testing.T) {
+	shortrun.Skip(t)
 	n := learning(t, "kudu-3266&cure=clock-lease")
 	countAll(t, n)
 	cure := n.Place().Cure
@@ -96,7 +99,7 @@ func TestACureHasFewLabelsThatARoomCanRead(t *testing.T) {
 	t.Parallel()
 	// A bare number is a node's term or a log entry's index, and does not count as a label.
 	number := regexp.MustCompile(`^([t#]?\d+|\?)$`)
-	for _, sc := range scenes.Catalogue() {
+	for _, sc := range shortrun.Sample(scenes.Catalogue(), 4) {
 		if sc.Kind == scenes.Recorded || sc.Sandbox {
 			continue
 		}

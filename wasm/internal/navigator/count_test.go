@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/sweeptest"
+	"tabletop/internal/shortrun"
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
 	"tabletop/scenes/impact"
@@ -15,6 +16,7 @@ import (
 )
 
 func TestTheCensusCountsWhatARunEndsAs(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	n := learning(t, "kudu-3266&set=client:connected")
 	do(t, n, protocol.Intent{Type: "learn", On: false})
@@ -70,6 +72,7 @@ func TestTheCuresThatStepShowsAreThoseThatTheCountsConfirm(t *testing.T) {
 }
 
 func TestWorkersShareTheSeedsAndFinishInAnyOrder(t *testing.T) {
+	shortrun.Skip(t)
 	n := learning(t, "why-replicate&cure=ask-majority")
 	var running []*protocol.Job
 	seeds := 0

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/shortrun"
 	"tabletop/scenes"
 	"tabletop/scenes/class"
 	"tabletop/wasm/internal/protocol"
@@ -76,6 +77,7 @@ func TestResultsCountTheCourseAndNameWhatToRevisit(t *testing.T) {
 }
 
 func TestALearnerAndTheirTrainerSeeTheSameScore(t *testing.T) {
+	shortrun.Skip(t)
 	var result class.Result
 	for _, id := range append(scenes.CorePath(), "failover", "kudu-3266-recorded") {
 		for stop := range 12 {

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/shortrun"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 )
@@ -18,6 +19,7 @@ func TestEachWayOfADecisionIsToldToTheClosingCardAndReopens(t *testing.T) {
 		"kudu-server-dies": {true, true, true, false},
 	} {
 		t.Run(id, func(t *testing.T) {
+			shortrun.Only(t, "kudu-3266")
 			t.Parallel()
 			n, reloaded := learning(t, id), newReloader(t, desktop)
 			decision, stop := n.session.Run().Decision()

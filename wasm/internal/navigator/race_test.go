@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/shortrun"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
@@ -48,6 +49,7 @@ func TestALearnerSeesTheFailureFirstAndThenDragsItsRace(t *testing.T) {
 }
 
 func TestHowOftenItGoesWrongIsOneIntentAway(t *testing.T) {
+	shortrun.Skip(t)
 	n := learning(t, "cassandra-17461&screen=race")
 	text := func() string { return strings.Join(n.View().Race.Sentences, "\n") }
 	assert.NotContains(t, text(), "Timeouts")
@@ -152,6 +154,7 @@ func TestARetryShowsBothAnswersAndKeepsItsVerdict(t *testing.T) {
 }
 
 func TestAnArrangedCountStandsBesideTheLessonsOwn(t *testing.T) {
+	shortrun.Skip(t)
 	n := learning(t, "kudu-3266&cure=read-index")
 	countAll(t, n)
 	cure := n.Place().Cure

@@ -6,11 +6,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/shortrun"
 	"tabletop/render/draw"
 	"tabletop/wasm/internal/protocol"
 )
 
 func TestAKnobShowsATypicalRunAndLeavesTheLessonAsItWas(t *testing.T) {
+	shortrun.Skip(t)
 	n := learning(t, "kudu-3266")
 	assert.Nil(t, n.NextJob())
 	do(t, n, protocol.Intent{Type: "seek", Step: new(10)})
@@ -40,6 +42,7 @@ func TestAKnobShowsATypicalRunAndLeavesTheLessonAsItWas(t *testing.T) {
 }
 
 func TestACureDrawsBothRunsOrOneInTurn(t *testing.T) {
+	shortrun.Skip(t)
 	n := ownScene(t, "racer ", "race  ", "outcome ")
 	places := func(text string) (xs []float32) {
 		var l draw.List

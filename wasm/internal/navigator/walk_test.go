@@ -12,6 +12,7 @@ import (
 
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
@@ -31,7 +32,7 @@ func placeOf(n *Navigator) place {
 }
 
 func TestEveryLessonIsWalkedForwardAndBackAndReopenedFromEachAddress(t *testing.T) {
-	for _, sc := range scenes.Outlines() {
+	for _, sc := range shortrun.Sample(scenes.Outlines(), 4) {
 		devices := []device{desktop}
 		if sc.ID == "kudu-3266" || sweeptest.Whole() {
 			devices = append(devices, phone, present)

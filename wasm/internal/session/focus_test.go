@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 	"tabletop/render/draw"
 	"tabletop/render/draw/drawtest"
 	"tabletop/scenes"
@@ -52,7 +53,7 @@ func TestDiagramText(t *testing.T) {
 // Every stop says what to look at, and all its labels are readable on a laptop, a projector, half a screen and phones.
 func TestEveryStopShowsItsSubject(t *testing.T) {
 	t.Parallel()
-	for _, sc := range scenes.Catalogue() {
+	for _, sc := range shortrun.Sample(scenes.Catalogue(), 4) {
 		for _, variant := range sc.Variants {
 			t.Run(sc.ID+" "+variant.ID, func(t *testing.T) {
 				v := lesson(t, sc.ID, variant.ID)
@@ -89,7 +90,7 @@ func TestAnyDiagramCanBeDrawnAtAnyInstant(t *testing.T) {
 		{},
 	} {
 		v, random := sandbox(t, settings), rand.New(rand.NewPCG(uint64(seed), 1))
-		for range 40 {
+		for range shortrun.Choose(5, 40) {
 			v.randomAction(random)
 			v.wait(trace.Time(random.IntN(800_000)))
 			v.Display.Arrange(draw.Point{X: float32(1 + random.IntN(1400)), Y: float32(1 + random.IntN(700))}, draw.Rect{})

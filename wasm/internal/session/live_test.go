@@ -15,6 +15,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 	"tabletop/render/draw"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/live"
@@ -121,7 +122,7 @@ func (v viewer) randomAction(random *rand.Rand) {
 
 func TestRandomActionsSeeksAndUndos(t *testing.T) {
 	t.Parallel()
-	seeds := sweeptest.Size[uint64](16, 400)
+	seeds := sweeptest.Size(shortrun.Choose[uint64](2, 16), 400)
 	var withMessages atomic.Uint64
 	t.Cleanup(func() { require.Positive(t, withMessages.Load(), "no cluster ran") })
 	for seed := range seeds {

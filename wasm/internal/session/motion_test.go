@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace/query"
+	"tabletop/internal/shortrun"
 	"tabletop/render/draw"
 	"tabletop/render/view"
 	"tabletop/scenes"
@@ -82,6 +83,7 @@ func boxesOfState(s *Session) (boxes []draw.Rect) {
 }
 
 func TestEveryStepOfTheListedLessonsCanBeFollowed(t *testing.T) {
+	shortrun.Skip(t)
 	var seconds []float64
 	changed := 0
 	for _, sc := range scenes.Catalogue() {
@@ -173,6 +175,7 @@ func TestRewindingAndPlayingAgainShowTheSameFrames(t *testing.T) {
 }
 
 func TestAPhoneShowsEveryNodeAndSubject(t *testing.T) {
+	shortrun.Skip(t)
 	drawn := func(s *Session, stage draw.Point) (subjects []string) {
 		s.Display.Arrange(stage, draw.Rect{})
 		m, layout, _ := s.Display.OnStage()

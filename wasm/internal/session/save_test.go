@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/shortrun"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 )
@@ -68,6 +69,7 @@ func TestASavedLessonKeepsItsStops(t *testing.T) {
 			continue
 		}
 		t.Run(sc.ID, func(t *testing.T) {
+			shortrun.Only(t, "kudu-3266", "paxos-promises")
 			v := open(t, protocol.Intent{Scene: sc.ID, Variant: sc.Variants[len(sc.Variants)-1].ID})
 			assert.Equal(t, v.narration(), v.savedLesson().narration())
 
@@ -90,6 +92,7 @@ func TestAUsersTextStaysTextInASavedScene(t *testing.T) {
 }
 
 func TestALongNarrationEndsAtTheLimitOfAFile(t *testing.T) {
+	shortrun.Skip(t)
 	v := open(t, protocol.Intent{Scene: "sandbox-etcd", Settings: map[string]any{"prevote": false}})
 	v.script("isolate A", "isolate B", "590s", "590s", "590s", "heal", "1s")
 	assert.Contains(t, v.savedLesson().SceneSource(), "# Later moments have no stops")

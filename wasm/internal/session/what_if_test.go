@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -28,6 +29,7 @@ func triedChange(t *testing.T, s *Session, key, value string) protocol.WhatIf {
 }
 
 func TestAChangeIsComparedWithTheRunWithoutIt(t *testing.T) {
+	shortrun.Skip(t)
 	s := sandboxAfter(t, "kudu-live", "10s crash ts-1")
 	first := s.SettingChanges()[0]
 	result := triedChange(t, s, first.Key, first.Value)
@@ -111,6 +113,7 @@ func TestARepairOfSeveralCommandsIsUndoneAtOnce(t *testing.T) {
 }
 
 func TestACureForAStaleAnswerIsNotCalledLuck(t *testing.T) {
+	shortrun.Skip(t)
 	v := sandboxOnStage(t, "kudu-live", nil)
 	v.script("pause M1", "4s", "create-table sales", "3s", "ask-master M1 sales", "300ms")
 	first := v.SettingChanges()[0]

@@ -1,3 +1,5 @@
+//go:build e2e
+
 package e2e
 
 import (
@@ -31,7 +33,7 @@ async function bench(...args) {
 
 // BenchmarkChromium is what "tabletop bench node" measures in the browser itself, where the page runs.
 //
-//	go test ./cmd/tabletop/internal/e2e -run '^$' -bench Chromium -benchtime 1x
+//	go test -tags e2e ./cmd/tabletop/internal/e2e -run '^$' -bench Chromium -benchtime 1x
 func BenchmarkChromium(b *testing.B) {
 	browser := startBrowser(b)
 	build := wasmbuild.New(io.Discard)
@@ -70,7 +72,7 @@ func BenchmarkChromium(b *testing.B) {
 // BenchmarkDrop drops 102,000 lines of three masters on the page, 35 MB, and measures the least time until they are on the stage,
 // and the longest for which the page ever answered to nothing: at most 3 s and 50 ms are wanted.
 //
-//	go test ./cmd/tabletop/internal/e2e -run '^$' -bench Drop -benchtime 5x
+//	go test -tags e2e ./cmd/tabletop/internal/e2e -run '^$' -bench Drop -benchtime 5x
 func BenchmarkDrop(b *testing.B) {
 	browser := startBrowser(b)
 	base, paths := sharedServer(b), mastersLogs(b, 35<<20)

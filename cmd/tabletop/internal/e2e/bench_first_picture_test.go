@@ -1,3 +1,5 @@
+//go:build e2e
+
 package e2e
 
 import (
@@ -22,7 +24,7 @@ const noteFirstPicture = `window.firstPicture = new Promise((resolve) => {
 // BenchmarkFirstPicture opens a link to a lesson with an empty cache, at 1.6 Mbit/s with 150 ms of latency. The first
 // picture and a working Step should take at most 200 kB and 2 s. kudu-1034 has the largest pictures.
 //
-//	go test ./cmd/tabletop/internal/e2e -run '^$' -bench FirstPicture -benchtime 5x
+//	go test -tags e2e ./cmd/tabletop/internal/e2e -run '^$' -bench FirstPicture -benchtime 5x
 func BenchmarkFirstPicture(b *testing.B) {
 	const latencyMs, bytesPerSecond = 150, 1_600_000 / 8
 	for _, id := range []string{"keeping-copies", "kudu-3266", "kudu-1034"} {

@@ -1,3 +1,5 @@
+//go:build e2e
+
 package e2e
 
 import (
@@ -57,7 +59,7 @@ func peakMegabytes(b *testing.B, browser context.Context) (peak float64) {
 
 // BenchmarkKnob counts each knob's whole curve in a new browser. The targets are 10 s and 500 MB on two cores.
 //
-//	TABLETOP_LONG=1 go test ./cmd/tabletop/internal/e2e -run '^$' -bench Knob -benchtime 1x
+//	TABLETOP_LONG=1 go test -tags e2e ./cmd/tabletop/internal/e2e -run '^$' -bench Knob -benchtime 1x
 func BenchmarkKnob(b *testing.B) {
 	for _, sc := range simulations() {
 		if sc.Knob == nil {

@@ -1,3 +1,5 @@
+//go:build e2e
+
 package e2e
 
 import (
@@ -14,7 +16,7 @@ import (
 // BenchmarkLiveCluster measures kudu-live with its workload on. The targets are 3 s for a skip of five minutes, 100 ms for an
 // action and 4 ms for a frame after 10 simulated minutes, and 600 MB after 30 minutes.
 //
-//	go test ./cmd/tabletop/internal/e2e -run '^$' -bench LiveCluster -benchtime 1x
+//	go test -tags e2e ./cmd/tabletop/internal/e2e -run '^$' -bench LiveCluster -benchtime 1x
 func BenchmarkLiveCluster(b *testing.B) { benchmarkSandbox(b, "kudu-live&at=9s", "ts-2") }
 
 // BenchmarkLiveRing holds Cassandra's sandbox to the same budgets.

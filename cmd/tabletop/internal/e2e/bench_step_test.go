@@ -1,3 +1,5 @@
+//go:build e2e
+
 package e2e
 
 import (
@@ -11,7 +13,7 @@ import (
 
 // BenchmarkStep plays the steps of soft-state. A frame should take at most 4 ms, and the page should draw none at a stop.
 //
-//	go test ./cmd/tabletop/internal/e2e -run '^$' -bench Step -benchtime 1x
+//	go test -tags e2e ./cmd/tabletop/internal/e2e -run '^$' -bench Step -benchtime 1x
 func BenchmarkStep(b *testing.B) {
 	browser := context.WithValue(startBrowser(b), newcomer{}, true)
 	for b.Loop() {

@@ -1,3 +1,5 @@
+//go:build e2e
+
 package e2e
 
 import (
@@ -178,7 +180,7 @@ func commandLine(p person) {
 // BenchmarkSandbox acts at the present of 3 masters and 3 tablet servers after 10 simulated minutes under a light workload. The
 // targets are 100 ms from an action to its frame, and 300 MB.
 //
-//	go test ./cmd/tabletop/internal/e2e -run '^$' -bench Sandbox -benchtime 20x
+//	go test -tags e2e ./cmd/tabletop/internal/e2e -run '^$' -bench Sandbox -benchtime 20x
 func BenchmarkSandbox(b *testing.B) {
 	b.Run("Details", func(b *testing.B) { actInAnOldSandbox(b, "?details") })
 	b.Run("Learn", func(b *testing.B) { actInAnOldSandbox(b, "") })

@@ -7,7 +7,7 @@
 // cmd/tabletop/internal/e2e. sharedBrowser starts with empty storage and reduced motion, and does not paint; use
 // startBrowser for pixels, motion, flags and file: addresses.
 //
-// sharedBrowser and startBrowser skip the test without TABLETOP_LONG.
+// Each file there begins with the build tag e2e. sharedBrowser and startBrowser skip the test without TABLETOP_LONG.
 //
 // A test must pass on a busy machine, so wait with until or eventually instead of sleeping. They allow 60 s of a core's
 // time. The page's timers of 5 s or more never fire. Keys go through press and typeInto, which wait until a scene has

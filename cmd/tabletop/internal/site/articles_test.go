@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/cmd/tabletop/internal/material"
+	"tabletop/internal/shortrun"
 	"tabletop/scenes"
 )
 
@@ -56,11 +57,15 @@ func TestAnOwnLessonsArticleKeepsItsTextAndFollowsItsFile(t *testing.T) {
 		assert.Contains(t, article, tag)
 	}
 
+	if shortrun.Is() { // It draws only one article.
+		return
+	}
 	require.NoError(t, os.WriteFile(file, sceneSaying("mine", "Reworded"), 0o600))
 	assert.Contains(t, get(s, "/lessons/mine/index.html").Body.String(), "<h1>Reworded")
 }
 
 func TestAPreviewHasTheSitesAddress(t *testing.T) {
+	shortrun.Skip(t)
 	sc, err := scenes.Parse("mine.scene", sceneSaying("mine", "Mine"))
 	require.NoError(t, err)
 	for typed, want := range map[string]string{

@@ -10,6 +10,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/shortrun"
 	"tabletop/render/draw"
 	"tabletop/render/player"
 	"tabletop/render/view"
@@ -80,6 +81,7 @@ func TestALogOfNoTabletSaysSo(t *testing.T) {
 }
 
 func TestTheOldLeaderIsStaleWhileItHasNotHeardOfTheTransfer(t *testing.T) {
+	shortrun.Skip(t)
 	found := 0
 	for _, l := range allLessons(t) {
 		for i, stop := range l.Story.Stops {

@@ -14,6 +14,7 @@ import (
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/shortrun"
 	"tabletop/render/draw"
 	"tabletop/render/draw/drawtest"
 	"tabletop/render/slide"
@@ -204,6 +205,7 @@ func recording(t *testing.T, dir string) *lesson {
 }
 
 func TestEveryRecordingIsComposed(t *testing.T) {
+	shortrun.Skip(t)
 	dirs, err := filepath.Glob("../../../../replay/capturetest/_recorded/trials/*/*")
 	require.NoError(t, err)
 	require.NotEmpty(t, dirs)

@@ -11,6 +11,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/shortrun"
 	"tabletop/render/view"
 )
 
@@ -47,7 +48,7 @@ func TestEveryElectedMasterHasAMajorityOfBallots(t *testing.T) {
 			}
 		}
 	}
-	assert.Greater(t, elections, 100)
+	assert.Greater(t, elections, shortrun.Choose(3, 100))
 }
 
 func TestLogsShowALostMajorityOnlyOnceItIsLost(t *testing.T) {

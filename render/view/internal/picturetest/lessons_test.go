@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 	"tabletop/render/slide"
 	"tabletop/render/view"
 	"tabletop/replay"
@@ -69,6 +70,11 @@ func playOnce(t testing.TB, sc *scenes.Scene, o scenes.Options) *lesson {
 // catalogue has the built-in scenes, parsed once.
 var catalogue = sync.OnceValue(scenes.Catalogue)
 
+var oneLessonOfEachPicture = []string{
+	"keeping-copies", "raft-leader-election", "raft-partition", "kudu-3266", "kudu-tablets", "kudu-1353-stuck-alter",
+	"paxos-promises", "cassandra-echo-race", "kudu-3266-log",
+}
+
 func sceneNamed(t testing.TB, id string) *scenes.Scene {
 	t.Helper()
 	i := slices.IndexFunc(catalogue(), func(sc *scenes.Scene) bool { return sc.ID == id })
@@ -79,7 +85,10 @@ func sceneNamed(t testing.TB, id string) *scenes.Scene {
 // allLessons returns every variant of every built-in scene, with its named stops.
 func allLessons(t *testing.T) (all []*lesson) {
 	for _, sc := range catalogue() {
-		for _, v := range sc.Variants {
+		if shortrun.Is() && !slices.Contains(oneLessonOfEachPicture, sc.ID) {
+			continue
+		}
+		for _, v := range shortrun.Sample(sc.Variants, 1) {
 			all = append(all, playOnce(t, sc, scenes.Options{Variant: v.ID}).withNamedStops())
 		}
 	}

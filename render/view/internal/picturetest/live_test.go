@@ -10,6 +10,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/shortrun"
 	"tabletop/render/draw"
 	"tabletop/render/player"
 	"tabletop/render/view"
@@ -80,6 +81,7 @@ func serverAtArrow(m *view.Model, color draw.Token) string {
 }
 
 func TestRoutineRequestsChangeNothingInThePicture(t *testing.T) {
+	shortrun.Skip(t)
 	m := liveAfter(t, "wait 5s")
 	tr, last := m.Cursor.Trace(), pictureOf(m, liveDesktop)
 	require.Contains(t, last.words(), "keeps writing")
@@ -116,6 +118,7 @@ func TestAnArrowGoesWhereTheClientSendsItsWrites(t *testing.T) {
 }
 
 func TestAMarkIsThereOnlyWhileItIsTrue(t *testing.T) {
+	shortrun.Skip(t)
 	const replaced = "crash ts-2; wait 20s"
 	for _, c := range []struct{ words, begins, ends string }{
 		{"stale", "pause ts-2; wait 4s", "resume ts-2; wait 1s"},
@@ -183,6 +186,7 @@ func TestTheMissingTableStaysMarkedAfterTheStaleLeaderStepsDown(t *testing.T) {
 }
 
 func TestTimersStayCalmJustBeforeEachHeartbeat(t *testing.T) {
+	shortrun.Skip(t)
 	m := liveAfter(t, "wait 2m")
 	tr, heartbeats := m.Cursor.Trace(), 0
 	for id := tr.At(9_000_000); int(id) < len(tr.Events); id++ {
@@ -239,6 +243,7 @@ func TestAHighlightKeepsTheDashesOfANodeThatIsDown(t *testing.T) {
 }
 
 func TestALiveClusterStaysReadableThroughFaults(t *testing.T) {
+	shortrun.Skip(t)
 	const commands = "create-table a hash=3; create-table b hash=2; wait 1s; pause ts-2; wait 4s; " + staleAnswer +
 		"; heal; crash M2; wait 5s; restart M2; resume ts-2; enter-maintenance ts-1; wait 4s"
 	for _, settings := range [][]string{nil, {"master-count=5", "tablet-servers=6"}} {

@@ -10,6 +10,7 @@ import (
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/shortrun"
 	"tabletop/render/draw"
 	"tabletop/scenes"
 )
@@ -81,6 +82,7 @@ func TestEachStepOfTheEchoRaceRunsOnTheThreadWhereItIsDrawn(t *testing.T) {
 }
 
 func TestWhatThePaxosLessonsClaimHoldsForOtherSeeds(t *testing.T) {
+	shortrun.Skip(t)
 	seeds := sweeptest.Size[uint64](20, 500)
 	count := func(sc *scenes.Scene, variant string, holds func(*scenes.Run) bool) (runs uint64) {
 		for seed := range seeds {

@@ -7,10 +7,12 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"tabletop/engine/trace/query"
+	"tabletop/internal/shortrun"
 	"tabletop/scenes"
 )
 
 func TestEveryListedLessonHasAQuestionOneArrangementAndSomethingToDo(t *testing.T) {
+	shortrun.Skip(t)
 	checked := 0
 	for _, l := range allLessons(t) {
 		sc := l.Run.Scene

@@ -159,7 +159,7 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"kudu-3266 4":               {`stale`, `B is elected`},
 		"kudu-3266 7":               {`no table-1`, `Is there a.table-1`, `A.has.not.read.yet:.the.term.is.2`, `Wrong answer`},
 		"soft-state 3":              {`0 of 3`},
-		"kudu-1353-stuck-alter 8":   {`no news`, `unknown`, `nowhere to send`},
+		"kudu-1353-stuck-alter 8":   {`no news`, `unknown`, `to do\|nothing`},
 		"create-through-failover 5": {`exists`},
 		"paxos-promises 11":         {`ballot 3`, `refuse to accept`},
 		"paxos-promises 15":         {`ballot 4: propose\|alice`},

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/shortrun"
 	"tabletop/scenes"
 )
 
@@ -150,6 +151,7 @@ func usedEarly(all []passage, explained map[string][2]string) (early []string) {
 }
 
 func TestTheCorePathUsesNoTermBeforeItExplainsIt(t *testing.T) {
+	shortrun.Skip(t)
 	all := corePassages(t)
 	assert.Empty(t, strings.Join(usedEarly(all, explainedAt), "\n"))
 
