@@ -120,6 +120,7 @@ func TestAuditOfPartialInputs(t *testing.T) {
 
 // The logs of unrelated cases, given together, make several clusters of several systems.
 func TestAuditOfUnrelatedLogsTogether(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	for _, names := range [][]string{
 		{

@@ -44,6 +44,7 @@ func setBack(t *testing.T, all []captured, etcd bool, from string, by time.Durat
 // A clock that is set back has its lines put behind one another as they stand in the file: what happened comes out as if it
 // had not been set.
 func TestClocksSetBack(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	masters := []string{"m1", "m2", "m3"}
 	everybody := append([]string{"t1", "t2", "t3"}, masters...)

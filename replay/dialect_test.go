@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 	"tabletop/replay"
 	"tabletop/replay/etcd"
 	"tabletop/replay/report"
@@ -34,6 +35,7 @@ func (u unprofiled) Parse(r text.Region, s *text.Sink) {
 }
 
 func TestWhatIsInferredDoesNotDependOnADialectsID(t *testing.T) {
+	shortrun.Skip(t)
 	for _, folder := range []string{"restored", "etcd-accidents", "etcd-held", "etcd-resigned"} {
 		all := files(t, "testdata/"+folder, func(string) bool { return true })
 		read := func(dialects ...replay.Dialect) report.Report {

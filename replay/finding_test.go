@@ -143,6 +143,7 @@ func TestElectoratesByOtherNames(t *testing.T) {
 
 // A follower that lags is no leader that was deposed, and a term that nobody won no second leader: no scene teaches those.
 func TestOnlyTwoLeadersAreThatTicket(t *testing.T) {
+	shortrun.Skip(t)
 	scenes := func(path, kind string) map[string]int {
 		count := map[string]int{}
 		for _, f := range importAll(t, path, nil).Report.Findings {

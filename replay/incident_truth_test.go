@@ -189,7 +189,7 @@ func TestRecordedFaultsAreTheIncidents(t *testing.T) {
 	for _, c := range faultRecordings(t) {
 		for with, logs := range map[string][]captured{"logs": c.logs, "with clients": append(slices.Clone(c.logs), c.clients)} {
 			t.Run(c.name+" "+with, func(t *testing.T) {
-				shortrun.Only(t, "kill-pause-3.4_logs", "quiet-3.7_logs", "slow-leader-3.7_with_clients")
+				shortrun.Only(t, "kill-pause-3.4_logs", "quiet-3.7_logs")
 				r := read(t, logs, options()).Report
 				got := causesOf(t, r, map[string]string{})
 				require.Len(t, got, len(c.faults), "%v, but done was %v", got, c.faults)

@@ -211,6 +211,7 @@ func TestADamagedOperationInAJepsenLogLeavesDoubt(t *testing.T) {
 }
 
 func TestAbsurdlyNestedJepsenIsRefused(t *testing.T) {
+	shortrun.Skip(t)
 	for _, opener := range []string{"[", "{:a ", "#a ", "#_", "(\n"} {
 		deep := "{:process 0, :type :invoke, :f :write, :value " + strings.Repeat(opener, 1<<20)
 		alone, err := replay.Read(sources([]captured{{"h", []byte(deep)}}), options())

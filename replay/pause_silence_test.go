@@ -75,6 +75,7 @@ func requirePauses(t *testing.T, want, got report.Report) {
 // A pause that a node of Cassandra states is one, to whatever time its clock is set meanwhile; and where that hides how long the
 // node was silent, that is told of it, and nothing says that it was not paused.
 func TestStatedPauseWithAClockThatIsSet(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	all := slices.DeleteFunc(capturedBelow(t, capturetest.Path(t, "captures/cassandra/run1-lwt")), func(c captured) bool { return !isLog(c.name) })
 	clean := read(t, all, options()).Report

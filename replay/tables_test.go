@@ -101,6 +101,7 @@ func ksckRuns(t *testing.T, truth []trialEvent, each func(run trialEvent, tables
 }
 
 func TestHealthFromLogsIsThatOfKsck(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	for _, name := range kuduTrials {
 		t.Run(name, func(t *testing.T) {

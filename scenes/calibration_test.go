@@ -124,6 +124,7 @@ func TestCalibration(t *testing.T) {
 
 // A killed voter refuses a vote call at once, so that a burnt term costs half of what it costs beside a frozen one.
 func TestABurntTermBesideAKilledVoter(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	source, err := os.ReadFile("testdata/killed-leader.scene")
 	require.NoError(t, err)

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace/query"
+	"tabletop/internal/shortrun"
 
 	"tabletop/engine/trace"
 )
@@ -46,6 +47,7 @@ func TestClaimsOfTheFoundations(t *testing.T) {
 
 // A term in a question must already have appeared in a note or caption, where the page offers its meaning.
 func TestQuestionsUseOnlyTermsThatWereTaught(t *testing.T) {
+	shortrun.Skip(t)
 	var taught []Term
 	for _, s := range simulations() {
 		taught = append(taught, s.TermsIn(s.Story)...)

@@ -8,10 +8,12 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 )
 
 // raft-election says that a split vote is rare. That holds for randomized timeouts, and not for Kudu's without pre-vote.
 func TestOnlyRandomizedTimeoutsMakeSplitVotesRare(t *testing.T) {
+	shortrun.Skip(t)
 	n := seedsOf(100, 3000)
 	burnt := func(s *Scene, variant string) float64 {
 		m := hunt(t, s, Options{Variant: variant}, n).Measures

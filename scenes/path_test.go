@@ -22,6 +22,7 @@ func TestTheCorePathHasAllFourTickets(t *testing.T) {
 }
 
 func TestAQuestionComesOneStepBeforeItsAnswer(t *testing.T) {
+	shortrun.Skip(t)
 	// At these released questions, the steps of the mechanism that leads to the answer have stops of their own.
 	stopsBetween := map[string]int{
 		"A new master is added, with an empty disk. How does it learn of table-0?": 1,

@@ -13,6 +13,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/shortrun"
 )
 
 // inKuduSandbox runs commands, each followed by a wait, with one spare server.
@@ -69,6 +70,7 @@ func TestAWipedServerGetsItsRowsBackOnlyFromAMajority(t *testing.T) {
 }
 
 func TestWipesAtAnyMomentBreakNoRuleOfRaft(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	verbs := []string{"wipe-server %[1]s\nrestart %[1]s", "wipe-server %s", "restart %s", "restart %s", "crash %s", "pause %s",
 		"resume %s", "add-server %s", "write-row orders\nheartbeat %s", "create-table of-%s"}

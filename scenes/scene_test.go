@@ -159,6 +159,7 @@ func TestWithoutTheCauseThereIsNoAnomaly(t *testing.T) {
 }
 
 func TestEveryForkSharesItsPrefix(t *testing.T) {
+	shortrun.Skip(t)
 	s := find(t, "kudu-3266")
 	original := run(t, s, Options{})
 	requireRan(t, original.Trace)

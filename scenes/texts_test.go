@@ -14,7 +14,7 @@ import (
 // The Learn layout has space for only a few lines below a stop's picture, and a small card for each variant.
 func TestTextsFitTheLearnLayout(t *testing.T) {
 	sentenceEnd := regexp.MustCompile(`[.?]”?(\s|$)`)
-	for _, s := range Catalogue() {
+	for _, s := range shortrun.Sample(Catalogue(), 10) {
 		fits := func(text string, most int) {
 			assert.LessOrEqual(t, utf8.RuneCountInString(text), most, "%s: %s", s.ID, text)
 		}

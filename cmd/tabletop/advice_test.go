@@ -47,6 +47,7 @@ func TestKnownCasesGetTheirRightAnswers(t *testing.T) {
 }
 
 func TestASettingThatSparesOneRunIsCountedOverMany(t *testing.T) {
+	shortrun.Skip(t)
 	_, stdout, _ := call("run", "kudu-3266", "--set", "client-delay=5ms")
 	assert.Regexp(t, `(?s)outcome clean.*[1-9]\d* have a wrong answer with these settings, `+
 		`and [1-9]\d* with the scene's own`, stdout)

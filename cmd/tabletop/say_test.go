@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/shortrun"
 	"tabletop/replay/capturetest"
 )
 
@@ -51,6 +52,7 @@ func TestReplayPrintsWhatATerminalWouldActOn(t *testing.T) {
 
 // What is alike is printed a few times and then counted.
 func TestReplayCountsWhatIsAlike(t *testing.T) {
+	shortrun.Skip(t)
 	var packed bytes.Buffer
 	w := zip.NewWriter(&packed)
 	for i := range 500 {

@@ -14,6 +14,7 @@ import (
 	"pgregory.net/rapid"
 
 	"tabletop/engine/sweeptest"
+	"tabletop/internal/shortrun"
 	"tabletop/render/draw"
 	"tabletop/render/draw/drawtest"
 	"tabletop/render/view"
@@ -92,7 +93,7 @@ func TestNothingOverlapsAndTheRacersAreNamedAtEveryPosition(t *testing.T) {
 			}
 		}
 		plots := drag.Plots(sc, someRuns(t, sc))
-		for _, variant := range variants {
+		for _, variant := range shortrun.Sample(variants, 1) {
 			for i, at := range sc.Knob.Positions() {
 				if i%sweeptest.Size(5, 1) != 0 {
 					continue

@@ -10,6 +10,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/shortrun"
 )
 
 // firstEvent returns the time of the first event after from whose text contains the given text, or never.
@@ -29,6 +30,7 @@ const timerSlack = 8 * second
 var timerOfServer = regexp.MustCompile(`^Kudu (replaces|gives up on) (\S+)'s`)
 
 func TestATimerSaysWhatThenHappens(t *testing.T) {
+	shortrun.Skip(t)
 	const replaces, givesUp = "Kudu replaces ts-2's replicas", "Kudu gives up on ts-2's replicas"
 	for _, c := range []struct{ script, settings, want string }{
 		{script: "crash ts-2", settings: "considered-failed=5m", want: replaces},

@@ -9,6 +9,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/shortrun"
 	"tabletop/render/draw"
 	"tabletop/render/draw/drawtest"
 	"tabletop/wasm/internal/protocol"
@@ -154,6 +155,7 @@ func TestARequestAfterTheResumeIsToldHowLateItWas(t *testing.T) {
 }
 
 func TestEverySandboxDrawsTheRaceAtAPausedNode(t *testing.T) {
+	shortrun.Skip(t)
 	for _, scene := range []string{"sandbox", "sandbox-kudu", "sandbox-etcd", "sandbox-cassandra"} {
 		for node := range 3 {
 			h := playing(t, scene)

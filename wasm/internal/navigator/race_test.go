@@ -189,6 +189,7 @@ func TestARoomChoosesAnOrderThatIsHiddenAndThenSeesTheHarmfulOne(t *testing.T) {
 }
 
 func TestACureShowsHowItWorks(t *testing.T) {
+	shortrun.Skip(t)
 	for _, c := range []struct{ scene, cure, says string }{
 		{"kudu-3266", "clock-lease", `Lease .*: ran out [\d.]+ s ago`},
 		{"kudu-3266", "read-index", `\(no answer\)” to B.*“Do I still lead\?” to C`},

@@ -113,6 +113,7 @@ func TestAnyDiagramCanBeDrawnAtAnyInstant(t *testing.T) {
 }
 
 func TestManyTabletsAreCounted(t *testing.T) {
+	shortrun.Skip(t)
 	v := sandbox(t, map[string]any{"tablet-servers": 10})
 	v.Display.Arrange(draw.Point{X: 860, Y: 396}, draw.Rect{})
 	v.script("2s", "create-table a hash=50", "1s", "create-table b hash=50", "1s", "create-table c hash=50", "1s",

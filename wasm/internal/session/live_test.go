@@ -213,6 +213,7 @@ func TestARunThatGrewIsShownAsOneThatIsOpened(t *testing.T) {
 }
 
 func TestARunStopsAtItsLimitAndIsKept(t *testing.T) {
+	shortrun.Skip(t)
 	t.Parallel()
 	v := sandbox(t, nil)
 	v.wait(2 * live.MaxTime)

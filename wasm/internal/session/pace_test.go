@@ -9,6 +9,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/shortrun"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -33,6 +34,7 @@ func (v viewer) secondsUntil(t *testing.T, words string) float64 {
 }
 
 func TestSkippingRightAfterACrashSoonShowsTheWholeRepair(t *testing.T) {
+	shortrun.Skip(t)
 	v := viewer{learning(t, "kudu-live"), t}
 	assert.Nil(t, v.Place().Live.Timer)
 	v.script("crash ts-2")

@@ -10,6 +10,7 @@ import (
 
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
 	"tabletop/render/draw"
 	"tabletop/wasm/internal/protocol"
 )
@@ -59,6 +60,7 @@ func TestChangesToARingShowWhatTheyCost(t *testing.T) {
 
 // Nodes that have not joined or have left are not drawn, but commands, faults and requests can still name them.
 func TestAChangingRingCanAlwaysBeDrawn(t *testing.T) {
+	shortrun.Skip(t)
 	moves := []string{"join X", "decommission X", "learn X X LEFT", "forget X Y", "crash X", "restart X", "pause X", "split X",
 		"cut X Y", "partition client X", "heal", "insert 0 red at=X", "put 7 purple", "read 3 at=X"}
 	for seed := range sweeptest.Size[uint64](8, 150) {

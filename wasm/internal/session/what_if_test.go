@@ -69,6 +69,7 @@ func TestTheChangedRunCanBeWatched(t *testing.T) {
 }
 
 func TestEveryOfferedChangeCanBeTried(t *testing.T) {
+	shortrun.Skip(t)
 	for scene, do := range map[string][]string{
 		"kudu-live":         {"10s pause ts-1"},
 		"sandbox-etcd":      {"0s workload x", "4s split A", "9s heal"},
