@@ -38,7 +38,7 @@ func isVaried(name string) bool {
 }
 
 // eachVariedInput runs a test on a sample of the inputs that have servers' logs and a matching name.
-// Such a test imports many variations of each input, so the short run takes only a few small recordings.
+// Such a test imports many variations of each input, so .ci/run takes only a few small recordings.
 func eachVariedInput(t *testing.T, names *regexp.Regexp, test func(t *testing.T, in *input)) {
 	shortrun.Skip(t)
 	t.Parallel()

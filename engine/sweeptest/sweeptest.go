@@ -2,6 +2,8 @@
 // every time. A sweep's sample is small by default, larger with TABLETOP_LONG=1, and everything with TABLETOP_LONG=all.
 // A plain go test takes less than the default, as package internal/shortrun describes.
 //
+// In this package, "the short run" means any run without TABLETOP_LONG.
+//
 // It is for this module's tests only; the product never imports it.
 //
 // # Conventions

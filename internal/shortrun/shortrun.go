@@ -1,8 +1,8 @@
 // Package shortrun keeps a plain go test quick. The product never imports it.
 //
-// The short run checks each behaviour once, on a small input, and gives a package about five seconds. Whatever it leaves
-// out runs in .ci/run, which sets TABLETOP_FULL. Tests that are chosen with -run also get their full amounts, and so do
-// the long runs of package sweeptest.
+// The short run is a plain go test. It checks the main behaviours on small inputs, and aims at five seconds a package.
+// What this package samples or skips runs whole in .ci/run, which sets TABLETOP_FULL. Tests that are chosen with -run
+// also get their full amounts, and so do the long runs of package sweeptest.
 //
 // Prefer a smaller input to skipping. Skip a test that needs its amount, such as a calibration or an unsafe twin.
 package shortrun
