@@ -15,8 +15,8 @@ import (
 	"tabletop/scenes/compare"
 )
 
-// articleCache is a folder that keeps the files of articles and the counts of talks between commands, because counting the runs of a lesson's
-// cures takes seconds. If it is "" or cannot be written, the files are simply made each time.
+// articleCache is a folder that keeps the files of articles and the counts of talks between commands, because counting
+// the runs of a lesson's cures takes seconds. If it is "" or cannot be written, they are simply made each time.
 type articleCache string
 
 // thisProgramsCache returns the cache of the running executable. Its hash covers the engines, the drawing code and the
