@@ -166,7 +166,8 @@ func TestAnOfflineVisitAfterADeploymentGetsOneWholeVersion(t *testing.T) {
 	awaitOfflineCopy(first)
 
 	second := deployOtherPrograms(t, dir)
-	visit("lessons/kudu-3266/")
+	visit("lessons/kudu-3266/index.html")
+	require.Equal(t, "Run it yourself", p.text("#play"))
 	// The browser looks for a new service worker some seconds after a page has loaded. This does it at once.
 	p.run(chromedp.Evaluate(`navigator.serviceWorker.ready.then((registration) => registration.update())`, nil, awaited))
 	p.until(`navigator.serviceWorker.ready.then(({installing, waiting, active}) =>
