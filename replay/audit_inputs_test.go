@@ -59,7 +59,7 @@ func TestAuditOfAllInputs(t *testing.T) {
 	compared := map[string]int{}
 	// A cleanup function runs after all parallel subtests have finished.
 	t.Cleanup(func() {
-		least := shortrun.Choose(0, 5) // The short run's sample does not meet every rule.
+		least := shortrun.Choose(0, 5) // In the short run's few inputs, some rules have nothing to compare.
 		for _, rule := range auditRules {
 			assert.GreaterOrEqual(t, compared[rule], least, "comparisons of the rule %q", rule)
 		}

@@ -23,11 +23,11 @@ func Is() bool {
 	return !areChosen && os.Getenv("TABLETOP_FULL") == "" && os.Getenv("TABLETOP_LONG") == ""
 }
 
-// Skip skips a test in the short run. It never skips a benchmark.
+// Skip skips a test that is too slow for the short run. It never skips a benchmark.
 func Skip(t testing.TB) {
 	t.Helper()
 	if _, isBenchmark := t.(*testing.B); !isBenchmark && Is() {
-		t.Skip("left out of the short run: set TABLETOP_FULL=1")
+		t.Skip("too slow for a plain go test; .ci/run runs it, and so does TABLETOP_FULL=1")
 	}
 }
 

@@ -88,7 +88,7 @@ func (c *cluster) revisions() (all []int64) {
 	return all
 }
 
-// state needs a majority, without which etcd does not list its alarms.
+// state reads the cluster's state. A majority must be running, or etcd does not list its alarms.
 func (c *cluster) state() state {
 	sortedLines := func(args ...string) []string {
 		return slices.Sorted(strings.Lines(c.insist(append(args, "--endpoints="+c.endpoints())...)))

@@ -142,7 +142,7 @@ type KeptAttempt struct {
 	run      runs.Run
 	stop     int
 	selected trace.NodeID
-	// These are restored too, because the page takes other numbers for another run.
+	// The page reloads its copy of the run when these counters change, so they are restored too.
 	version, revision int
 }
 

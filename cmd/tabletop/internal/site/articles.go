@@ -40,7 +40,7 @@ func newArticles(listed []*scenes.Scene, site Address, readerWaits bool) article
 			return cached(material.PreviewFile, (*material.Article).Preview)
 		})
 		files[folder+stillsFile] = sync.OnceValues(func() ([]byte, error) {
-			if readerWaits { // One lesson's stills are made faster than the cache is opened.
+			if readerWaits { // Opening the cache hashes the executable, which takes longer than drawing the stills.
 				return packedStills(material.NewArticle(sc))
 			}
 			return cached(stillsFile, packedStills)

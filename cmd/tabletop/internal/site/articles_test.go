@@ -57,7 +57,7 @@ func TestAnOwnLessonsArticleKeepsItsTextAndFollowsItsFile(t *testing.T) {
 		assert.Contains(t, article, tag)
 	}
 
-	if shortrun.Is() { // It draws only one article.
+	if shortrun.Is() { // The short run draws only one article, and the rest of this test would draw a second.
 		return
 	}
 	require.NoError(t, os.WriteFile(file, sceneSaying("mine", "Reworded"), 0o600))

@@ -93,7 +93,7 @@ func progressLine(s Status, elapsed time.Duration) string {
 	return fmt.Sprintf("building the page: %.0f s, %s", elapsed.Seconds(), phase(s, fmt.Sprintf("%d %% of the simulator", s.Percent)))
 }
 
-// phase says what a job is doing. The caller words the first phase.
+// phase says what a job is doing. The argument first is the text for compiling the simulator.
 func phase(s Status, first string) string {
 	switch {
 	case s.Worker:

@@ -80,7 +80,8 @@ func matches(template, saved report.NextStep) bool {
 	if template.Link != saved.Link {
 		return false
 	}
-	// Names never span the end of a sentence. An earlier wording may have had further sentences in their place.
+	// A placeholder must not match a full stop with a space after it. Otherwise an old step with an extra sentence
+	// beside the names would pass as current.
 	const names = `([^.]|\.\S)+`
 	pattern := strings.NewReplacer(regexp.QuoteMeta(nodesPlaceholder), names, regexp.QuoteMeta(leftOutPlaceholder), names).
 		Replace(regexp.QuoteMeta(template.Text))

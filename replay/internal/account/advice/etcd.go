@@ -26,7 +26,7 @@ const (
 
 	copyEveryMember = " Keep a copy of every data directory."
 
-	// The procedures for changing members assume this, but do not check it.
+	// etcd's procedures for changing members assume a majority with the latest writes, but do not check for one.
 	noChangeWithoutMajority = " Change no members while the running ones lack a majority or your latest writes."
 )
 

@@ -110,7 +110,7 @@ func (c *cluster) forcedRepairs() (all []corrected.Time) {
 func (c *cluster) leftOutOfForcedRepairs() (all claim.Nodes) {
 	for _, at := range c.forcedRepairs() {
 		for _, s := range c.Tables.Spells {
-			// The forced configuration ends the outage, and its line may be logged a moment later.
+			// The forced configuration ends the outage, so allow for the line about it coming a moment later.
 			lastedUntilThen := s.From <= at && at <= s.To+threshold.WakeWindow
 			if s.Tablet.Cluster == c.number && s.Health == query.Unavailable && lastedUntilThen {
 				all = append(all, s.Lost...)

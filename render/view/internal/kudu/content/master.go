@@ -72,7 +72,8 @@ func (r masterReader) read() Master {
 	} else {
 		m.Tasks, m.ListsTasks = tasksInFocus(r.Node, r.isCloseUp() && r.Frame.History.Altered)
 	}
-	if m.Stuck == nil && !m.ListsTasks && r.Leads() { // A list of tasks shows by itself that the alter's is gone.
+	// Where the picture lists the master's tasks, it must not add one that the master has given up.
+	if m.Stuck == nil && !m.ListsTasks && r.Leads() {
 		m.Stuck = r.lostAlter()
 	}
 	return m
