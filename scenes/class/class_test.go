@@ -90,6 +90,16 @@ func TestASolutionIsRunAgainAndNotTrusted(t *testing.T) {
 	assert.Contains(t, l.Notes[0], "without a solution")
 }
 
+// Releases counted this challenge as solved at the task's tenth try, long before the client's timeout.
+func TestAReleasedSolutionOfTheStuckAlterStillCounts(t *testing.T) {
+	s := Solution{Scene: "challenge-stuck-alter", Seed: 1, Until: "27s", Do: []string{
+		"5s transfer-leadership M2", "9s create-table t", "14s transfer-leadership M1", "18s alter-table t rename-to u",
+	}}
+	l := read(t, link(Result{Done: []string{s.Scene}, Solutions: []Solution{s}})).Learners[0]
+	assert.Empty(t, l.Notes)
+	assert.Len(t, l.Solved, 1)
+}
+
 func TestOneSeedCountsOnceInEachDrill(t *testing.T) {
 	first, second := drill.Answer{Seed: 1}.Corrected(), drill.Answer{Seed: 1, Set: drill.Lessons}.Corrected()
 	l := read(t, link(Result{Drills: []drill.Answer{first, second, second}})).Learners[0]

@@ -32,7 +32,7 @@ func TestAChallengeKeepsItsGoalAndItsHintsInView(t *testing.T) {
 		p := learner(t, "#scene=challenge-stuck-alter&at=4s", size[0], size[1])
 		p.press(`#hands [data-key="Create table"]`)
 		p.sees("#note", "to create table-1")
-		p.sees("#caption", "Goal: Make an alter time out")
+		p.sees("#caption", "Goal: Make the leading master")
 		for range 3 {
 			p.press(`#hands [data-key="hint"]`)
 		}
