@@ -3,6 +3,8 @@ package assets
 import (
 	"fmt"
 	"image/color"
+
+	"tabletop/internal/colors"
 )
 
 // Colors is how many colours a palette has.
@@ -12,27 +14,29 @@ const Colors = 25
 type Palette [Colors]color.RGBA
 
 // Dark returns the palette of the dark theme.
-func Dark() Palette {
-	return palette("----", "10151F", "182030", "202A3D", "2B364A", "6B7890", "F2F5F9", "A9B4C4", "10151F", "D55E00", "F27C3C",
-		"----", "FFFFFF",
-		"56B4E9", "E69F00", "009E73", "CC79A7", "F0E442", "0072B2",
-		"305D7A", "705311", "095345", "65425C", "75722F", "093F61")
-}
+func Dark() Palette { return palette(true) }
 
 // Light returns the palette of the light theme, made for projectors.
-func Light() Palette {
-	return palette("----", "FFFFFF", "F3F5F8", "E6EAF0", "D3D9E2", "4A5568", "10151F", "4A5568", "10151F", "B34700", "B34700",
-		"10151F", "FFFFFF",
-		"56B4E9", "E69F00", "009E73", "CC79A7", "F0E442", "0072B2",
-		"B3DDF5", "F4D48C", "8CD3C0", "E8C3D7", "F8F3AA", "8CC0DC")
+func Light() Palette { return palette(false) }
+
+func palette(dark bool) (p Palette) {
+	for i := range p {
+		p[i] = colors.Table[i].In(dark)
+	}
+	return p
 }
 
-// Of returns the colour of a token. The one behind the palette's own is red.
+// Of returns the colour of a token. The first one behind the palette's own is red. The further ones are those of the dark
+// theme if the palette's background is dark, and otherwise those of the light theme.
 func (p *Palette) Of(token uint8) color.RGBA {
-	if token >= Colors {
-		return color.RGBA{R: 0xD0, G: 0x14, B: 0x32, A: 0xFF}
+	const background, midGrey, red = 1, 128, Colors
+	switch {
+	case token < Colors:
+		return p[token]
+	case token >= colors.Count:
+		token = red
 	}
-	return p[token]
+	return colors.Table[token].In(p[background].G < midGrey)
 }
 
 // Theme returns the palette of a theme by its name, false for an unknown one.
@@ -47,11 +51,11 @@ func Theme(name string) (Palette, bool) {
 }
 
 // Names returns the names of the colours as CSS custom properties without the dashes, in the order of a palette.
-func Names() [Colors]string {
-	return [Colors]string{"", "bg", "panel", "raise", "rule", "hair", "text", "muted", "ink", "alarm", "alarmtext",
-		"nodeline", "white",
-		"k0", "k1", "k2", "k3", "k4", "k5",
-		"p0", "p1", "p2", "p3", "p4", "p5"}
+func Names() (names [Colors]string) {
+	for i := range names {
+		names[i] = colors.Table[i].Name
+	}
+	return names
 }
 
 // Hex returns a colour as style sheets write it.
@@ -60,21 +64,4 @@ func Hex(c color.RGBA) string {
 		return "transparent"
 	}
 	return fmt.Sprintf("#%02X%02X%02X", c.R, c.G, c.B)
-}
-
-// palette reads the colours of a palette; dashes mean transparent.
-func palette(values ...string) Palette {
-	var p Palette
-	if len(values) != Colors {
-		panic(fmt.Sprintf("assets: a palette of %d colours instead of %d", len(values), Colors))
-	}
-	for i, value := range values {
-		if value != "----" {
-			p[i].A = 255
-			if _, err := fmt.Sscanf(value, "%02X%02X%02X", &p[i].R, &p[i].G, &p[i].B); err != nil {
-				panic("assets: color " + value + ": " + err.Error())
-			}
-		}
-	}
-	return p
 }

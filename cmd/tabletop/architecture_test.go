@@ -107,6 +107,7 @@ func table() map[string]row {
 		"scenes/storyboard": {10, nil}, "render/view/internal/picturetest": {0, nil},
 		"render/view/internal/viewmodel/frametest": {10, nil},
 
+		"internal/colors":                {0, nil},
 		"internal/shortrun":              {0, nil},
 		"engine/sweeptest":               {1, []string{"pgregory.net/rapid"}},
 		"cmd/tabletop/internal/longtest": {0, nil},
@@ -155,11 +156,11 @@ func rehearsalSteps() (all []string) {
 // viewSteps are the packages that make a frame, which share a layer. Each may import only those before it.
 func viewSteps() (all []string) {
 	const (
-		tools    = "legend paint widget cassandra "
+		tools    = "legend paint part cassandra "
 		shown    = "viewmodel kudu/content "
 		placed   = "route grouplayout kudu/matrix kudu/layout "
 		worded   = "machinetext eventtext frametext statetext "
-		painting = "canvas nodeicon annotation subject nodestate payload finding traffic highlight ringclient group coordinator ringreplicas lanes timeline kudu sequence "
+		painting = "canvas depict annotation subject nodestate payload finding traffic highlight clientcard group coordinator ringreplicas lanes timeline kudu sequence "
 		moving   = "transition stepplan"
 	)
 	for name := range strings.FieldsSeq(tools + shown + placed + worded + painting + moving) {

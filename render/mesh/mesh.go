@@ -18,6 +18,7 @@ import (
 	"slices"
 
 	"tabletop/assets"
+	"tabletop/internal/colors"
 	"tabletop/render/draw"
 	"tabletop/render/draw/glyph"
 )
@@ -36,8 +37,8 @@ type Mesh struct {
 	Indices  []uint32
 
 	atlas  *Atlas
-	colors [draw.Red + 1][3]float32
-	shown  [draw.Red + 1]bool
+	colors [colors.Count][3]float32
+	shown  [colors.Count]bool
 
 	list   *draw.List
 	scale  float32

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"tabletop/assets"
+	"tabletop/internal/colors"
 	"tabletop/render/draw"
 )
 
@@ -34,7 +35,7 @@ func SVG(w io.Writer, l *draw.List, p assets.Palette, width, height int) error {
 }
 
 // InlineSVG returns a list as an <svg> element for an HTML document. Its colours are the CSS custom properties of
-// [assets.Names], so it follows the document's theme. The ids in it begin with id, which must be unique in the document.
+// the page's style sheet, so it follows its theme. The ids in it begin with id, which must be unique in the document.
 func InlineSVG(l *draw.List, id string, size draw.Point) string {
 	// The document supplies the colours, so the palette serves only to skip transparent shapes. The light one skips
 	// nothing that another theme shows.
@@ -51,8 +52,8 @@ func InlineSVG(l *draw.List, id string, size draw.Point) string {
 
 // color returns a token's colour as the value of an attribute.
 func (s *svg) color(token draw.Token) string {
-	if s.inline && token < assets.Colors {
-		return "var(--" + assets.Names()[token] + ")"
+	if s.inline && token < colors.Count {
+		return "var(--" + colors.Table[token].Name + ")"
 	}
 	return assets.Hex(s.palette.Of(uint8(token)))
 }

@@ -11,6 +11,7 @@ import (
 	"tabletop/render/view/internal/grouplayout"
 	kudulayout "tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // Fit lays the picture out for a stage of the given size, and returns the factor by which to magnify it. The layout
@@ -32,11 +33,12 @@ func shrunk(size draw.Point, scale float32) draw.Point {
 // glyph has to be rasterized.
 const scaleSteps = 32
 
-// margin is the space left empty on every side of the stage, as a fraction of the stage's height.
-const margin = 0.03
+// margin is the space left empty on every side of the stage, as a fraction of the stage's height. A phone has no
+// width to spare, so there it is limited to a fraction of that.
+const margin, marginAcross = 0.04, 0.03
 
 func withinMargin(stage draw.Point) draw.Rect {
-	return paint.Inset(draw.Rect{Max: stage}, paint.Ceil(margin*stage.Y))
+	return paint.Inset(draw.Rect{Max: stage}, paint.Ceil(min(margin*stage.Y, marginAcross*stage.X)))
 }
 
 // scaleFor returns the largest magnification at which content of the given width and height fits inside the stage's
@@ -49,7 +51,7 @@ func scaleFor(stage draw.Point, width, height float32) float32 {
 // enlargeForAudience raises a magnification until labels reach the size m.LeastLabel, but only as far as content of the
 // given width still fits.
 func (m *Model) enlargeForAudience(scale float32, stage draw.Point, width float32) float32 {
-	return max(scale, min(m.LeastLabel/paint.SizeSmall, scaleFor(stage, width, grouplayout.LeastHeight)))
+	return max(scale, min(m.LeastLabel/part.LabelSize, scaleFor(stage, width, grouplayout.LeastHeight)))
 }
 
 // LearnScale returns the default magnification of the picture on a stage of the given size.

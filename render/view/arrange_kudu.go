@@ -5,7 +5,6 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
 	kudulayout "tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/kudu/matrix"
@@ -82,9 +81,6 @@ func (m *Model) layOutKudu(l *Layout, footnote bool) {
 	if r.Writing && r.Crowd > 0 && !slices.Contains(r.Clients, writer) {
 		r.Clients = append(r.Clients, writer)
 	}
-	for _, n := range r.Clients {
-		r.ClientName = max(r.ClientName, paint.Width(draw.SansSemi, paint.SizeBubble, m.Cursor.Trace().Node(n).Name))
-	}
 	l.kudu = kudulayout.New(r)
 	if arranged := m.matrixOf(*l); arranged != nil {
 		for _, row := range arranged.Rows {
@@ -144,6 +140,7 @@ func (m *Model) matrixInstant(l Layout) matrix.Instant {
 		Selected: m.Selected,
 		Writing:  l.kudu.Writing && m.request().History.HasWriters(),
 		View:     l.kudu.View,
+		Numbers:  len(l.kudu.CloseUps()) > 0,
 		Timers:   m.Focus.Omit&query.OmitTimeouts == 0,
 		Faults:   query.LinkFaults(t, event),
 	}

@@ -15,6 +15,7 @@ import (
 	"tabletop/render/view/internal/kudu/content"
 	kudulayout "tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/ringreplicas"
 	"tabletop/render/view/internal/viewmodel"
 )
@@ -73,15 +74,16 @@ func (m *Model) place(layout Layout) {
 		ways := kudulayout.Ways{Layout: layout.kudu, Frame: &k.frame, Matrix: m.matrixOf(layout), Walls: k.walls}
 		k.routes.Place(&k.frame, ways)
 	} else {
-		k.routes.Place(&k.frame, layout.group.Ways())
+		k.routes.Place(&k.frame, layout.group)
 	}
 }
 
 // paint is the last step of drawing a frame. It adds the shapes and texts to the display list.
 func (m *Model) paint(l *draw.List, layout Layout) {
 	k, f := m.kept, &m.kept.frame
-	k.pen.Reset(l, withinMargin(layout.Size))
+	m.resetPen(l, layout)
 	k.board = canvas.Board{State: f.State, Focus: m.focus(), Pen: &k.pen, Main: f.Group, Now: f.Now(), Since: f.Since}
+	k.board.AtStop = f.Subjects() != nil
 	var cutOff []trace.NodeID
 	if m.CutTargets {
 		cutOff = m.Targets
@@ -125,6 +127,12 @@ func (m *Model) paint(l *draw.List, layout Layout) {
 	}
 }
 
+func (m *Model) resetPen(l *draw.List, layout Layout) {
+	pen := &m.memory().pen
+	pen.Reset(l, withinMargin(layout.Size))
+	pen.Hall = m.LeastLabel > 0
+}
+
 // writeFootnote writes the line below the picture. The line names the run or the node whose beliefs are shown, and
 // counts the nodes left out.
 func (m *Model) writeFootnote(layout Layout) {
@@ -134,11 +142,11 @@ func (m *Model) writeFootnote(layout Layout) {
 	}
 	note := eventtext.Footnote(layout.leftOut, m.inOtherClusters(layout.cluster), m.Hint)
 	room := box
-	room.Max.X -= min(paint.Measure(paint.Small(0), note)+paint.WordGap+1, box.Dx()/2)
+	room.Max.X -= min(part.Label(part.Quiet).Width(note)+paint.WordGap+1, box.Dx()/2)
 	if name != "" {
-		box.Min.X += p.WriteAndTake(room, paint.Strong(draw.Text), name) + paint.WordGap
+		box.Min.X += p.WriteAndTake(room, part.Strong(part.Plain), name) + paint.WordGap
 	}
-	p.WriteAndTake(box, paint.Small(draw.Muted), note)
+	p.WriteAndTake(box, part.Label(part.Quiet), note)
 }
 
 // Prominence says whether a message is drawn normally, drawn faintly or hidden. That depends on how much it matters to

@@ -5,6 +5,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // Target is what lies under a point: a node, a message, or nothing.
@@ -32,7 +33,7 @@ func (m *Model) Hit(layout Layout, at draw.Point) Target {
 	if thing, found := m.kept.board.Under(at); found && thing.Kind == query.MessageSubject {
 		return Target{Message: thing.Event}
 	}
-	if _, onWall := m.wallAt(at, paint.WallWidth/2); onWall && layout.kudu != nil { // LinkAt tells which
+	if _, onWall := m.wallAt(at, part.WallWidth/2); onWall && layout.kudu != nil { // LinkAt tells which
 		return Target{Message: trace.NoEvent}
 	}
 	for _, trip := range m.kept.routes.Trips {

@@ -112,7 +112,7 @@ func (l *Layout) listKudu() {
 		l.Places = append(l.Places, Place{Node: s.Node, Kind: trace.TabletServer, At: s.At, Words: Silent})
 	}
 	for _, c := range l.kudu.Clients {
-		l.Places = append(l.Places, Place{Node: c.Node, Kind: trace.Client, At: paint.Centre(c.Name), Words: LeftOf})
+		l.Places = append(l.Places, Place{Node: c.Node, Kind: trace.Client, At: paint.Centre(c.Box), Words: LeftOf})
 	}
 }
 

@@ -5,8 +5,8 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/matrix"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/timeline"
-	"tabletop/render/view/internal/widget"
 )
 
 type (
@@ -21,7 +21,9 @@ type (
 
 // Timeline draws a timeline into an area of the canvas, with its clock at the model's time.
 func (m *Model) Timeline(list *draw.List, t *Timeline, area draw.Rect) {
-	t.Draw(list, area, m.At, func(tablet vocab.TabletName) widget.Tablet {
+	pen := part.NewPen(list, area)
+	pen.Hall = m.LeastLabel > 0
+	t.Draw(pen, area, m.At, func(tablet vocab.TabletName) part.Replica {
 		return matrix.MarkAmong(m.State().AllTablets(), withID(m.Cursor.Trace(), tablet))
 	})
 }

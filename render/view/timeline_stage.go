@@ -23,7 +23,7 @@ func (m *Model) timelineSoFar() *Timeline {
 // clicks cannot hit items that are no longer drawn.
 func (m *Model) paintTimeline(l *draw.List, layout Layout) {
 	k, area := m.memory(), withinMargin(layout.Size)
-	k.pen.Reset(l, area)
+	m.resetPen(l, layout)
 	k.board = canvas.Board{State: m.State(), Focus: m.focus(), Pen: &k.pen}
 	k.routes.Trips, k.walls, k.marks = nil, nil, nil
 	m.Timeline(l, m.timelineSoFar(), area)

@@ -29,7 +29,7 @@ import (
 	"tabletop/render/view/internal/kudu/content"
 	kudulayout "tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/kudu/matrix"
-	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/viewmodel"
 )
@@ -130,7 +130,7 @@ type kept struct {
 	writes  Timeline
 	walls   []kudulayout.Wall
 	routes  route.Routes
-	pen     paint.Pen
+	pen     part.Pen
 	board   canvas.Board
 	marks   []highlight.Mark
 }

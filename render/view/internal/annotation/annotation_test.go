@@ -6,15 +6,11 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 func TestSetShortensOrLeavesOutWhatDoesNotFit(t *testing.T) {
-	text := func(words string, shorter ...string) Annotation {
-		a := Plain(draw.SansSemi, draw.Text, words)
-		a.Shorter = shorter
-		return a
-	}
+	text := func(words string, shorter ...string) Annotation { return Of(part.Says(words, part.Plain), shorter...) }
 	width := text("follower").size().X + 1
 	for name, c := range map[string]struct {
 		lines   float32
@@ -28,8 +24,8 @@ func TestSetShortensOrLeavesOutWhatDoesNotFit(t *testing.T) {
 		"never clips a later one": {2, []Annotation{text("stale"), text("follows node A")}, []string{"stale"}, 1},
 	} {
 		var list draw.List
-		var pen paint.Pen
-		area := draw.Box(0, 0, width, c.lines*(paint.LineHeight+2))
+		var pen part.Pen
+		area := draw.Box(0, 0, width, c.lines*(part.TagHeight+2))
 		pen.Reset(&list, area)
 		assert.Len(t, Set(&pen, area, draw.Left, c.all), c.leftOut, name)
 		var drawn []string

@@ -11,25 +11,28 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // Board is the shared state of one frame while that frame is being painted.
 type Board struct {
 	query.State
 	query.Focus
-	Pen   *paint.Pen
+	Pen   *part.Pen
 	Main  trace.GroupID // Main is the raft group of the masters or members.
 	Now   trace.Time
 	Since trace.EventID // Since is the event of the previous stop, or NoEvent if there is none.
 
-	// Unread records where each message that waits to be read was drawn.
+	// AtStop is true if the subjects are to stand out.
+	AtStop bool
+	// Unread records where each inbox was drawn.
 	Unread []Unread
 
 	slots map[Slot]draw.Point
 	drawn []drawn
 }
 
-// Unread is the position of one waiting message, in the stack beside its receiver.
+// Unread is the position of an inbox, with the first message that waits in it.
 type Unread struct {
 	Send trace.EventID
 	Box  draw.Rect
@@ -69,70 +72,20 @@ func (b *Board) AddSlot(s Slot, at draw.Point) {
 	b.slots[s] = at
 }
 
-// Shape is the area that an item was drawn in, with the means to highlight the item.
-type Shape struct {
-	Box draw.Rect
-	// Outline draws the item's outline in the given style. If it is nil, a plain rectangle is used to highlight the
-	// item.
-	Outline func(draw.Style)
-	Bold    bool // Bold is true if the item already has a bold outline, and needs no highlight.
-}
-
 // drawn records one drawn item that a stop can point at.
 type drawn struct {
 	item query.Subject
-	Shape
+	part.Shape
 }
 
-// Drew records the box in which an item, such as a node or a log entry, was drawn. Use DrewShape if its highlight
-// should not be a plain rectangle.
-func (b *Board) Drew(item query.Subject, box draw.Rect) { b.DrewShape(item, Shape{Box: box}) }
-
-// DrewShape records the shape in which an item was drawn, so that the item can be highlighted or clicked.
-func (b *Board) DrewShape(item query.Subject, shape Shape) {
+// Drew records the shape in which an item, such as a node or a log entry, was drawn, so that it can be highlighted or
+// clicked.
+func (b *Board) Drew(item query.Subject, shape part.Shape) {
 	b.drawn = append(b.drawn, drawn{item, shape})
 }
 
-// DrewBold records the box of an item that was already drawn with a bold outline, so that it is not highlighted again.
-func (b *Board) DrewBold(item query.Subject, box draw.Rect) {
-	b.DrewShape(item, Shape{Box: box, Bold: true})
-}
-
-// Rounded returns the shape of a rectangle with round corners.
-func (b *Board) Rounded(box draw.Rect, radius float32) Shape {
-	return Shape{Box: box, Outline: func(style draw.Style) { b.Pen.List.Rect(box, radius, style) }}
-}
-
-// Outlined returns the shape of a rounded rectangle that was drawn in the style own. If that style is dashed, the
-// highlight is dashed too, because dashes show that a node is down.
-func (b *Board) Outlined(box draw.Rect, radius float32, own draw.Style) Shape {
-	if own.Dash == (draw.Dash{}) {
-		return b.Rounded(box, radius)
-	}
-	return Shape{Box: box, Outline: func(bold draw.Style) {
-		b.Pen.List.Rect(box, radius, draw.Style{Stroke: draw.Solid(draw.Background), Width: own.Width + 0.5})
-		bold.Width, bold.Dash = bold.Width*0.75, draw.Dash{On: 7, Off: 6}
-		b.Pen.List.Rect(box, radius, bold)
-	}}
-}
-
-// Cornered returns a shape that is highlighted by four corner brackets. A full outline around a node would look like
-// its election timer, and an outline around a cut would cover the cut.
-func (b *Board) Cornered(box draw.Rect) Shape { return b.CorneredBy(box, max(box.Dx(), box.Dy())) }
-
-// CorneredBy is like Cornered, but limits the arms of the brackets to the length longest. It suits long boxes.
-func (b *Board) CorneredBy(box draw.Rect, longest float32) Shape {
-	arm := func(corner, to draw.Point) draw.Point {
-		return paint.Between(corner, to, min(0.2, longest/max(1, paint.Distance(corner, to))))
-	}
-	return Shape{Box: box, Outline: func(bold draw.Style) {
-		corners := []draw.Point{box.Min, {X: box.Max.X, Y: box.Min.Y}, box.Max, {X: box.Min.X, Y: box.Max.Y}}
-		for i, corner := range corners {
-			before, next := corners[(i+3)%4], corners[(i+1)%4]
-			b.Pen.List.Polyline(bold, arm(corner, before), corner, arm(corner, next))
-		}
-	}}
-}
+// DrewIn is like Drew, for an item that has no outline of its own.
+func (b *Board) DrewIn(item query.Subject, box draw.Rect) { b.Drew(item, part.Region(box)) }
 
 // Items returns everything that was drawn, each with its box.
 func (b *Board) Items() iter.Seq2[query.Subject, draw.Rect] {
@@ -164,9 +117,12 @@ func (b *Board) About(item query.Subject) bool {
 	return slices.ContainsFunc(b.Subjects, func(s query.Subject) bool { return s.Includes(item) })
 }
 
+// PointsAt is like About, but is false until playback has reached the stop.
+func (b *Board) PointsAt(item query.Subject) bool { return b.AtStop && b.About(item) }
+
 // Where returns the shape in which a subject was drawn, and reports false if it was not drawn. For a cell that was not
 // drawn itself, it returns the log entry that set the cell, or else the disk or memory that holds the cell.
-func (b *Board) Where(s query.Subject) (shape Shape, found bool) {
+func (b *Board) Where(s query.Subject) (shape part.Shape, found bool) {
 	choices := []query.Subject{s}
 	if s.Kind == query.CellSubject && s.Index != 0 {
 		choices = append(choices, query.Subject{Kind: query.EntrySubject, Node: s.Node, Index: s.Index})
@@ -183,7 +139,9 @@ func (b *Board) Where(s query.Subject) (shape Shape, found bool) {
 				// preferred.
 				shape = d.Shape
 			case d.Box != shape.Box:
-				shape = Shape{Box: paint.Union(shape.Box, d.Box), Bold: shape.Bold && d.Bold}
+				loud := shape.Loud && d.Loud
+				shape = part.Region(paint.Union(shape.Box, d.Box))
+				shape.Loud = loud
 			}
 		}
 		if !shape.Box.Empty() {
@@ -191,6 +149,20 @@ func (b *Board) Where(s query.Subject) (shape Shape, found bool) {
 		}
 	}
 	return shape, false
+}
+
+// Only returns the box of a subject that was drawn itself, and only once. For any other it returns an empty box.
+func (b *Board) Only(s query.Subject) (box draw.Rect) {
+	for _, d := range b.drawn {
+		if !s.Includes(d.item) {
+			continue
+		}
+		if !box.Empty() && box != d.Box {
+			return draw.Rect{}
+		}
+		box = d.Box
+	}
+	return box
 }
 
 // Group returns the raft group whose logs are shown. That is the group of b.Tablet if it is set, and b.Main otherwise.

@@ -17,10 +17,10 @@ func TestWhereAndUnder(t *testing.T) {
 	disk, entry := draw.Box(0, 0, 100, 100), draw.Box(200, 0, 10, 10)
 	first, second := draw.Box(10, 10, 10, 10), draw.Box(30, 10, 10, 10)
 	var b Board
-	b.Drew(query.Subject{Kind: query.ShelfSubject, Node: 1, Shelf: trace.Disk}, disk)
-	b.Drew(query.Subject{Kind: query.EntrySubject, Node: 1, Index: 3}, entry)
-	b.Drew(cell("table/a", 0), first)
-	b.Drew(cell("table/b", 0), second)
+	b.DrewIn(query.Subject{Kind: query.ShelfSubject, Node: 1, Shelf: trace.Disk}, disk)
+	b.DrewIn(query.Subject{Kind: query.EntrySubject, Node: 1, Index: 3}, entry)
+	b.DrewIn(cell("table/a", 0), first)
+	b.DrewIn(cell("table/b", 0), second)
 
 	for name, c := range map[string]struct {
 		subject query.Subject

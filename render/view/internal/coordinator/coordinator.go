@@ -12,18 +12,18 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/clientcard"
+	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/highlight"
-	"tabletop/render/view/internal/nodeicon"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/payload"
-	"tabletop/render/view/internal/ringclient"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/subject"
 	"tabletop/render/view/internal/traffic"
 	"tabletop/render/view/internal/viewmodel"
-	"tabletop/render/view/internal/widget"
 )
 
 // Picture paints one frame of the coordinator view. The first member in Plan is the coordinator.
@@ -33,14 +33,12 @@ type Picture struct {
 	Routes *route.Routes
 	Board  *canvas.Board
 
-	pen             *paint.Pen
+	pen             *part.Pen
 	ring            query.Ring
 	attempt         query.Attempt
 	race            query.EchoRace
 	attempts, races bool
 }
-
-const boxRadius = 8
 
 // Paint draws the whole frame except the highlights, which package highlight adds.
 func (c *Picture) Paint() {
@@ -58,7 +56,6 @@ func (c *Picture) Paint() {
 
 	messages := &traffic.Painter{Frame: f, Board: c.Board, Routes: c.Routes, Payload: c.payload}
 	messages.DrawFaultyWays()
-	messages.DrawWays()
 	c.drawCoordinator(c.Plan.Spot(own))
 	for _, n := range c.ring.Nodes {
 		if spot := c.Plan.Spot(n.Node); spot != nil && n.Node != own {
@@ -68,31 +65,28 @@ func (c *Picture) Paint() {
 	allAreReplicas := !slices.ContainsFunc(c.Plan.Members[1:], func(id trace.NodeID) bool { return !c.isReplica(id) })
 	if allAreReplicas && !c.Plan.Legend.Empty() {
 		heading := c.Plan.Legend
-		heading.Min.X = heading.Max.X - max(paint.Measure(plain(), "replicas of the row")+2, c.Plan.Spots[1].Box.Dx())
-		c.pen.WriteAndTake(heading, paint.Centred(plain()), "replicas of the row")
+		heading.Min.X = heading.Max.X - max(plain().Width("replicas of the row")+2, c.Plan.Spots[1].Box.Dx())
+		c.pen.WriteAndTake(heading, plain().Centred(), "replicas of the row")
 	}
 	for i := range f.Clients {
-		client := &f.Clients[i]
-		ringclient.Draw(c.Board, client, c.Plan.Spot(client.ID), c.ring.Key)
-		if ringclient.WaitsFor(client) == own {
-			messages.DrawArrow(c.Plan.Ways().Way(client.ID, own, false), draw.Muted)
+		client, spot := &f.Clients[i], c.Plan.Spot(f.Clients[i].ID)
+		clientcard.Draw(c.Board, client, clientcard.Place{Box: spot.Box, Room: spot.Status}, clientcard.AboutKey(client, c.ring.Key))
+		if clientcard.WaitsFor(client) == own {
+			messages.PlanArrow(c.Plan.Paths().Way(client.ID, own, false), part.Quiet)
 		}
 	}
-	messages.DrawCuts(messages.DrawCross)
+	messages.PlanArrows()
+	messages.DrawCuts()
 	messages.DrawMessages()
 }
 
-func plain() draw.TextStyle {
-	style := paint.Strong(draw.Muted)
-	style.Font = draw.SansMedium
-	return style
-}
+func plain() part.Text { return part.Label(part.Quiet) }
 
-func (s statement) style() draw.TextStyle {
+func (s statement) style() part.Text {
 	if s.alarm {
-		return paint.Centred(paint.Strong(draw.AlarmGlyph))
+		return part.Strong(part.Alarm).Centred()
 	}
-	return paint.Centred(paint.Strong(draw.Text))
+	return part.Label(part.Plain).Centred()
 }
 
 // payload returns the label of a message. It omits ballots and accepted values, which do not matter in this view.
@@ -112,40 +106,37 @@ func (c *Picture) payload(m *viewmodel.Message) payload.Payload {
 	}
 	content.Words = eventtext.AuthorsWords(c.Frame, m.Send, content.Words)
 	room := c.Plan.Spots[1].Box.Min.X - c.Plan.Spots[0].Box.Max.X
-	return content.Payload(max(room-24, 108))
+	if room < 0 { // The replicas are below the coordinator, and a label has more width than height.
+		room = c.pen.Area.Dx() / 2
+	}
+	return content.Payload(max(room-16, 108))
 }
 
-func (c *Picture) drawBox(id trace.NodeID, box draw.Rect, radius float32, process trace.Process) (ink draw.Token) {
-	style, ink := nodeicon.BoxStyle(c.pen, process)
-	c.pen.List.Rect(box, radius, style)
-	c.pen.Take(box)
-	c.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: id}, c.Board.Outlined(box, radius, style))
-	return ink
+func (c *Picture) drawCard(n *viewmodel.Node, box draw.Rect) {
+	c.Board.Drew(query.Subject{Kind: query.NodeSubject, Node: n.ID}, c.pen.Card(box, depict.Process(n.Process)))
 }
 
 func (c *Picture) drawCoordinator(spot *grouplayout.Spot) {
 	n := c.Frame.Node(spot.Node)
-	ink := c.drawBox(n.ID, spot.Box, boxRadius, n.Process)
-	head := draw.Box(spot.Panel.Min.X, spot.Box.Min.Y+6, spot.Panel.Dx(), paint.LineHeight)
-	head.Min.X += c.pen.Write(head, paint.Strong(ink), n.Name) + paint.WordGap
+	c.drawCard(n, spot.Box)
+	head := draw.Box(spot.Panel.Min.X, spot.Box.Min.Y+6, spot.Panel.Dx(), part.LineHeight)
+	head.Min.X += c.pen.Write(head, part.Name(part.Plain), n.Name) + paint.WordGap
 	head.Min.X += c.pen.Write(head, plain(), "coordinator", "")
 	if c.Plan.Threads && n.Process != trace.Crashed {
 		count := c.count()
-		head.Min.X = max(head.Min.X, head.Max.X-paint.Measure(count.style(), count.words)-4)
+		head.Min.X = max(head.Min.X, head.Max.X-count.style().Width(count.words)-4)
 		c.pen.Write(head, count.style(), count.words)
 		c.drawThreads(spot)
 		return
 	}
 
-	style := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: paint.StrokeChip}
-	widget.Memory(c.pen, spot.Panel, style, n.Process == trace.Crashed)
-	memory := c.Board.Rounded(spot.Panel, widget.MemoryRadius)
-	c.Board.DrewShape(query.Subject{Kind: query.ShelfSubject, Node: n.ID, Shelf: trace.Memory}, memory)
-	c.Board.DrewShape(query.Subject{Kind: query.RaceSubject, Node: n.ID}, memory)
+	memory := c.pen.Shelf(spot.Panel, depict.Memory(n.Process == trace.Crashed), part.IconAtLeft)
+	c.Board.Drew(query.Subject{Kind: query.ShelfSubject, Node: n.ID, Shelf: trace.Memory}, memory)
+	c.Board.Drew(query.Subject{Kind: query.RaceSubject, Node: n.ID}, memory)
 	if n.Process == trace.Crashed {
 		return
 	}
-	inside, beliefs := paint.Inset(spot.Panel, 4), c.memory()
+	inside, beliefs := part.IconAtLeft.Inside(spot.Panel), c.memory()
 	replicas := c.ownReplicas()
 	withReplicas := append([]statement{replicas}, beliefs...)
 	if replicas.words != "" && heightOf(withReplicas, inside.Dx()) <= inside.Dy() {
@@ -161,7 +152,7 @@ const pitch, gap = 17, 8
 
 func heightOf(all []statement, width float32) (height float32) {
 	for _, s := range all {
-		height += float32(len(paint.Wrap(s.style(), s.words, width)))*pitch + gap
+		height += float32(len(s.style().Wrap(s.words, width)))*pitch + gap
 	}
 	return height - gap
 }
@@ -172,7 +163,7 @@ func (c *Picture) writeAll(area draw.Rect, all []statement) {
 	var tops []float32
 	var height float32
 	for _, s := range all {
-		wrapped := paint.Wrap(s.style(), s.words, area.Dx())
+		wrapped := s.style().Wrap(s.words, area.Dx())
 		if height+float32(len(wrapped))*pitch > area.Dy() {
 			break
 		}
@@ -190,22 +181,20 @@ func (c *Picture) writeAll(area draw.Rect, all []statement) {
 
 func (c *Picture) drawReplica(replica query.RingNode, spot *grouplayout.Spot) {
 	n := c.Frame.Node(replica.Node)
-	ink := c.drawBox(n.ID, spot.Box, boxRadius, n.Process)
-	inner := draw.Box(spot.Box.Min.X+7, spot.At.Y-widget.ChipHigh/2, spot.Box.Dx()-13, widget.ChipHigh)
+	c.drawCard(n, spot.Box)
+	inner := draw.Box(spot.Box.Min.X+7, spot.At.Y-part.ValueHeight/2, spot.Box.Dx()-13, part.ValueHeight)
 	row := inner
-	row.Min.X += c.pen.Write(inner, paint.Strong(ink), n.Name) + 5
+	row.Min.X += c.pen.Write(inner, part.Name(part.Plain), n.Name) + 5
 	row.Min.X = max(row.Min.X, row.Max.X-84)
-	c.Board.DrewShape(query.Subject{Kind: query.ShelfSubject, Node: n.ID, Shelf: trace.Disk}, c.Board.Rounded(row, 5))
+	c.Board.DrewIn(query.Subject{Kind: query.ShelfSubject, Node: n.ID, Shelf: trace.Disk}, row)
 	c.Board.AddSlot(canvas.Slot{Node: n.ID, Kind: canvas.RowSlot}, paint.Centre(row))
 	switch {
 	case replica.Committed.Source != trace.NoEvent:
-		widget.Value(c.pen, row, replica.Committed.Value)
+		c.pen.Value(row, depict.Proposed(replica.Committed.Value))
 	case c.Frame.Logged:
-		// Logs cannot show that the row is empty, so its value is unknown.
-		c.pen.Write(row, paint.Centred(plain()), "?")
+		// Logs cannot show that the row is empty, so nothing is drawn in its place.
 	default:
-		c.pen.List.Rect(row, 5, draw.Style{Stroke: draw.Solid(draw.Hair), Width: 1, Dash: paint.Dashed})
-		c.pen.Write(row, paint.Centred(plain()), "empty", "–")
+		c.pen.Value(row, part.Value{Words: "empty", Short: "–", State: part.Absent, Tight: true})
 	}
 	status := c.replicaStatus(replica)
 	c.pen.WriteAndTake(spot.Status, status.style(), status.words)

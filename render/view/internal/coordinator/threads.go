@@ -10,6 +10,7 @@ import (
 	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // usualSteps is how many steps the request thread and the gossip thread take in a request in which they race. The
@@ -44,7 +45,7 @@ func (l columns) box(of thread, row int) draw.Rect {
 	if of == gossipThread {
 		column = l.gossip
 	}
-	return draw.Box(column.Min.X+2, l.top(row)+1, column.Dx()-4, paint.Round(l.pitch-max(2, l.pitch/2-16)))
+	return draw.Box(column.Min.X+4, l.top(row)+1, column.Dx()-8, paint.Round(l.pitch-max(2, l.pitch/2-16)))
 }
 
 // drawThreads fills the coordinator's box with the steps of its request thread and its gossip thread, in the order in
@@ -56,10 +57,10 @@ func (c *Picture) drawThreads(spot *grouplayout.Spot) {
 	c.drawLane(l.gossip, gossipThread, "keeps track of the other nodes", len(h.done) == 0)
 	c.drawBelief(l, h)
 
-	newest := spot.Panel
+	shape := part.Region(spot.Panel)
 	for row, s := range h.done {
-		newest = l.box(s.thread, row)
-		c.drawStep(s, newest, false)
+		newest := l.box(s.thread, row)
+		shape = c.drawStep(s, newest, false)
 		y := paint.Centre(newest).Y
 		switch {
 		case s.reads:
@@ -71,33 +72,30 @@ func (c *Picture) drawThreads(spot *grouplayout.Spot) {
 	for _, s := range h.next {
 		c.drawStep(s, l.box(s.thread, len(h.done)), true)
 	}
-	shape := c.Board.Rounded(newest, stepRadius)
 	// Both threads have a next step. Highlight both steps, because the outcome depends on which comes first.
 	if len(h.next) == 2 {
 		both := paint.Union(l.box(requestThread, len(h.done)), l.box(gossipThread, len(h.done)))
-		shape = c.Board.Rounded(both.Grow(3), stepRadius+3)
+		shape = part.Region(both)
 	}
-	c.Board.DrewShape(query.Subject{Kind: query.RaceSubject, Node: spot.Node}, shape)
+	c.Board.Drew(query.Subject{Kind: query.RaceSubject, Node: spot.Node}, shape)
 }
-
-const stepRadius = 6
 
 // drawLane draws the background and heading of a thread's column. If idle is true, it also writes the thread's purpose.
 func (c *Picture) drawLane(column draw.Rect, of thread, purpose string, idle bool) {
-	c.pen.List.Rect(column, stepRadius, draw.Style{Fill: draw.Solid(draw.Background)})
-	head := draw.Box(column.Min.X, column.Min.Y+1, column.Dx(), paint.LineHeight)
-	c.pen.Write(head, paint.Centred(paint.Strong(draw.Text)), string(of))
+	c.pen.Well(column, part.Quiet, part.Held)
+	head := draw.Box(column.Min.X, column.Min.Y+1, column.Dx(), part.LineHeight)
+	c.pen.Write(head, part.Strong(part.Plain).Centred(), string(of))
 	if idle {
 		below := draw.Rect{Min: column.Min.Add(6, paint.RowHeight+8), Max: column.Max.Add(-6, 0)}
-		c.pen.Paragraph(below, paint.Centred(plain()), purpose)
+		c.pen.Paragraph(below, plain().Centred(), purpose)
 	}
 }
 
 // drawBelief draws the column between the two threads. It shows over time whether the coordinator believes that the
 // node c.peer() is up. Each step that changes that belief starts a new box.
 func (c *Picture) drawBelief(l columns, h history) {
-	head := draw.Box(l.belief.Min.X-8, l.belief.Min.Y+1, l.belief.Dx()+16, paint.LineHeight)
-	c.pen.Write(head, paint.Centred(paint.Strong(draw.Text)), eventtext.Name(c.Frame.Trace(), c.peer())+" is")
+	head := draw.Box(l.belief.Min.X-8, l.belief.Min.Y+1, l.belief.Dx()+16, part.LineHeight)
+	c.pen.Write(head, part.Strong(part.Plain).Centred(), eventtext.Name(c.Frame.Trace(), c.peer())+" is")
 	state, from, band := h.before, 0, draw.Rect{}
 	for row, s := range h.done {
 		if s.sets != "" {
@@ -107,7 +105,7 @@ func (c *Picture) drawBelief(l columns, h history) {
 	}
 	band = paint.Union(band, c.drawStretch(l, state, from, max(1, h.rows())))
 	cell := query.Subject{Kind: query.CellSubject, Node: c.ring.Viewer, Shelf: trace.Memory, Name: c.seesKey()}
-	c.Board.DrewShape(cell, c.Board.Rounded(band.Grow(3), stepRadius+3))
+	c.Board.DrewIn(cell, band)
 }
 
 func (c *Picture) drawStretch(l columns, state vocab.PeerState, from, to int) draw.Rect {
@@ -117,48 +115,35 @@ func (c *Picture) drawStretch(l columns, state vocab.PeerState, from, to int) dr
 	first := l.box(requestThread, from)
 	box := draw.Rect{Min: draw.Point{X: l.belief.Min.X, Y: first.Min.Y}}
 	box.Max = draw.Point{X: l.belief.Max.X, Y: l.box(requestThread, to-1).Max.Y}
-	words, text := "unknown", paint.Small(draw.Muted)
-	style := draw.Style{Stroke: draw.Solid(draw.Hair), Width: paint.StrokeChip, Dash: paint.Dashed}
+	words, tone, stands := "unknown", part.Quiet, part.Absent
 	switch state {
 	case vocab.PeerDown:
-		words, text = "down", paint.Strong(draw.AlarmGlyph)
-		style = draw.Style{Fill: draw.Fade(draw.Alarm, 0.16), Stroke: draw.Solid(draw.Alarm), Width: paint.StrokeChip}
+		words, tone, stands = "down", part.Alarm, part.Held
 	case vocab.PeerUp:
-		words, text = "up", paint.Strong(draw.Text)
-		style = draw.Style{Fill: draw.Fade(draw.Term(2), 0.3), Stroke: draw.Solid(draw.Term(2)), Width: paint.StrokeChip}
+		words, tone, stands = "up", part.Soft, part.Held
 	}
-	c.pen.List.Rect(box, stepRadius, style)
-	c.pen.Write(draw.Box(box.Min.X, box.Max.Y-first.Dy(), box.Dx(), first.Dy()), paint.Centred(text), words)
+	c.pen.Bar(box, tone, stands)
+	c.pen.Write(draw.Box(box.Min.X, box.Max.Y-first.Dy(), box.Dx(), first.Dy()), part.Strong(tone).Centred(), words)
 	return box
 }
 
-func (c *Picture) drawStep(s step, box draw.Rect, pending bool) {
-	lineHigh := min(16, box.Dy()/2-0.5)
-	style := draw.Style{Fill: draw.Solid(draw.Raise), Stroke: draw.Solid(draw.Muted), Width: 1}
-	text := statement{alarm: s.alarm}.style()
+func (c *Picture) drawStep(s step, box draw.Rect, pending bool) part.Shape {
+	text, surface := statement{alarm: s.alarm}.style(), part.Kept("")
 	switch {
 	case pending:
-		style.Fill, style.Dash, text = draw.Color{}, paint.Dashed, paint.Centred(paint.Small(draw.Text))
+		surface.State = part.Absent
 	case s.alarm:
-		style.Fill, style.Stroke = draw.Fade(draw.Alarm, 0.08), draw.Solid(draw.Alarm)
+		surface.Tone = part.Alarm
 	}
-	c.pen.List.Rect(box, stepRadius, style)
-	lines := paint.Wrap(text, s.words, box.Dx()-6)
+	shape := c.pen.Value(box, surface)
+	lines := text.Wrap(s.words, box.Dx()-6)
 	if len(lines) > 2 {
-		text.Font = draw.SansMedium
-		lines = paint.Wrap(text, cmp.Or(s.short, s.words), box.Dx())
+		lines = text.Wrap(cmp.Or(s.short, s.words), box.Dx())
 	}
-	lines = lines[:min(len(lines), 2)]
-	top := paint.Centre(box).Y - float32(len(lines))*lineHigh/2
-	for i, words := range lines {
-		c.pen.Write(draw.Box(box.Min.X, top+float32(i)*lineHigh, box.Dx(), lineHigh), text, words)
-	}
+	c.pen.WriteLines(box, text, lines[:min(len(lines), 2)])
+	return shape
 }
 
 // drawAccess draws an arrow between a thread's step and the middle column. It shows that the step reads or changes
 // whether the other node counts as up.
-func (c *Picture) drawAccess(from, to draw.Point) {
-	toward := paint.Direction(from, to)
-	c.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeLink}, from, to.Add(-4*toward.X, 0))
-	c.pen.ArrowHead(to, toward, 9, draw.Text)
-}
+func (c *Picture) drawAccess(from, to draw.Point) { c.pen.Arrow(part.Wire, part.Quiet, from, to) }

@@ -7,19 +7,26 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/render/draw"
 	"tabletop/render/view/internal/annotation"
+	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/machinetext"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
+	"tabletop/render/view/internal/traffic"
 	"tabletop/render/view/internal/viewmodel"
 )
 
-func muted(words string) annotation.Annotation {
-	return annotation.Plain(draw.SansMedium, draw.Muted, words)
+func muted(words string) annotation.Annotation { return annotation.Of(part.Says(words, part.Quiet)) }
+
+func strong(words string) annotation.Annotation { return annotation.Of(part.Says(words, part.Plain)) }
+
+func alarming(words string, shorter ...string) annotation.Annotation {
+	return annotation.Of(part.Says(words, part.Alarm), shorter...)
 }
-func strong(words string) annotation.Annotation {
-	return annotation.Plain(draw.SansSemi, draw.Text, words)
+
+func valueAnnotation(value string) annotation.Annotation {
+	return annotation.Annotation{Value: new(depict.Proposed(value))}
 }
 
 // raftAnnotations returns the labels beside a member of a raft group, the most important first.
@@ -29,7 +36,7 @@ func raftAnnotations(n *viewmodel.Node) []annotation.Annotation {
 		return all
 	}
 	if n.Stale() {
-		all = append(all, annotation.Plain(draw.SansSemi, draw.AlarmGlyph, "stale"))
+		all = append(all, annotation.Of(depict.Stale()))
 	}
 	all = append(all, waitingRequests(n)...)
 	// Put the label of a sync in progress before the role, because it explains why the node is silent.
@@ -41,7 +48,7 @@ func raftAnnotations(n *viewmodel.Node) []annotation.Annotation {
 		all = slices.Concat(all, diskAnnotation(n), tallyAnnotation(n))
 	}
 	if n.HasBacklog() && !n.Frame.Focus.Inbox {
-		all = append(all, muted(strconv.Itoa(len(n.Unread))+" unread"))
+		all = append(all, muted(traffic.UnreadWords(n)))
 	}
 	return all
 }
@@ -53,9 +60,8 @@ func waitingRequests(n *viewmodel.Node) []annotation.Annotation {
 		return nil
 	}
 	what := strconv.Itoa(count) + " × " + oldest.Name
-	held := annotation.Plain(draw.SansSemi, draw.AlarmGlyph, what+" waiting, "+paint.Elapsed(oldest.Waited))
-	held.Shorter = []string{what + " waiting", strconv.Itoa(count) + " waiting"}
-	return []annotation.Annotation{held}
+	whole := what + " waiting, " + paint.Elapsed(oldest.Waited)
+	return []annotation.Annotation{alarming(whole, what+" waiting", strconv.Itoa(count)+" waiting")}
 }
 
 // processAnnotation says that a node is not started, or how long it has been paused, down or cut off. It returns nil
@@ -69,56 +75,41 @@ func processAnnotation(n *viewmodel.Node) []annotation.Annotation {
 		}
 		return words + " " + paint.Elapsed(f.Now()-since) + ending
 	}
-	var r annotation.Annotation
+	trouble, isAway := depict.Trouble(n)
+	r := annotation.Of(trouble, trouble.Words)
 	switch cutSince, cut := n.CutOff(); {
 	case !n.Started:
 		return []annotation.Annotation{muted(eventtext.Unstarted(n))}
-	case n.Process == trace.Paused:
-		r = strong(lasting(processWords(n), n.Since, ""))
-	case n.Process == trace.Crashed:
-		r = muted(lasting(processWords(n), n.Since, " ago"))
+	case isAway && n.Process == trace.Paused:
+		r.Words = lasting(r.Words, n.Since, "")
+	case isAway:
+		r.Words = lasting(r.Words, n.Since, " ago")
 	case cut && f.FaultsInferred():
-		return []annotation.Annotation{strong("Cut off, inferred")}
+		return []annotation.Annotation{annotation.Of(part.Trouble("cut off, inferred", part.Alarm))}
 	case cut:
-		return []annotation.Annotation{strong(lasting("Cut off", cutSince, ""))}
+		return []annotation.Annotation{annotation.Of(part.Trouble(lasting("cut off", cutSince, ""), part.Alarm), "cut off")}
 	default:
 		return nil
 	}
 	// If space is short, keep the word "inferred" and drop the duration.
 	if n.Inferred && !n.ShutDown && !n.Doubtful {
-		r.Words[0].Text += ", inferred"
-		r.Shorter = []string{n.Process.String() + ", inferred"}
+		r.Words, r.Shorter = r.Words+", inferred", []string{trouble.Words + ", inferred"}
 	}
 	return []annotation.Annotation{r}
 }
 
-func processWords(n *viewmodel.Node) string {
-	switch paused := n.Process == trace.Paused; {
-	case paused && n.Clock.Stopped:
-		return "Suspended"
-	case paused && n.Doubtful:
-		return "Perhaps paused"
-	case paused:
-		return "Paused"
-	case n.ShutDown:
-		return "Shut down"
-	case n.PowerCut:
-		return "Power cut"
-	}
-	return "Crashed"
-}
-
-// roleAnnotations returns the labels for a node's role and term. The term's label has the same colour as the node,
-// which shows the viewer what that colour means.
+// roleAnnotations returns the labels for a node's role and term. The term has the colour of its entries.
 func roleAnnotations(n *viewmodel.Node) (all []annotation.Annotation) {
-	if n.Role == trace.Leader && n.Frame.ValuesOnly() {
-		return []annotation.Annotation{strong("leader")}
+	term := part.Fact(paint.TermWords(uint64(n.Term)), part.Data(n.Term))
+	if n.Role == trace.Leader && (n.Frame.ValuesOnly() || !n.TermKnown) {
+		return []annotation.Annotation{annotation.Of(part.Fact("leader", part.Plain))}
 	}
 	if n.Role == trace.Leader {
-		return []annotation.Annotation{{Bubble: eventtext.Belief(n)}}
+		term.Words = "leads " + term.Words
+		return []annotation.Annotation{annotation.Of(term)}
 	}
 	if n.TermKnown && !n.IsBallot {
-		all = append(all, annotation.Annotation{Words: []paint.Word{paint.TermTag(n.Term)}})
+		all = append(all, annotation.Of(term))
 	}
 	switch leader, follows := n.BelievedLeader(); {
 	case n.Role == trace.Candidate || n.Role == trace.PreCandidate:
@@ -149,25 +140,24 @@ func leaseAnnotation(n *viewmodel.Node) []annotation.Annotation {
 }
 
 func clockAnnotation(n *viewmodel.Node) []annotation.Annotation {
-	return withGlyph(paint.ClockGlyph, machinetext.Of(n).ClockWordings())
+	return withIcon(part.Clock, machinetext.Of(n).ClockWordings())
 }
 
 func diskAnnotation(n *viewmodel.Node) []annotation.Annotation {
-	all := withGlyph(paint.DiskGlyph, machinetext.Of(n).DiskWordings())
+	all := withIcon(part.Disk, machinetext.Of(n).DiskWordings())
 	if n.Disk.Syncing {
 		all[0].Meter, all[0].Done = true, n.Disk.Progress(n.Frame.Now())
 	}
 	return all
 }
 
-// withGlyph returns an annotation that has a glyph before its text. Wordings has the text and its shorter alternatives.
+// withIcon returns an annotation that has an icon before its text. Wordings has the text and its shorter alternatives.
 // If wordings is nil, so is the result.
-func withGlyph(sign paint.Glyph, wordings []string) []annotation.Annotation {
+func withIcon(icon part.Icon, wordings []string) []annotation.Annotation {
 	if wordings == nil {
 		return nil
 	}
-	words := []paint.Word{{Glyph: sign, Gap: paint.TagGap}, paint.Say(draw.SansSemi, draw.Text, wordings[0])}
-	return []annotation.Annotation{{Words: words, Shorter: wordings[1:]}}
+	return []annotation.Annotation{annotation.Of(part.Tag{Words: wordings[0], Icon: icon}, wordings[1:]...)}
 }
 
 // tallyAnnotation counts the votes that a candidate has, or the acknowledgements of the entry that a leader is waiting

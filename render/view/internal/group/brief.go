@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/view/internal/annotation"
+	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/viewmodel"
@@ -14,11 +15,6 @@ import (
 // writeBriefly writes the labels beside the nodes in the simplified picture for comparing runs side by side. Of a
 // node's state, it shows only what any of the compared stops highlights.
 func (g *Picture) writeBriefly() {
-	for i := range g.Frame.Clients {
-		c := &g.Frame.Clients[i]
-		c.AnticipateAnswer()
-		g.writeRequest(c)
-	}
 	for i := range g.Frame.Nodes {
 		n, spot := &g.Frame.Nodes[i], g.Plan.Spot(g.Frame.Nodes[i].ID)
 		about := summarize(g.states, g.Compared, n.ID, spot.Status.Dx())
@@ -33,18 +29,18 @@ func (g *Picture) writeBriefly() {
 }
 
 func briefFault(n *viewmodel.Node) []annotation.Annotation {
-	switch {
-	case !n.Started:
+	if !n.Started {
 		return []annotation.Annotation{muted(eventtext.Unstarted(n))}
-	case n.Process != trace.Running:
-		return []annotation.Annotation{muted(n.Process.String())}
+	}
+	if trouble, isAway := depict.Trouble(n); isAway {
+		return []annotation.Annotation{annotation.Of(trouble)}
 	}
 	return nil
 }
 
 // briefAnnotations returns labels for a node in the simplified picture for comparing runs. They name the faults of the
 // node's clock and disk. For a highlighted node, they add the lesson author's words, and either the node's lease or its
-// speech bubble. The bubble is left out if the author gave words or hasSummary is true.
+// role. The role is left out if the author gave words or hasSummary is true.
 func (g *Picture) briefAnnotations(n *viewmodel.Node, hasSummary bool) []annotation.Annotation {
 	f := g.Frame
 	if !n.Started || n.Process == trace.Crashed {
@@ -62,7 +58,7 @@ func (g *Picture) briefAnnotations(n *viewmodel.Node, hasSummary bool) []annotat
 		return append(all, leaseFigure(g.pen, lease, g.Plan.Spot(n.ID).Status.Dx()))
 	}
 	if !hasSummary && n.Raft != nil {
-		all = append(all, annotation.Annotation{Bubble: eventtext.Belief(n)})
+		all = append(all, roleAnnotations(n)...)
 	}
 	return all
 }

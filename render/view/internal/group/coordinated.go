@@ -6,11 +6,9 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/internal/coordination"
-	"tabletop/render/draw"
 	"tabletop/render/view/internal/annotation"
 	"tabletop/render/view/internal/eventtext"
-	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/route"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/viewmodel"
 )
 
@@ -22,25 +20,8 @@ func (g *Picture) pointAtCoordinator() {
 	}
 	hasOwnArrow := func(m viewmodel.Message) bool { return m.OfClient && !m.Faint }
 	if !slices.ContainsFunc(g.Frame.Messages, hasOwnArrow) {
-		g.traffic.DrawArrow(g.wayIntoRing(request.Client, request.Coordinator), draw.Muted)
+		g.traffic.PlanArrow(g.Routes.Router.Way(request.Client, request.Coordinator, false), part.Quiet)
 	}
-}
-
-// wayIntoRing leads from a client on the left through the gap between the last and the first member, because a straight
-// line would cross the state that is written outside the ring.
-func (g *Picture) wayIntoRing(client, member trace.NodeID) route.Way {
-	from, to := g.Plan.Spot(client), g.Plan.Spot(member)
-	// The wall of a network cut runs through the middle of the gap, so keep to the member's side of it.
-	gap := g.Plan.OnRing(-0.38)
-	if to.At.Y > g.Plan.Middle.Y && len(g.Plan.Members) == 4 {
-		gap = g.Plan.OnRing(-0.6)
-	}
-	isBesideRing := from.Box.Max.X < g.Plan.Walls.Min.X
-	if g.Plan.Compact || !isBesideRing || len(g.Plan.Members) < 4 {
-		return g.Plan.Ways().Way(client, member, false)
-	}
-	tip := paint.Between(to.At, gap, (to.Radius+3)/paint.Distance(to.At, gap))
-	return route.Way{{X: from.Box.Max.X + 4, Y: from.At.Y}, {X: from.Box.Max.X + 60, Y: gap.Y}, gap, tip}
 }
 
 // workloadWords returns the text beside a client that runs a workload.

@@ -1,4 +1,4 @@
-// Package group paints a raft group or a Paxos ring. Each member is drawn as a shape, with its annotations and its
+// Package group paints a raft group or a Paxos ring. Each member is drawn as a disc, with its annotations and its
 // state beside it.
 package group
 
@@ -9,12 +9,14 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/finding"
 	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/highlight"
 	"tabletop/render/view/internal/nodestate"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/payload"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/subject"
@@ -34,7 +36,7 @@ type Picture struct {
 	// CutOff has the nodes that the learner is asked to cut off from the others. A dotted line shows where to cut.
 	CutOff []trace.NodeID
 
-	pen     *paint.Pen
+	pen     *part.Pen
 	states  *nodestate.Painter
 	traffic *traffic.Painter
 	// loopEnds has, for each loop drawn around a majority, the point to which its callout is attached.
@@ -58,22 +60,21 @@ func (g *Picture) Paint() {
 	g.drawBackground()
 	g.drawMajorities()
 	g.drawWalls()
-	g.drawCutLinks()
-	g.traffic.DrawWays()
-	g.pointAtCoordinator()
+	g.traffic.DrawFaultyWays()
 	for i := range g.Frame.Nodes {
 		g.drawNode(&g.Frame.Nodes[i])
 	}
 	for i := range g.Frame.Clients {
 		g.drawClient(&g.Frame.Clients[i])
 	}
-	g.traffic.DrawCuts(g.traffic.DrawBreak)
+	g.traffic.PlanArrows()
+	g.pointAtCoordinator()
+	g.traffic.DrawCuts()
 	switch {
 	case g.Plan.Brief:
 		g.writeBriefly()
 	case g.showsSizes():
 		g.states.DrawSizes()
-		g.writeRequests()
 	case !g.Plan.Gliding:
 		g.states.Draw()
 		g.writeStatuses()
@@ -107,18 +108,23 @@ func (g *Picture) PaintLegend() { g.states.DrawLegend() }
 
 func (g *Picture) payload(m *viewmodel.Message) payload.Payload {
 	content := payload.Of(g.Board, m.Send, g.Plan.Values == grouplayout.ValuesAlone)
-	// The simplified picture has no space for callouts, so the author's words go into the message's label.
-	if g.Plan.Brief {
-		content.Words = eventtext.AuthorsWords(g.Frame, m.Send, content.Words)
+	carried := content.Payload(g.pen.Area.Dx())
+	// The author's words go with the label, because a callout could seem to belong to another arrow.
+	if words, quoted := eventtext.StopsWords(g.Frame, m.Send); quoted {
+		carried.Lines = part.Words(words, g.pen.Area.Dx())
+	} else {
+		carried.Note = words
 	}
-	return content.Payload(g.pen.Area.Dx())
+	return carried
 }
 
-// drawBackground draws the layer under the nodes: the bands of the rows, and the links or the ring.
+// drawBackground draws the layer under the nodes: the cards for their state, and the links or the ring.
 func (g *Picture) drawBackground() {
-	for _, spot := range g.Plan.Spots {
-		if !spot.Band.Empty() && !g.Plan.Gliding && !g.showsSizes() {
-			g.pen.List.Rect(spot.Band, 12, draw.Style{Fill: draw.Solid(draw.Panel)})
+	for i := range g.Frame.Nodes {
+		n := &g.Frame.Nodes[i]
+		if spot := g.Plan.Spot(n.ID); !spot.Band.Empty() && !g.Plan.Gliding && !g.showsSizes() {
+			g.pen.Sheet(spot.Band, depict.Node(n).Life)
+			g.drawTie(spot)
 		}
 	}
 	if g.Plan.Kind == grouplayout.Ring {
@@ -126,11 +132,14 @@ func (g *Picture) drawBackground() {
 	} else {
 		g.drawLinks()
 	}
-	for _, cut := range g.Routes.Cuts {
-		// Draw the line of a faulty link. Between two members of a raft group, drawLinks has drawn that line already.
-		if g.Plan.Kind == grouplayout.Ring || g.Frame.Node(cut.B) == nil {
-			g.pen.List.Polyline(paint.Link(), cut.Way...)
-		}
+}
+
+// drawTie joins a node to the card with its state, unless that is next to it or the node's tags stand in between.
+func (g *Picture) drawTie(spot *grouplayout.Spot) {
+	const gap, near = 6, 30
+	from, to := spot.At.Add(spot.Radius+gap, 0), draw.Point{X: spot.Band.Min.X - gap, Y: spot.At.Y}
+	if to.X-from.X > near && spot.Status.Min.X >= spot.Band.Min.X {
+		g.pen.Line(part.Tie, part.Quiet, from, to)
 	}
 }
 
@@ -141,12 +150,15 @@ func (g *Picture) drawLinks() {
 	nodes := g.Frame.Nodes
 	for i := range nodes {
 		for j := range i {
-			if g.Frame.Lens && !believesLinked(&nodes[i], &nodes[j]) {
+			isFaulty := func(cut route.Cut) bool { return cut.Links(nodes[i].ID, nodes[j].ID) }
+			if g.Frame.Lens && !believesLinked(&nodes[i], &nodes[j]) || slices.ContainsFunc(g.Routes.Cuts, isFaulty) {
 				continue
 			}
-			link := paint.Segment{From: g.Plan.Spot(nodes[j].ID).At, To: g.Plan.Spot(nodes[i].ID).At}
-			g.pen.List.Polyline(paint.Link(), link.From, link.To)
-			g.pen.Lines = append(g.pen.Lines, link)
+			from, to := g.Plan.Spot(nodes[j].ID), g.Plan.Spot(nodes[i].ID)
+			d := paint.Direction(from.At, to.At)
+			link := []draw.Point{from.At.Add(d.X*from.Radius, d.Y*from.Radius), to.At.Add(-d.X*to.Radius, -d.Y*to.Radius)}
+			g.pen.Line(part.Link, part.Quiet, link...)
+			g.pen.Avoid(link...)
 		}
 	}
 }
@@ -164,22 +176,16 @@ func believesLinked(a, b *viewmodel.Node) bool {
 // paintFinding draws the result of a check in a drill: the nodes without their state, and the messages found between
 // them.
 func (g *Picture) paintFinding() {
-	flows := finding.Of(g.Frame, g.Plan.Ways())
+	flows := finding.Of(g.Frame, g.Plan.Paths())
 	if len(flows) == 0 {
 		g.drawLinks()
 	}
 	flows.DrawArrows(g.Board)
-	for _, n := range g.Frame.Nodes {
-		spot, text := g.Plan.Spot(n.ID), paint.Centred(paint.Strong(draw.Text))
-		text.Size = 20
-		style := draw.Style{Fill: draw.Solid(draw.Raise), Stroke: draw.Solid(draw.Hair), Width: paint.StrokeChip}
-		g.pen.List.Circle(spot.At, spot.Radius, style)
-		g.pen.Write(paint.Around(spot.At, 2*spot.Radius, 2*spot.Radius), text, n.Name)
-		g.drewNode(spot)
+	for i := range g.Frame.Nodes {
+		g.drawNode(&g.Frame.Nodes[i])
 	}
-	for _, c := range g.Frame.Clients {
-		c.Process = trace.Running
-		g.drawClient(&c)
+	for i := range g.Frame.Clients {
+		g.drawClient(&g.Frame.Clients[i])
 	}
 	flows.DrawLabels(g.Board)
 }
@@ -190,8 +196,8 @@ func (g *Picture) HasPlaceFor(query.Subject) bool { return true }
 
 // Annotate implements highlight.Picture. It draws the lesson author's words in a callout beside the highlighted item.
 func (g *Picture) Annotate(mark highlight.Mark, words string) {
-	// The simplified picture already shows the author's words in the labels of its nodes and messages.
-	if g.Plan.Brief {
+	// A message's label has the author's words already, and in the simplified picture so have the tags of the nodes.
+	if g.Plan.Brief || mark.Kind == query.MessageSubject && !mark.Told {
 		return
 	}
 	if end, isLoop := g.loopEnds[mark.Kind]; isLoop {

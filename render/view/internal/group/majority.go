@@ -9,9 +9,9 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // drawMajorities draws a loop around each set of members that the stop points at. Two loops overlap at the member that
@@ -75,11 +75,8 @@ func (g *Picture) drawLoop(s query.Subject, members []trace.NodeID, term uint64,
 		hull[i].X = max(g.pen.Area.Min.X, at.X)
 		box = paint.Union(box, paint.Around(hull[i], 1, 1))
 	}
-	colour := draw.Term(uint32(term))
-	g.pen.List.Polygon(draw.Style{Fill: draw.Fade(colour, 0.2)}, hull...)
-	g.pen.List.Polygon(draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: paint.StrokeArc + paint.Casing}, hull...)
-	g.pen.List.Polygon(draw.Style{Stroke: draw.Solid(colour), Width: paint.StrokeArc}, hull...)
-	g.Board.DrewShape(s, canvas.Shape{Box: box, Bold: true})
+	g.pen.Loop(hull, part.Data(term), true)
+	g.Board.Drew(s, part.Shape{Box: box, Loud: true})
 	if g.loopEnds == nil {
 		g.loopEnds = map[query.SubjectKind]draw.Point{}
 	}

@@ -18,7 +18,7 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// writeStatuses writes the annotations beside every node and client.
+// writeStatuses writes the annotations beside every node.
 func (g *Picture) writeStatuses() {
 	f := g.Frame
 	var ring query.Ring
@@ -29,13 +29,12 @@ func (g *Picture) writeStatuses() {
 	if f.Coordinated != nil {
 		hints = coordination.HintsAt(f.Trace(), f.State.Event(), f.Now())
 	}
-	g.writeRequests()
 	for i := range f.Nodes {
 		n, spot := &f.Nodes[i], *g.Plan.Spot(f.Nodes[i].ID)
 		all := raftAnnotations(n)
 		if g.Plan.Kind == grouplayout.Ring {
 			all, spot.Status = g.ringAnnotations(n, ring, g.hintAnnotations(n, hints)), g.ringStatus(spot)
-			g.Board.Drew(g.states.Seen(ring, n.ID), paint.Inset(spot.Status, 1))
+			g.Board.DrewIn(g.states.Seen(ring, n.ID), paint.Inset(spot.Status, 1))
 		}
 		all = append(g.sideAnnotation(n), all...)
 		if f.Coordinated != nil && spot.Tie != (draw.Point{}) && g.states.DrewAcceptor(n.ID) && spot.Align != draw.Center {
@@ -43,6 +42,9 @@ func (g *Picture) writeStatuses() {
 		}
 		if n.Stranger() {
 			all = []annotation.Annotation{muted(eventtext.Opinion(n))}
+		}
+		if g.namesCard(spot) {
+			all = slices.Insert(all, 0, strong(n.Name))
 		}
 		rest := annotation.Set(g.pen, spot.Status, spot.Align, all)
 		if rest != nil && !spot.More.Empty() && g.pen.Free(paint.Inset(spot.More, 2)) {
@@ -54,16 +56,15 @@ func (g *Picture) writeStatuses() {
 		spot := g.Plan.Spot(f.Nodes[i].ID)
 		// A picture that shows only the stored values hides raft's messages, so it draws no stacks of unread ones.
 		if f.AllMessages || !f.ValuesOnly() {
-			g.traffic.DrawUnread(&f.Nodes[i], spot.At.Add(-spot.Radius-traffic.UnreadWidth-8, 0), spot.Radius)
+			g.traffic.DrawUnread(&f.Nodes[i], spot.At.Add(-spot.Radius-traffic.InboxWidth-4, 0), spot.Radius)
 		}
 	}
-	g.writeCrowd()
 }
 
-func (g *Picture) writeRequests() {
-	for i := range g.Frame.Clients {
-		g.writeRequest(&g.Frame.Clients[i])
-	}
+// namesCard reports whether the tags in a member's card begin with its name. A narrow card needs the room for the others.
+func (g *Picture) namesCard(spot grouplayout.Spot) bool {
+	const leastWidth = 250
+	return !g.Plan.Compact && spot.Band.Contains(spot.Status.Min) && spot.Status.Dx() >= leastWidth
 }
 
 // ringStatus returns the area for a ring node's annotations. If no Paxos state is drawn beside the node, the area moves
@@ -88,13 +89,11 @@ func (g *Picture) ringAnnotations(n *viewmodel.Node, ring query.Ring, hints []an
 	if last := len(ring.Quorums) - 1; last >= 0 && ring.Quorums[last].Coordinator == n.ID {
 		all = append(all, strong("coordinator"))
 		if value := proposes(n); value != "" {
-			all = []annotation.Annotation{strong("must propose"), {Value: value}}
+			all = []annotation.Annotation{strong("must propose"), valueAnnotation(value)}
 		}
 	}
 	if alarm {
-		r := annotation.Plain(draw.SansSemi, draw.AlarmGlyph, words)
-		r.Shorter = []string{cmp.Or(short, words)}
-		all = append(all, r)
+		all = append(all, alarming(words, cmp.Or(short, words)))
 	} else if hasRoom := all == nil || hints == nil; words != "" && hasRoom {
 		all = append(all, muted(words))
 	}

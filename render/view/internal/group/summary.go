@@ -9,10 +9,10 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/annotation"
+	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/nodestate"
-	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/subject"
-	"tabletop/render/view/internal/widget"
 )
 
 // mostOfAKind is how many values or log entries a summary shows.
@@ -56,7 +56,7 @@ func summarize(p *nodestate.Painter, subjects []query.Subject, node trace.NodeID
 		} else if s.Node == node {
 			for _, chip := range subject.Chips(p.State, p.Main, s) {
 				f.chip(chip)
-				p.Drew(s, p.Plan.Spot(node).Status)
+				p.DrewIn(s, p.Plan.Spot(node).Status)
 			}
 		}
 	}
@@ -83,36 +83,36 @@ func (f *nodeSummary) figure(wide, high float32, drawInto func(draw.Rect)) {
 
 // chip adds a framed text, wrapped as needed. The chip takes the full width, so that it is at the same height in both
 // compared runs.
-func (f *nodeSummary) chip(c widget.Chip) {
+func (f *nodeSummary) chip(c part.Value) {
 	const padding = 4
-	if !f.isNew(c.Text) {
+	if !f.isNew(c.Words) {
 		return
 	}
-	style := paint.Centred(paint.Strong(c.Ink))
-	lines := paint.Wrap(style, c.Text, min(c.Width(), f.room)-2*padding)
-	f.figure(f.room, float32(len(lines))*paint.LineHeight+padding, func(box draw.Rect) {
+	remark := part.NewRemark(c.Words, c.Tone, f.room)
+	f.figure(f.room, remark.Size().Y, func(box draw.Rect) {
 		if f.Plan.Spot(f.node).Align == draw.Left {
-			box.Max.X = min(box.Max.X, box.Min.X+c.Width())
+			box.Max.X = min(box.Max.X, box.Min.X+remark.Size().X+padding)
 		}
-		f.Pen.List.Rect(box, 5, c.Style)
-		for i, line := range lines {
-			top := box.Min.Y + padding/2 + float32(i)*paint.LineHeight
-			f.Pen.Write(draw.Box(box.Min.X, top, box.Dx(), paint.LineHeight), style, line)
+		if len(remark.Lines) == 1 {
+			f.Pen.Value(box, c)
+		} else {
+			f.Pen.Remark(box, remark)
 		}
 	})
 }
 
-func (f *nodeSummary) has(text string) { f.chip(widget.Filled(text)) }
+func (f *nodeSummary) has(text string) { f.chip(part.Kept(text)) }
 
-func (f *nodeSummary) lacks(text string) { f.chip(widget.Dashed(text, draw.Alarm, draw.AlarmGlyph)) }
+func (f *nodeSummary) lacks(text string) { f.chip(part.Missing(text, part.Alarm)) }
 
 func (f *nodeSummary) values() {
 	values := f.Values(f.node, f.Main)
 	for _, v := range values[:min(len(values), mostOfAKind)] {
-		tile := widget.Tile{Value: v, Holding: widget.InEffect, Size: 18}
-		f.figure(tile.Width(10), 34, func(box draw.Rect) { tile.Draw(f.Pen, box) })
+		tile := depict.Stored(v)
+		tile.Size = 18
+		f.figure(tile.Width(), 34, func(box draw.Rect) { f.Pen.Value(box, tile) })
 		if v.Outdated {
-			f.all = append(f.all, annotation.Plain(draw.SansSemi, draw.AlarmGlyph, "outdated"))
+			f.all = append(f.all, alarming("outdated"))
 		}
 	}
 }
@@ -122,8 +122,8 @@ func (f *nodeSummary) lastEntries() {
 	for _, e := range log.Entries(log.Last + 1 - min(log.Last, mostOfAKind)) {
 		// Skip the no-op that every log begins with.
 		if e.Index > 1 || e.Name != vocab.NoOp {
-			e = widget.WithTerm(e)
-			f.figure(widget.EntryWidth(e), 24, func(box draw.Rect) { widget.Entry(f.Pen, box, e, false) })
+			entry := depict.Entry(depict.WithTerm(e))
+			f.figure(entry.Width(), 24, func(box draw.Rect) { f.Pen.Value(box, entry) })
 		}
 	}
 }
@@ -140,7 +140,7 @@ func (f *nodeSummary) members() {
 		f.has(trace.Counted(len(voters), "voter"))
 	}
 	for k, standing := range m.Views[i].Standings {
-		chip, listed := widget.Member(f.MemberNames([]vocab.Member{m.Members[k].Member})[0], standing)
+		chip, listed := depict.Member(f.MemberNames([]vocab.Member{m.Members[k].Member})[0], standing)
 		if listed && standing != query.Voter && standing != query.UUIDKnown {
 			f.chip(chip)
 		}
@@ -159,7 +159,8 @@ func (f *nodeSummary) cell(s query.Subject) {
 	case is(vocab.Committed), is(vocab.Accepted):
 		f.paxosValue(name, is(vocab.Committed))
 	case s.Name == vocab.KeyLastEntry:
-		f.has("Its log: " + widget.LogExtent(f.Log(f.node, f.Main)).Text)
+		extent, _ := depict.LogExtent(f.Log(f.node, f.Main))
+		f.has("Its log: " + extent)
 	case s.Name == vocab.KeyConfig:
 		f.has(trace.Counted(len(f.LatestConfig(f.Main).Voters), "voter"))
 	case is(vocab.Owners):
@@ -185,7 +186,7 @@ func (f *nodeSummary) paxosValue(key string, committed bool) {
 		words, value = "its row", row.Value
 	}
 	if value != "" && f.isNew(words) {
-		f.all = append(f.all, annotation.Plain(draw.SansMedium, draw.Muted, words), annotation.Annotation{Value: value})
+		f.all = append(f.all, muted(words), valueAnnotation(value))
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"tabletop/render/view/internal/annotation"
 	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/viewmodel"
 )
@@ -47,16 +48,7 @@ func (g *Picture) drawWalls() {
 		}
 	}
 	for _, b := range g.Plan.Borders(toCut) {
-		g.pen.List.Polyline(paint.LineToCut(), b.From, b.To)
-	}
-}
-
-// drawCutLinks dashes each single link that lets nothing through, so that its two ends can be found among the others.
-func (g *Picture) drawCutLinks() {
-	for _, cut := range g.Routes.Cuts {
-		if cut.Blocks() && !cut.OneWay() {
-			g.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Alarm), Width: 2, Dash: paint.Dashed}, cut.Way...)
-		}
+		g.pen.Line(part.CutHere, part.Accent, b.From, b.To)
 	}
 }
 
@@ -70,7 +62,7 @@ func (g *Picture) openWall(wall paint.Segment) {
 		}
 		for along := float32(0); along < line.Length(); along += step {
 			if at, _ := line.At(along); trip.Way.Distance(at) < step {
-				g.pen.List.Circle(at, radius, draw.Style{Fill: draw.Solid(draw.Background)})
+				g.pen.ClearAround(at, radius)
 				break
 			}
 		}
@@ -82,11 +74,10 @@ func (g *Picture) labelInferred(along paint.Segment) {
 	if along.To.Y < along.From.Y {
 		along.From, along.To = along.To, along.From
 	}
-	style := paint.Centred(paint.Small(draw.Text))
-	at, width := paint.Between(along.From, along.To, 0.15), paint.Measure(style, eventtext.InferredCut)+12
-	box := draw.Box(g.pen.Within(at.X-width/2, width), at.Y-paint.LineHeight/2, width, paint.LineHeight)
-	g.pen.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
-	g.pen.WriteAndTake(box, style, eventtext.InferredCut)
+	style := part.Label(part.Plain).Centred()
+	at, width := paint.Between(along.From, along.To, 0.15), style.Width(eventtext.InferredCut)+12
+	box := draw.Box(g.pen.Within(at.X-width/2, width), at.Y-part.LineHeight/2, width, part.LineHeight)
+	g.pen.WriteOver(box, style, eventtext.InferredCut)
 }
 
 // sideAnnotation returns a label such as "Reaches only A, B" for a node on the minority side of a partition. It is used
@@ -115,5 +106,5 @@ func (g *Picture) sideAnnotation(n *viewmodel.Node) []annotation.Annotation {
 	if f.FaultsInferred() {
 		words = "Inferred: reaches only " + strings.Join(reached, ", ")
 	}
-	return []annotation.Annotation{annotation.Plain(draw.SansSemi, draw.AlarmGlyph, words)}
+	return []annotation.Annotation{alarming(words)}
 }

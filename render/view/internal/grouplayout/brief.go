@@ -18,7 +18,7 @@ func (p *Plan) brief() bool {
 	const widest = 560
 	side := max(0, p.Size.X-widest) / 2
 	area := between(side+6, 4, p.Size.X-side-6, p.Size.Y-4)
-	clients := between(area.Min.X, area.Min.Y, area.Min.X+briefClients, area.Max.Y)
+	clients := between(area.Min.X, area.Min.Y, area.Min.X+briefClients-8, area.Max.Y)
 	clientsOnTop := p.Kind == Ring || p.Size.X < BriefWidth && p.Size.Y > 340
 	switch {
 	case len(p.Clients) == 0:
@@ -58,7 +58,7 @@ func (p *Plan) briefRows(area draw.Rect) bool {
 		switch {
 		case n > 3:
 			s.Status.Min.X = right + radius + 10
-			s.Band = between(s.At.X, s.Status.Min.Y+2, area.Max.X, s.Status.Max.Y-2)
+			s.Band = between(s.Status.Min.X-5, s.Status.Min.Y+2, area.Max.X, s.Status.Max.Y-2)
 		case n > 1 && i == 0:
 			s.Status.Max.Y = max(s.At.Y+18, s.Status.Min.Y+62)
 		case i == 2:

@@ -5,6 +5,7 @@ import (
 
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/route"
 )
 
 // compactPitch is the minimum height of one member, including its term, in the compact arrangement.
@@ -48,6 +49,9 @@ func (p *Plan) compact() {
 	if p.wide() {
 		height := min(area.Dy(), 90*float32(len(p.Clients)))
 		p.clientColumn(paint.Around(p.Middle.Add(0, line), 130, height))
+		for i := range p.Clients {
+			p.Spots[len(p.Members)+i].also = route.Left
+		}
 	} else {
 		p.clientRow()
 	}
@@ -66,7 +70,7 @@ func (p *Plan) withLineOfState(s Spot, width float32) Spot {
 	}
 	s.Status = draw.Box(room.Min.X, room.Min.Y, width, line)
 	s.Panel = between(room.Min.X, s.Status.Max.Y, s.Status.Max.X, room.Max.Y)
-	s.Band = between(min(s.At.X, room.Min.X-4), room.Min.Y, max(s.At.X, s.Status.Max.X+4), room.Max.Y)
+	s.Band = between(room.Min.X-4, room.Min.Y, s.Status.Max.X+4, room.Max.Y)
 	if p.Values == ValuesAlone {
 		s.Values = s.Panel
 	}

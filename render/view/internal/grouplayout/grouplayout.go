@@ -8,6 +8,8 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
+	"tabletop/render/view/internal/route"
 )
 
 // Kind selects how the nodes are arranged.
@@ -80,8 +82,8 @@ type Spot struct {
 	At     draw.Point
 	Radius float32 // Radius is 0 for a node that is drawn in Box, such as a client.
 	Box    draw.Rect
-	Band   draw.Rect // Band is the shaded background that visually joins a node to its state.
-	// Status is the area for a member's role and process state, or for a client's request and answer.
+	Band   draw.Rect // Band is the card with a member's state.
+	// Status is the area for a member's role and process state, or all that a client's card may grow to.
 	Status draw.Rect
 	// More is the overflow area for labels that do not fit in Status. It may be empty, or occupied by the node's state.
 	More   draw.Rect
@@ -90,6 +92,8 @@ type Spot struct {
 	Values draw.Rect  // Values is the area for the node's values.
 	// Tie is set if the node's Panel is far from the node. A line is then drawn from the node to this point.
 	Tie draw.Point
+
+	side, also route.Side // These are the sides of Box at which messages meet it. See route.End.
 }
 
 // Plan is the finished layout of a stage.
@@ -107,15 +111,17 @@ type Plan struct {
 	// Walls is the area in which the lines that show network partitions may be drawn, clear of clients and labels. The
 	// Replicas arrangement draws no such lines, and uses this field for the area of the links below the replicas.
 	Walls draw.Rect
+
+	router *route.Router
 }
 
 // Lengths are in pixels.
 const (
-	margin              = 12
-	pillWidth, pillHigh = 104, 36
-	line                = 20
-	clientRowHeight     = pillHigh + 20
-	mostInRows          = 7
+	margin          = 12
+	pillHigh        = part.ClientHead
+	line            = 20
+	clientRowHeight = pillHigh + 22
+	mostInRows      = 7
 )
 
 // New lays out a stage. If the members do not fit in the requested arrangement, it uses the compact one. Members that
@@ -201,26 +207,31 @@ func between(left, top, right, bottom float32) draw.Rect {
 	return draw.Rect{Min: draw.Point{X: left, Y: top}, Max: draw.Point{X: right, Y: bottom}}
 }
 
-// clientColumn stacks the clients in an area, each with its status below it.
+// clientColumn stacks the clients in an area. Each card grows downwards with the client's answers.
 func (p *Plan) clientColumn(area draw.Rect) {
+	const forAnswers = 124
 	pitch := area.Dy() / float32(max(1, len(p.Clients)))
 	for i, n := range p.Clients {
 		top := area.Min.Y + float32(i)*pitch
-		at := draw.Point{X: (area.Min.X + area.Max.X) / 2, Y: top + max(pillHigh/2, min(pitch/2, pitch-pillHigh/2-4*line))}
-		box := paint.Around(at, min(pillWidth, area.Dx()), pillHigh)
-		status := between(area.Min.X, at.Y+pillHigh/2+6, area.Max.X, top+pitch)
-		p.Spots = append(p.Spots, Spot{Node: n, At: at, Box: box, Align: draw.Center, Status: status})
+		box := draw.Box(area.Min.X, paint.Round(top+max(0, pitch-forAnswers)/2), area.Dx(), pillHigh)
+		p.addClient(n, box, top+pitch-6, route.Right, 0)
 	}
 }
 
-// clientRow puts the clients side by side along the top of the stage, and returns the y coordinate below them.
-func (p *Plan) clientRow() (bottom float32) {
-	pitch := (p.Size.X - margin) / float32(max(1, len(p.Clients)))
+// addClient adds a client whose card may grow down to a y coordinate.
+func (p *Plan) addClient(n trace.NodeID, box draw.Rect, bottom float32, side, also route.Side) {
+	const mostForAnswers = 150
+	room := between(box.Min.X, box.Min.Y, box.Max.X, max(box.Max.Y, min(bottom, box.Max.Y+mostForAnswers)))
+	p.Spots = append(p.Spots, Spot{Node: n, At: paint.Centre(box), Box: box, Status: room, side: side, also: also})
+}
+
+// clientRow puts the clients side by side along the top of the stage, each with its answers beside its name.
+func (p *Plan) clientRow() { p.clientRowAt(3) }
+
+func (p *Plan) clientRowAt(top float32) {
+	const gap, widest = 8, 380
+	pitch := min(widest, (p.Size.X-gap)/float32(max(1, len(p.Clients))))
 	for i, n := range p.Clients {
-		box := draw.Box(margin+float32(i)*pitch, 6, 72, pillHigh)
-		bottom = box.Max.Y + 14
-		status := between(box.Max.X+6, 2, box.Min.X+pitch-margin/2, bottom+4)
-		p.Spots = append(p.Spots, Spot{Node: n, At: box.Min.Add(36, pillHigh/2), Box: box, Status: status})
+		p.addClient(n, draw.Box(gap+float32(i)*pitch, top, pitch-gap, pillHigh+8), 0, route.Bottom, 0)
 	}
-	return bottom
 }

@@ -61,13 +61,16 @@ func (p *Plan) Glide(from *Plan, part float32) *Plan {
 		return p
 	}
 	glided := *p
-	glided.Spots, glided.Gliding = slices.Clone(p.Spots), true
+	glided.Spots, glided.Gliding, glided.router = slices.Clone(p.Spots), true, nil
 	part = part * part * (3 - 2*part)
 	for i := range glided.Spots {
 		s := &glided.Spots[i]
 		if was := from.Spot(s.Node); was != nil {
 			s.At, s.Radius = paint.Between(was.At, s.At, part), paint.Round(was.Radius+(s.Radius-was.Radius)*part)
 			s.Box = draw.Rect{Min: paint.Between(was.Box.Min, s.Box.Min, part), Max: paint.Between(was.Box.Max, s.Box.Max, part)}
+			if s.Radius == 0 {
+				s.Status = s.Box
+			}
 		}
 	}
 	return &glided

@@ -27,14 +27,14 @@ func (p *Plan) rows() bool {
 		return true
 	}
 	if p.upright() && len(p.Clients) > 0 {
-		area.Min.Y = 6 + pillHigh + 20
+		area.Min.Y = clientRowHeight + 8
 	}
 	pitch := min(area.Dy()/float32(max(n, 2)), 170)
 	if pitch < 48 {
 		return false
 	}
 	radius := min(40, pitch/2-4)
-	left, right, clients := size.X*0.285, size.X*0.475, size.X*0.172
+	left, right, clients := size.X*0.285, size.X*0.475, size.X*0.175
 	var inset float32 // inset is how far the clients are moved in from the left edge.
 	switch bare := p.Kind == Bare && n <= 3; {
 	case p.upright():
@@ -71,7 +71,7 @@ func (p *Plan) rows() bool {
 	top := area.Min.Y + (area.Dy()-pitch*float32(n))/2
 	for i, id := range p.Members {
 		at := draw.Point{X: left + (right-left)*side(i, n), Y: top + (float32(i)+0.5)*pitch}
-		p.Spots = append(p.Spots, p.row(Spot{Node: id, At: at, Radius: radius}, right+radius+14, pitch, 2*i+1 > n))
+		p.Spots = append(p.Spots, p.row(Spot{Node: id, At: at, Radius: radius}, right+radius+20, pitch, 2*i+1 > n))
 	}
 	// Keep the line of a partition within the nodes' columns. If it reached from a client to a log, it would look like
 	// a cable between them.
@@ -142,12 +142,12 @@ func side(row, rows int) float32 {
 
 // row sets the areas for a member's status and state, to the right of its node. The states of all members start at the
 // x coordinate column. The status goes into the gap between the node and that column, above or below the node's links.
-// If the gap is too narrow or the state is wide, the status goes above the state. Whichever of these two places is left
+// If the gap is too narrow or the stage is wide, the status goes above the state. Whichever of these two places is left
 // over becomes Spot.More.
 func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
 	const gapLeast = 140
 	right, beside := p.Size.X-margin, s.At.X+s.Radius+14
-	high := min(pitch-4, 136)
+	high := min(pitch-6, 136)
 	if p.TallState {
 		high = min(pitch-4, 140)
 		if p.upright() {
@@ -178,21 +178,21 @@ func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
 		high = min(high, 112)
 		top, bottom = s.At.Y-high/2, s.At.Y+high/2
 	}
-	p.Walls.Max.X = column - 6
-	s.Band, s.Panel = between(s.At.X, top, right, bottom), between(column, top+4, right-8, bottom-1)
+	p.Walls.Max.X = column - 14
+	s.Band, s.Panel = between(column-8, top, right, bottom), between(column, top+4, right-8, bottom-3)
 	gap := between(beside, top-2, column-14, s.At.Y+6)
 	if lower {
 		gap = between(beside, s.At.Y-6, column-14, bottom+4)
 	}
 	hasGap := column-beside >= gapLeast && len(p.Members) <= 3
-	stateIsWide := p.WideState && p.wide()
-	if hasGap && !stateIsWide {
+	fitsInCard := p.wide() && (p.WideState || p.Values == ValuesAlone)
+	if hasGap && !fitsInCard {
 		s.Status = gap
 		s = p.withValues(s)
 		s.More = between(column, top+2, s.Panel.Max.X, top+28)
 		return s
 	}
-	s.Status = between(column, top+2, right-8, top+2+min(28, high/2-2))
+	s.Status = between(column, top+4, right-8, top+2+min(28, high/2-2))
 	if p.TallState {
 		s.Status.Max.Y -= 2
 	}
@@ -212,17 +212,10 @@ func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
 // withValues sets the area for a member's values. With ValuesAlone they get the member's whole panel. With ValuesBeside
 // they get a column at the panel's right, or a line at the bottom of a narrow panel if there is space.
 func (p *Plan) withValues(s Spot) Spot {
-	const column, least, below, large = 92, 330, 26, 52
+	const column, least, below = 92, 330, 26
 	switch {
 	case p.Values == ValuesAlone:
-		// Put the values level with the node, as in the rows whose status is beside the node.
 		s.Values = s.Panel
-		statusIsAbove := s.Status.Min.X == s.Panel.Min.X
-		hasRoom := (p.wide() || len(p.Members) == 1) && s.Band.Dy() >= large+2*below
-		if statusIsAbove && hasRoom {
-			s.Status = between(s.Status.Min.X, s.Band.Min.Y, s.Status.Max.X, s.At.Y-large/2)
-			s.Values.Min.Y, s.Values.Max.Y = s.At.Y-large/2, s.At.Y+large/2
-		}
 	case p.Values == NoValues:
 	case s.Panel.Dx() >= least:
 		s.Values = between(s.Panel.Max.X-column, s.Band.Min.Y+4, s.Panel.Max.X, s.Band.Max.Y-4)

@@ -8,13 +8,13 @@ import (
 // threads lays out the coordinator view with a box large enough to list the steps of the coordinator's request thread
 // and gossip thread. It reports false if the stage is too small, or has too many clients.
 func (p *Plan) threads() bool {
-	const leastHigh, mostHigh, forMessages = 242, 400, 62
-	own := between(4, pillHigh+18, p.Size.X-4, p.Size.Y-4)
+	const leastHigh, mostHigh, forMessages = 236, 400, 72
+	own := between(4, pillHigh+28, p.Size.X-4, p.Size.Y-4)
 	replicas := between(p.Size.X-116, 2, p.Size.X-4, p.Size.Y)
 	switch {
 	case p.wide():
 		high := min(p.Size.Y-8, mostHigh)
-		own = draw.Box(146, paint.Round((p.Size.Y-high)/2), p.Size.X-146-266, high)
+		own = draw.Box(164, paint.Round((p.Size.Y-high)/2), p.Size.X-164-266, high)
 	case p.upright():
 		own.Max.Y -= replicaHigh + line + forMessages
 	default:
@@ -24,17 +24,18 @@ func (p *Plan) threads() bool {
 	if own.Dy() < leastHigh || len(p.Clients) > MostBesideReplicas {
 		return false
 	}
-	inside := between(own.Min.X+8, own.Min.Y+line+7, own.Max.X-8, own.Max.Y-6)
-	p.Spots = append(p.Spots, Spot{Node: p.Members[0], At: paint.Centre(own), Box: own, Panel: inside})
+	p.addCoordinator(own)
+	p.Spots[0].Panel = between(own.Min.X+8, own.Min.Y+line+9, own.Max.X-8, own.Max.Y-8)
+	p.Spots[0].Status = draw.Rect{}
 	if p.upright() {
 		p.replicaRow()
 	} else {
 		p.replicaColumn(replicas)
 	}
 	if p.wide() {
-		p.clientColumn(between(4, 0, 128, p.Size.Y))
+		p.clientColumn(between(4, 2, 128, p.Size.Y))
 	} else {
-		p.clientsInCorners(4)
+		p.clientRow()
 	}
 	return true
 }

@@ -1,5 +1,5 @@
 // Package highlight marks what the viewer should look at. A lesson's stop names such things, called subjects: for
-// example a node, a message or a log entry. In every picture a subject gets a bold outline, and the scene author's
+// example a node, a message or a log entry. In every picture a subject has a solid colour or a halo, and the scene author's
 // words appear in or beside it.
 package highlight
 
@@ -12,7 +12,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/legend"
-	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/subject"
 	"tabletop/render/view/internal/viewmodel"
 )
@@ -20,7 +20,7 @@ import (
 // Mark pairs something that a stop points at with the shape on screen that is highlighted for it.
 type Mark struct {
 	query.Subject
-	canvas.Shape
+	part.Shape
 	// Told is true if the picture does not draw the subject. The subject's node is then highlighted, and a label
 	// describes the subject.
 	Told bool
@@ -35,9 +35,6 @@ type Picture interface {
 	Annotate(mark Mark, words string)
 }
 
-// Width is the stroke width of a highlight.
-const Width = 3
-
 // Point outlines what the frame's stop points at (its subjects), writes their annotations, and returns their shapes.
 // The argument targets lists the nodes that the learner is asked to act on; if there are any, they get the outlines
 // instead of the subjects. The selected node and the node in the argument pointed are always outlined.
@@ -49,10 +46,10 @@ func Point(f *viewmodel.Frame, b *canvas.Board, picture Picture, targets []trace
 		}
 	}
 	var outlined []draw.Rect
-	outline := func(shape canvas.Shape) {
-		if !shape.Box.Empty() && !shape.Bold && !slices.Contains(outlined, shape.Box) {
+	outline := func(shape part.Shape) {
+		if !shape.Box.Empty() && !shape.Loud && !slices.Contains(outlined, shape.Box) {
 			outlined = append(outlined, shape.Box)
-			drawOutline(b.Pen, shape)
+			b.Pen.Emphasize(shape)
 		}
 	}
 	for _, n := range append(slices.Clip(targets), pointed, f.Selected) {
@@ -82,8 +79,8 @@ func Point(f *viewmodel.Frame, b *canvas.Board, picture Picture, targets []trace
 
 // announced returns the shapes to highlight while a step is played. If none of the next stop's subjects is in the
 // picture yet, they are those of the subjects' nodes.
-func announced(f *viewmodel.Frame, b *canvas.Board) []canvas.Shape {
-	var own, nodes []canvas.Shape
+func announced(f *viewmodel.Frame, b *canvas.Board) []part.Shape {
+	var own, nodes []part.Shape
 	for _, s := range f.Announced() {
 		// A message is plain to see while it moves, and a client still shows its previous answer.
 		comesLater := s.Kind == query.MessageSubject || s.Kind == query.AnswerSubject
@@ -102,26 +99,12 @@ func announced(f *viewmodel.Frame, b *canvas.Board) []canvas.Shape {
 // Outline highlights an item that the viewer has clicked. If the canvas has no shape for the item, as for a message
 // that is only a dot, Outline draws a ring centred on the argument dot.
 func Outline(b *canvas.Board, item query.Subject, dot draw.Point) {
-	const ring = 11
+	const ring = 7
 	shape, drawn := b.Where(item)
 	if !drawn {
-		shape = b.Rounded(paint.Around(dot, 2*ring, 2*ring), ring)
+		shape = part.Region(draw.Ring(dot, ring))
 	}
-	drawOutline(b.Pen, shape)
-}
-
-func drawOutline(p *paint.Pen, shape canvas.Shape) {
-	style := draw.Style{Stroke: draw.Solid(draw.Text), Width: Width}
-	p.Marks.Add(legend.Subject)
-	if shape.Outline != nil {
-		shape.Outline(style)
-		return
-	}
-	box := paint.Inset(shape.Box, 1-Width)
-	box.Min.X, box.Max.X = max(box.Min.X, p.Area.Min.X), min(box.Max.X, p.Area.Max.X)
-	box.Min.Y, box.Max.Y = max(box.Min.Y, p.Area.Min.Y), min(box.Max.Y, p.Area.Max.Y)
-	style.Width-- // Use a thinner line, because this outline runs close to other text.
-	p.List.Rect(box, 6, style)
+	b.Pen.Emphasize(shape)
 }
 
 // DrawChips draws small labels (chips) for things that the stop points at and that the picture has not drawn, such as a
@@ -136,7 +119,7 @@ func DrawChips(f *viewmodel.Frame, b *canvas.Board) {
 		if !onStage {
 			near.Box = draw.Box(b.Pen.Area.Max.X*0.7, b.Pen.Area.Max.Y, 1, 1)
 		}
-		b.Drew(s, subject.DrawChips(b.Pen, near.Box, chips))
+		b.DrewIn(s, subject.DrawChips(b.Pen, near.Box, chips))
 	}
 }
 
@@ -155,10 +138,8 @@ func locate(b *canvas.Board, picture Picture, s query.Subject) (Mark, bool) {
 func CrossOut(f *viewmodel.Frame, b *canvas.Board) {
 	for _, n := range f.Misjudged() {
 		shape, _ := b.Where(query.Subject{Kind: query.NodeSubject, Node: n})
-		at := draw.Point{X: shape.Box.Max.X - 11, Y: shape.Box.Min.Y + 11}
+		at := draw.Point{X: shape.Box.Min.X + 8, Y: shape.Box.Min.Y + 8}
 		b.Pen.Marks.Add(legend.Mistaken)
-		ring := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Alarm), Width: paint.StrokeChip}
-		b.Pen.List.Circle(at, 9, ring)
-		b.Pen.Cross(at, 3.5, 2, draw.AlarmGlyph)
+		b.Pen.Badge(part.Cross, at, 8, part.Alarm)
 	}
 }

@@ -8,21 +8,15 @@ import (
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/subject"
 	"tabletop/render/view/internal/traffic"
 )
 
 // This file draws the annotations that are written in the free space beside a node.
 
-func annotationSize(style draw.TextStyle, words string) draw.Point {
-	return draw.Point{X: paint.Measure(style, words) + 6, Y: layout.StatusLine + 1}
-}
-
-// writeAnnotation writes a text on an opaque background, which hides the lines under it.
-func (k *Picture) writeAnnotation(box draw.Rect, style draw.TextStyle, words string) {
-	k.pen.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
-	k.pen.Write(box, paint.Centred(style), words)
-	k.pen.Take(box)
+func annotationSize(style part.Text, words string) draw.Point {
+	return draw.Point{X: style.Width(words) + 6, Y: part.TightLine + 1}
 }
 
 // annotateShelves writes the lesson's annotations about a master's disk and memory. They go outside the master's box,
@@ -35,8 +29,7 @@ func (k *Picture) annotateShelves(place *layout.Master) {
 		}
 		shape, _ := k.Board.Where(s)
 		line := k.Layout.WayOut(place, shelf, shape.Box)
-		k.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeChip}, line...)
-		k.pen.List.Circle(line[0], 3, draw.Style{Fill: draw.Solid(draw.Text)})
+		k.pen.Pointer(part.Accent, line...)
 		space := k.Layout.Space
 		if k.Layout.Upright && place.Size == layout.CloseUp { // At the left it would seem to be about the first disk.
 			space.Max.X = k.pen.Area.Max.X
@@ -55,11 +48,9 @@ func (k *Picture) annotateInDisk(master trace.NodeID, room draw.Rect) {
 		if !isOfDisk || s.Words == "" || room.Empty() {
 			continue
 		}
-		lines := paint.Wrap(paint.Strong(0), s.Words, room.Dx()-4)
-		box := draw.Box(room.Min.X, room.Min.Y+2, room.Dx(), float32(len(lines))*headingLine+4)
-		if box.Max.Y <= room.Max.Y {
-			k.pen.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Text)})
-			k.writeCentred(paint.Inset(box, 2), s.Words, draw.Background)
+		remark := part.NewRemark(s.Words, part.Accent, room.Dx())
+		if box := draw.Box(room.Min.X, room.Min.Y+2, room.Dx(), remark.Size().Y); box.Max.Y <= room.Max.Y {
+			k.pen.Remark(box, remark)
 			k.annotated = append(k.annotated, s)
 		}
 		return
@@ -71,77 +62,72 @@ func (k *Picture) annotateInDisk(master trace.NodeID, room draw.Rect) {
 // whereas an annotation can move further away.
 func (k *Picture) placesMessagesFirst() bool { return k.Layout.Upright && k.Matrix == nil }
 
-const unreadWord = "unread"
-
 // drawUnreadOfMasters draws the messages that wait for each paused master. They form a small stack beside the master,
 // or a list if the stop points at that master's inbox.
 func (k *Picture) drawUnreadOfMasters() {
-	const height = 24
+	height := part.InboxSize.Y
 	for _, m := range k.World.Masters {
-		isListed := k.opensInbox(m.Node) && k.drawOpenInbox(m.Node)
-		if isListed {
+		if k.opensInbox(m.Node) && k.drawOpenInbox(m.Node) {
 			continue
 		}
 		for _, down := range []float32{0, height, -height} {
-			stack := k.traffic.DrawUnread(m.Node, k.Layout.Master(m.ID).Ballot.Add(-12, down), height)
-			if stack.Empty() {
-				continue
+			left := k.Layout.Master(m.ID).Ballot.Add(-12, down)
+			if inbox := k.traffic.DrawUnread(m.Node, left, height); !inbox.Empty() {
+				k.traffic.CountUnread(m.Node, inbox)
+				break
 			}
-			size := annotationSize(paint.Small(draw.Muted), unreadWord)
-			if box := draw.Box(stack.Max.X+1, paint.Centre(stack).Y-size.Y/2, size.X, size.Y); k.pen.Free(box) {
-				k.writeAnnotation(box, paint.Small(draw.Muted), unreadWord)
-			}
-			break
 		}
 	}
 }
 
-func (k *Picture) drawUnreadOfServers() {
+// drawUnreadOfServers draws the inbox of each paused tablet server, and returns their boxes.
+func (k *Picture) drawUnreadOfServers() (inboxes []draw.Rect) {
 	for _, server := range k.Layout.Servers {
-		left := draw.Point{X: server.Box.Min.X - traffic.UnreadWidth - 3, Y: paint.Centre(server.Box).Y}
-		k.traffic.DrawUnread(k.Frame.Node(server.Node), left, min(18, server.Box.Dy()))
+		left := draw.Point{X: server.Box.Min.X - traffic.InboxWidth - 3, Y: paint.Centre(server.Box).Y}
+		inboxes = append(inboxes, k.traffic.DrawUnread(k.Frame.Node(server.Node), left, server.Box.Dy()))
 	}
+	return inboxes
 }
 
 // annotateServers writes "in maintenance" and "unread" beside the tablet servers to which they apply.
-func (k *Picture) annotateServers() {
+func (k *Picture) annotateServers(inboxes []draw.Rect) {
 	if k.Frame.Finding() || k.Frame.Lens {
 		return
 	}
-	for _, server := range k.Layout.Servers {
+	for i, server := range k.Layout.Servers {
 		if k.Instant.InMaintenance(server.Node) {
-			k.annotateServer(server, paint.Strong(draw.Text), "in maintenance")
+			k.annotateServer(server, part.Strong(part.Plain), "in maintenance")
 		}
-		if k.Frame.Node(server.Node).HasBacklog() && !k.Layout.Upright {
-			k.tryAnnotateServer(server, paint.Small(draw.Muted), unreadWord)
+		if !inboxes[i].Empty() && !k.Layout.Upright {
+			k.tryAnnotateServer(server, part.Label(part.Plain), traffic.UnreadWords(k.Frame.Node(server.Node)))
 		}
 	}
 }
 
 // annotateServer writes a text to the left of a server's row. If nothing is free there, it uses the nearest other place.
-func (k *Picture) annotateServer(server layout.Server, style draw.TextStyle, words string) {
+func (k *Picture) annotateServer(server layout.Server, style part.Text, words string) {
 	written := k.tryAnnotateServer(server, style, words)
 	if !written {
 		edge := draw.Box(server.Box.Min.X, server.Box.Min.Y, 1, server.Box.Dy())
-		k.writeAnnotation(subject.Beside(k.pen, edge, annotationSize(style, words)), style, words)
+		k.pen.WriteOver(subject.Beside(k.pen, edge, annotationSize(style, words)), style, words)
 	}
 }
 
 // tryAnnotateServer writes a text at the nearest free place to the left of a server's row. It reports whether it found
 // one.
-func (k *Picture) tryAnnotateServer(server layout.Server, style draw.TextStyle, words string) bool {
+func (k *Picture) tryAnnotateServer(server layout.Server, style part.Text, words string) bool {
 	const step, farthest = 8, 64
 	size, row := annotationSize(style, words), server.Box
 	middle := paint.Centre(row).Y - size.Y/2
 	aside := size.Y + 2 // This offset avoids an arrow that ends at the middle of the row.
 	nearest := float32(3)
 	if len(k.Walls) > 0 {
-		nearest += paint.WallWidth + 2
+		nearest += part.WallWidth + 2
 	}
 	for away := nearest; away < farthest; away += step {
 		for _, top := range []float32{middle, middle - aside, middle + aside} {
 			if box := draw.Box(row.Min.X-away-size.X, top, size.X, size.Y); k.pen.Free(box) {
-				k.writeAnnotation(box, style, words)
+				k.pen.WriteOver(box, style, words)
 				return true
 			}
 		}

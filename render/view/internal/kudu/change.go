@@ -7,9 +7,8 @@ import (
 
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
 // This file words a master's disk while a change of a table is narrated. The change is an entry of the log first, and
@@ -36,7 +35,7 @@ func (s *shelf) addChangeSections(d content.Disk) {
 		s.addSection("tables")
 	}
 	if d.Newest == nil {
-		s.add(widget.Item{Words: "no new entry", Ink: draw.Muted})
+		s.add(part.Value{Words: "no new entry", Tone: part.Quiet})
 	} else {
 		s.addNewest(*d.Newest)
 	}
@@ -74,7 +73,7 @@ func (s *shelf) addChangedTables(tables []content.Table, most int) {
 		s.add(s.tableItem(s.nameWithVersion(table)), s.cell(vocab.Table.Key(table.Name)))
 	}
 	if others := len(tables) - len(named); others > 0 {
-		s.add(widget.Item{Words: "+" + strconv.Itoa(others), Ink: draw.Muted})
+		s.add(part.Value{Words: "+" + strconv.Itoa(others), Tone: part.Quiet})
 	}
 }
 
@@ -91,11 +90,11 @@ func (s *shelf) addColumns(table content.Table) {
 	const most = 2
 	columns := strings.Split(table.Columns, ", ")
 	if len(columns) > most {
-		s.add(widget.Item{Words: "…", Ink: draw.Muted})
+		s.add(part.Value{Words: "…", Tone: part.Quiet})
 	}
 	for _, column := range columns[max(0, len(columns)-most):] {
 		name, _, _ := strings.Cut(column, " ")
-		s.add(stored(name))
+		s.add(part.Kept(name))
 	}
 }
 
@@ -103,7 +102,7 @@ func (s *shelf) addColumns(table content.Table) {
 func (s *shelf) addNewest(e query.Entry) {
 	item := s.tableItem(s.Frame.State.WithTabletNames(e.Name))
 	if !e.Committed {
-		item.Frame = widget.DashedFrame
+		item.State = part.Pending
 	}
 	shorter := s.Frame.State.WithTabletNames(shortName(e))
 	s.add(s.shortened(item, shorter, "entry "+strconv.FormatUint(e.Index, 10)), s.entry(e))

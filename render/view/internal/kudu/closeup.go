@@ -3,33 +3,30 @@ package kudu
 import (
 	"fmt"
 	"slices"
+	"strconv"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/draw"
+	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/kudu/content"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
 // This file words the disk and the memory of a master in close-up. What the master does not have yet keeps an empty
 // slot, so that the viewer sees the gap, and so that nothing else moves when it is filled.
 
-func stored(words string) widget.Item { return widget.Item{Words: words, Frame: widget.SolidFrame} }
-
-func reported(words string) widget.Item {
-	return widget.Item{Words: words, Frame: widget.ReportedFrame}
+func reported(words string) part.Value {
+	return part.Value{Words: words, State: part.Held, Tone: part.Soft}
 }
 
-func emptySlot(words string) widget.Item {
-	return widget.Item{Words: words, Frame: widget.DashedFrame, Ink: draw.Muted}
-}
+func emptySlot(words string) part.Value { return part.Missing(words, part.Plain) }
 
 // unknownTo returns the slot for something that no report has told a master. That is a problem only for a leader.
-func unknownTo(m content.Master) widget.Item {
+func unknownTo(m content.Master) part.Value {
 	item := emptySlot("unknown")
 	if m.Leads() {
-		item.Ink = draw.AlarmGlyph
+		item.Tone = part.Alarm
 	}
 	return item
 }
@@ -51,7 +48,7 @@ func (s *shelf) addDiskSections(m content.Master) {
 		s.addDetailsOfTables(d.Tables)
 	}
 	for _, server := range d.Servers {
-		s.add(stored(server.Name), s.cell(vocab.Server.Key(server.Name)))
+		s.add(part.Kept(server.Name), s.cell(vocab.Server.Key(server.Name)))
 	}
 	s.addSection("servers")
 	if d.Wiped && len(d.Voters) > 0 { // The list that a new master starts with is not from its log.
@@ -66,7 +63,8 @@ func (s *shelf) addDiskSections(m content.Master) {
 		s.addEntries(d.Log)
 		s.bottom = s.bottom[1:] // The first item is the word "log".
 	} else if d.LogExtent {
-		s.add(stored(widget.ShortLogExtent(d.Log).Text), s.cell(vocab.KeyLastEntry))
+		_, extent := depict.LogExtent(d.Log)
+		s.add(part.Kept(extent), s.cell(vocab.KeyLastEntry))
 	}
 	s.addSection("log entries", "log")
 }
@@ -77,7 +75,7 @@ func (s *shelf) addLostSections(d content.Disk) {
 		return
 	}
 	for _, headings := range [][]string{{"tables"}, {"voters"}, {"voted for", "vote"}, {"log entries", "log"}} {
-		s.add(widget.Item{Words: "lost", Frame: widget.DashedFrame, Ink: draw.AlarmGlyph})
+		s.add(part.Value{Words: "lost", State: part.Absent, Tone: part.Alarm})
 		s.addSection(headings...)
 	}
 }
@@ -86,7 +84,7 @@ func (s *shelf) addVote(m content.Master) {
 	item := emptySlot("nobody")
 	if m.Raft != nil && m.Raft.Vote.V != 0 {
 		name := s.Frame.Trace().Node(trace.NodeID(m.Raft.Vote.V)).Name
-		item = s.shortened(stored(fmt.Sprintf("%s, in term %d", name, m.Term)), name)
+		item = s.shortened(part.Kept(fmt.Sprintf("%s, in term %d", name, m.Term)), name)
 	}
 	s.add(item, s.cell(vocab.KeyVote))
 	s.addSection("voted for", "vote")
@@ -97,7 +95,7 @@ func (s *shelf) addVote(m content.Master) {
 func (s *shelf) addDetailsOfTables(tables []content.Table) {
 	isAboutTable := s.Matrix == nil && s.Frame.Focus.CloseUp && len(tables) == 1
 	if isAboutTable {
-		s.add(stored(tables[0].Columns), s.cell(vocab.Table.Key(tables[0].Name)))
+		s.add(part.Kept(tables[0].Columns), s.cell(vocab.Table.Key(tables[0].Name)))
 		s.addSection("columns")
 	}
 	for _, table := range tables {
@@ -112,7 +110,7 @@ func (s *shelf) addDetailsOfTables(tables []content.Table) {
 
 func (s *shelf) addStoredTables(d content.Disk) {
 	for _, table := range d.Tables {
-		item := stored(table.Name)
+		item := s.tableItem(table.Name)
 		if table.Version != query.NoVersion {
 			item.Words += " " + table.Version.String()
 		}
@@ -124,7 +122,7 @@ func (s *shelf) addStoredTables(d content.Disk) {
 			s.top[len(d.Tables)+i].Words = "+ " + string(change.Operation().Verb)
 		}
 	}
-	s.addLacks(d.Lacks, draw.AlarmGlyph)
+	s.addLacks(d.Lacks, part.Alarm)
 	if len(s.top) == 0 {
 		s.add(emptySlot("none"))
 	}
@@ -134,16 +132,20 @@ func (s *shelf) addStoredTables(d content.Disk) {
 func (s *shelf) addStoredTablets(tables []content.Table) {
 	for _, table := range tables {
 		for _, t := range table.Tablets {
-			item := stored(t.Leader)
+			item := part.Kept(t.Leader)
 			switch {
 			case t.Leader == "":
 				item = emptySlot("new")
 			case s.arrangement == listed:
 				item.Words = "led by " + t.Leader
-			default:
-				item.Crown = len(tables) == 1 && len(table.Tablets) == 1
+			case len(table.Tablets) <= 2:
+				item.Icon = part.Crown
 			}
-			item.About = s.tabletMark(t)
+			if mark := s.tabletMark(t); t.Leader != "" && mark.Number > 0 {
+				item.Index, item.Tone = strconv.Itoa(mark.Number), mark.Tone()
+			} else {
+				item.About = mark
+			}
 			s.add(item, s.cell(vocab.Tablet.Key(t.Tablet)))
 		}
 	}
@@ -152,7 +154,7 @@ func (s *shelf) addStoredTablets(tables []content.Table) {
 
 func (s *shelf) addVoterSection(members []content.Voter) {
 	s.addVoters(members)
-	s.bottom = slices.DeleteFunc(s.bottom, func(e entry) bool { return e.Frame == widget.NoFrame })
+	s.bottom = slices.DeleteFunc(s.bottom, func(e entry) bool { return e.State == part.Bare })
 	voters := 0
 	for _, v := range members {
 		if v.Standing == query.Voter || v.Promoted {
@@ -195,14 +197,14 @@ func (s *shelf) addMemorySections(m content.Master) {
 
 func (s *shelf) addLoadedTables(m content.Master) {
 	for _, table := range m.Memory.Tables {
-		s.add(stored(table.Name), s.cell(vocab.Table.Key(table.Name)))
+		s.add(s.tableItem(table.Name), s.cell(vocab.Table.Key(table.Name)))
 	}
-	s.addLacks(m.Memory.Lacks, unknownTo(m).Ink)
+	s.addLacks(m.Memory.Lacks, unknownTo(m).Tone)
 	if len(s.top) == 0 {
 		s.add(emptySlot(""))
 	}
 	if len(m.Memory.Tables) > 0 && !m.Leads() {
-		s.addSection("tables, left from when it led", "old tables")
+		s.addSection("tables, from when it led", "old tables")
 		return
 	}
 	s.addSection("tables, loaded from disk", "tables")
@@ -223,7 +225,7 @@ func (s *shelf) addLiveServers(servers []content.Server) {
 		if server.Known && !server.PresumedDown {
 			alive++
 		}
-		item.MinWidth = widget.Item{Words: server.Name, Frame: widget.SolidFrame, Tight: true}.Width()
+		item.MinWidth = part.Value{Words: server.Name, State: part.Held, Tight: true}.Width()
 		s.add(item, s.cell(vocab.Server.Key(server.Name)))
 	}
 	s.addSection(fmt.Sprintf("live servers: %d known", alive), "live servers", "servers")
@@ -236,14 +238,14 @@ func (s *shelf) addReportRecord(m content.Master) {
 	case record.Count == 0:
 		item = emptySlot("none")
 	case m.Leads() && uint64(m.Term) > record.Term && s.arrangement != tabled:
-		item = s.shortened(reported(fmt.Sprintf("%s (now %d)", item.Words, m.Term)), item.Words)
+		item = s.shortened(reported(fmt.Sprintf("in old term %d", record.Term)), item.Words)
 	}
 	s.add(item, query.Subject{Kind: query.FullReportsSubject, Node: s.node})
 	s.addSection("last full reports", "full reports", "reports")
 }
 
 // addAbout adds an item with the mark of its tablet. If there is only one tablet, a narrow memory can do without the mark.
-func (s *shelf) addAbout(t content.Tablet, item widget.Item, subjects ...query.Subject) {
+func (s *shelf) addAbout(t content.Tablet, item part.Value, subjects ...query.Subject) {
 	const narrow = 150
 	if s.arrangement != tabled || s.width >= narrow || len(s.Frame.State.AllTablets().All) > 1 {
 		item.About = s.tabletMark(t)
@@ -257,15 +259,14 @@ func (s *shelf) addKnownLeaders(m content.Master) {
 		if t.Leader == "" {
 			item = unknownTo(m)
 		} else if !m.Memory.MapsLeaders {
-			item = stored(t.Leader)
+			item = part.Kept(t.Leader)
 		}
-		item.Crown = s.arrangement == tabled
 		s.addAbout(t, item, s.cell(vocab.Replicas.Key(t.Tablet)))
 	}
 	if len(s.top) == 0 && m.Memory.MapsLeaders {
 		s.add(emptySlot(""))
 	}
-	s.addSection("who leads the tablet", "tablet leader", "tablet")
+	s.addSection("who leads the tablet", "tablet leader", "leader")
 }
 
 func (s *shelf) addKnownVersions(m content.Master) {
@@ -281,14 +282,14 @@ func (s *shelf) addKnownVersions(m content.Master) {
 
 func (s *shelf) addTaskSection(m content.Master) {
 	if m.Stuck != nil {
-		item := widget.Item{Words: obstacleOf(m.Stuck), Frame: widget.SolidFrame, Ink: draw.AlarmGlyph}
+		item := part.Value{Words: obstacleOf(m.Stuck), State: part.Held, Tone: part.Alarm}
 		s.add(item, s.cell(vocab.Tasks.Key(m.Stuck.What)))
 		s.addSection("to do: "+string(m.Stuck.Verb()), "to do")
 		return
 	}
 	item, subjects := emptySlot("nothing"), []query.Subject{s.cell(vocab.Tasks.Key("*"))}
 	if len(m.Tasks) > 0 {
-		item, subjects = stored(trace.Counted(len(m.Tasks), "task")), nil
+		item, subjects = part.Kept(trace.Counted(len(m.Tasks), "task")), nil
 	}
 	if len(m.Tasks) == 1 {
 		item.Words = "send " + string(m.Tasks[0].Verb())

@@ -6,16 +6,16 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/traffic"
-	"tabletop/render/view/internal/widget"
 )
 
-// mostCopies limits the tablet copies that are drawn as cards. More cards would overlap, and the matrix shows the new
+// mostCopies limits the tablet copies that are drawn as messages. More messages would overlap, and the matrix shows the new
 // replicas anyway.
 const mostCopies = 4
 
-// copies returns the tablet copies that are drawn as cards in the free space.
+// copies returns the tablet copies that are drawn as messages in the free space.
 func (k *Picture) copies() []content.Copy {
 	if k.Layout.Writing {
 		return nil
@@ -44,7 +44,7 @@ func (k *Picture) drawCopyInColumn(c content.Copy, tablet vocab.TabletName) {
 		reach, edge = -reach, source.Min.X-clearOfLabel
 	}
 	from, to := draw.Point{X: edge, Y: paint.Centre(source).Y}, draw.Point{X: edge, Y: paint.Centre(target).Y}
-	k.traffic.DrawArrow(route.Curve(from, from.Add(reach, 0), to.Add(reach, 0), to), draw.Text)
+	k.traffic.PlanArrow(route.Curve(from, from.Add(reach, 0), to.Add(reach, 0), to), part.Accent)
 }
 
 func (k *Picture) drawCopyWays() {
@@ -56,14 +56,14 @@ func (k *Picture) drawCopyWays() {
 		}
 	}
 	for _, c := range k.copies() {
-		k.traffic.DrawArrow(k.Layout.Way(c.Source, c.Target, false), draw.Text)
+		k.traffic.PlanArrow(k.Layout.Way(c.Source, c.Target), part.Accent)
 	}
 }
 
-// drawCopies draws each tablet copy as a card that moves from the source server to the target.
+// drawCopies draws each tablet copy as a message that moves from the source server to the target.
 func (k *Picture) drawCopies() {
 	for _, c := range k.copies() {
-		item := widget.Item{Words: "copy"}
+		item := part.Value{Words: "copy"}
 		if len(c.Tablets) > mostTablets || c.Tablets[0].Number == 0 {
 			item.Words = "copy of " + trace.Counted(len(c.Tablets), "tablet")
 		} else {
@@ -71,14 +71,14 @@ func (k *Picture) drawCopies() {
 				item.Tablets = append(item.Tablets, *k.mark(t))
 			}
 		}
-		carried := card{lines: []widget.Item{item}}.payload()
-		label := traffic.Label{Way: k.Layout.Way(c.Source, c.Target, false), Size: carried.Size}
+		carried := part.Message{Lines: []part.Value{item}, Tone: part.Accent, Travels: true}
+		label := traffic.Label{Way: k.Layout.Way(c.Source, c.Target), Size: carried.Size()}
 		box, found := k.traffic.Moving(label, c.Progress), true
 		if k.Frame.AtStop() || !k.pen.Free(box) {
 			box, found = k.traffic.Settle(label, 0.5, false)
 		}
 		if found {
-			carried.Draw(k.Board, box, draw.Text)
+			k.pen.Message(box, carried)
 			k.pen.Take(box)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/subject"
 	"tabletop/render/view/internal/viewmodel"
@@ -22,12 +23,12 @@ func (k *Picture) drawWalls() {
 			k.pen.Wall(line...)
 		}
 		for _, way := range wall.Joins {
-			k.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Hair), Width: 5}, way...)
+			k.pen.Line(part.Link, part.Quiet, way...)
 			k.pen.Avoid(way...)
 		}
-		shape := k.Board.Cornered(paint.Around(k.inFreeSpace(wall), 24, 24))
+		shape := part.Region(paint.Around(k.inFreeSpace(wall), 18, 18))
 		for _, link := range wall.Links {
-			k.Board.DrewShape(query.Subject{Kind: query.LinkSubject, Node: link.A, Peer: link.B}, shape)
+			k.Board.Drew(query.Subject{Kind: query.LinkSubject, Node: link.A, Peer: link.B}, shape)
 		}
 	}
 }
@@ -41,22 +42,22 @@ func (k *Picture) inFreeSpace(wall layout.Wall) draw.Point {
 }
 
 // labelWalls writes a label beside the line of each network partition. The label says that the partition is inferred if
-// no log line states it, or else "clients pass" if clients can still reach both sides.
+// no log line states it, or else that clients can still reach both sides.
 func (k *Picture) labelWalls() {
-	style := paint.Small(draw.Text)
+	style := part.Label(part.Plain)
 	for _, wall := range k.Walls {
 		var words string
 		switch {
 		case wall.Links[0].Inferred:
 			words = eventtext.InferredCut
 		case k.clientsPass(wall):
-			words = "clients pass"
+			words = "clients are not cut off"
 		default:
 			continue
 		}
 		box := subject.Beside(k.pen, paint.Around(k.inFreeSpace(wall), 14, 14), annotationSize(style, words))
 		if k.pen.Free(box) || wall.Links[0].Inferred {
-			k.writeAnnotation(box, style, words)
+			k.pen.WriteOver(box, style, words)
 		}
 	}
 }
@@ -86,10 +87,10 @@ func (k *Picture) drawGates(writers []writerArrow) {
 			if !asksMaster || !k.World.Links.InTouch(c.ID, m.ID) {
 				continue
 			}
-			way := k.Layout.Way(c.ID, m.ID, false)
+			way := k.Layout.Way(c.ID, m.ID)
 			opened := k.openWalls(way)
 			if opened {
-				k.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Muted), Width: paint.StrokeChip}, way...)
+				k.pen.Line(part.Wire, part.Quiet, way...)
 				k.pen.Avoid(way...)
 			}
 		}
@@ -101,7 +102,7 @@ func (k *Picture) openWalls(way route.Way) (opened bool) {
 	const radius = 10
 	for _, wall := range k.Walls {
 		if at, passes := wall.Gate(way); passes {
-			k.pen.List.Circle(at, radius, draw.Style{Fill: draw.Solid(draw.Background)})
+			k.pen.ClearAround(at, radius)
 			opened = true
 		}
 	}
@@ -118,8 +119,8 @@ func (k *Picture) moveCutsClearOf(writers []writerArrow) {
 		}
 		k.pen.Avoid(cut.Way...)
 		most := clearanceAt(cut.At, writers, earlier)
-		for _, part := range []float32{0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.87, 0.13} {
-			at, toward := cut.Way.At(part * cut.Way.Length())
+		for _, along := range []float32{0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.87, 0.13} {
+			at, toward := cut.Way.At(along * cut.Way.Length())
 			if room := clearanceAt(at, writers, earlier); room > most {
 				cut.At, cut.Toward, most = at, toward, room
 			}
@@ -148,6 +149,6 @@ func (k *Picture) drawLineToCut() {
 			continue
 		}
 		line := k.Layout.Between(i)
-		k.pen.List.Polyline(paint.LineToCut(), line.From, line.To)
+		k.pen.Line(part.CutHere, part.Accent, line.From, line.To)
 	}
 }

@@ -7,21 +7,20 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/draw"
+	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/kudu/content"
-	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
 func (s *shelf) addDisk(m content.Master) {
 	d := m.Disk
-	s.placeholder, s.placeholderInk = "no tables", draw.Muted
+	s.placeholder, s.placeholderInk = "no tables", part.Quiet
+	if s.Frame.Logged { // Logs do not show which tables a master has stored.
+		s.placeholder = ""
+	}
 	switch {
-	case s.Frame.Finding(), !m.Started && s.Frame.Logged:
-		s.placeholder = "?"
-		return
 	case d.Wiped:
-		s.placeholder, s.placeholderInk = "empty", draw.AlarmGlyph
+		s.placeholder, s.placeholderInk = "empty", part.Alarm
 		return
 	case !m.Started:
 		s.placeholder = ""
@@ -31,32 +30,30 @@ func (s *shelf) addDisk(m content.Master) {
 		return
 	case m.SameDiskAs != nil:
 		other := m.SameDiskAs.Name
-		s.placeholder = paint.Fit(paint.Small(draw.Muted), s.width-4, "same as "+other, "as "+other, "same")
+		s.placeholder = part.Label(part.Quiet).Fit(s.width-4, "same as "+other, "as "+other, "same")
 		return
 	case m.Closed && !m.BesideOpenDisk:
-		if len(d.Tables) > 0 || s.Frame.Logged {
-			s.placeholder = "catalog"
-		}
+		s.detail = max(s.detail, namesOnly)
+		s.addTables(d.Tables)
 		return
-	case s.Frame.Logged: // Logs do not show which tables a master has stored.
-		s.placeholder = "catalog"
 	}
 	s.addTables(d.Tables)
 	s.addChanges(d.Changes)
-	s.addLacks(d.Lacks, draw.AlarmGlyph)
+	s.addLacks(d.Lacks, part.Alarm)
 	if d.LogEntries && d.Log.Known {
 		s.addEntries(d.Log)
 	}
 	if d.LogExtent {
-		extent := widget.Item{Words: "log: " + widget.LogExtent(d.Log).Text, Ink: draw.Muted, NewLine: true}
+		words, short := depict.LogExtent(d.Log)
+		extent := part.Value{Words: "log: " + words, Tone: part.Quiet, NewLine: true}
 		if s.detail > inFull {
-			extent.Words = "log: " + widget.ShortLogExtent(d.Log).Text
+			extent.Words = "log: " + short
 		}
 		s.addBelow(extent, s.cell(vocab.KeyLastEntry))
 	}
 	s.addVoters(d.Voters)
 	if d.ServersSeen && len(d.Servers) == 0 {
-		s.addBelow(widget.Item{Words: "no servers", Ink: draw.Muted, NewLine: true}, s.cell(vocab.Server.Key("*")))
+		s.addBelow(part.Value{Words: "no servers", Tone: part.Quiet, NewLine: true}, s.cell(vocab.Server.Key("*")))
 	}
 	s.addServers(d.Servers)
 }
@@ -71,9 +68,9 @@ func (s *shelf) addTables(tables []content.Table) {
 		}
 	}
 	if unlisted > 0 && unlisted < len(tables) {
-		s.add(widget.Item{Words: "+" + strconv.Itoa(unlisted), Ink: draw.Muted})
+		s.add(part.Value{Words: "+" + strconv.Itoa(unlisted), Tone: part.Quiet})
 	} else if unlisted > 0 {
-		s.add(widget.Item{Words: trace.Counted(unlisted, "table"), Frame: widget.SolidFrame, Stretch: true, Tight: true})
+		s.add(part.Value{Words: trace.Counted(unlisted, "table"), State: part.Held, Stretch: true, Tight: true})
 	}
 }
 
@@ -103,29 +100,38 @@ func (s *shelf) addTable(table content.Table) {
 		s.add(s.shortened(requestItem(table.Request), table.Request), subjects...)
 	}
 	for i, t := range table.Tablets {
-		tablet := widget.Item{About: s.tabletMark(t), NewLine: i == 0 && s.detail == inFull}
+		tablet := part.Value{About: s.tabletMark(t), NewLine: i == 0 && s.detail == inFull}
 		isSubject := s.Board.About(s.cell(vocab.Tablet.Key(t.Tablet)))
 		if t.Leader != "" && (s.detail < marksOnly || isSubject) {
-			tablet.Crown, tablet.Words = s.detail == inFull || len(table.Tablets) == 1 && isSubject, t.Leader
+			tablet.Words = t.Leader
+			if s.detail == inFull || len(table.Tablets) == 1 && isSubject {
+				tablet.Icon = part.Crown
+			}
 		}
 		s.add(tablet, s.cell(vocab.Tablet.Key(t.Tablet)))
 	}
 }
 
 // requestItem draws a request's id. It looks the same in a message and on a disk, so that the two can be compared.
-func requestItem(id string) widget.Item {
-	return widget.Item{Words: "id " + id, Frame: widget.SolidFrame, Stretch: true, NewLine: true}
+func requestItem(id string) part.Value {
+	return part.Value{Words: "id " + id, State: part.Held, Stretch: true, NewLine: true}
 }
 
-func (s *shelf) tableItem(name string) widget.Item {
-	item := widget.Item{Words: name, Frame: widget.SolidFrame, Stretch: true, NewLine: s.detail == inFull}
+// tableItem returns a table on a shelf. The table that the run is about has a colour, unless colours stand for tablets.
+func (s *shelf) tableItem(name string) part.Value {
+	item := part.Value{Words: name, State: part.Held, Stretch: true, NewLine: s.detail == inFull}
+	if s.Matrix == nil && s.Frame.History.Follows(name) {
+		item.Tone = part.Data(2)
+	}
 	item.Tight = item.Width() > s.width
 	return item
 }
 
-func (s *shelf) tabletMark(t content.Tablet) *widget.Tablet {
+func (s *shelf) tabletMark(t content.Tablet) *part.Replica {
 	mark := s.mark(t.TabletName)
-	mark.Pending = t.Pending
+	if t.Pending {
+		mark.State = part.Unborn
+	}
 	return mark
 }
 
@@ -141,16 +147,16 @@ func (s *shelf) addChanges(changes []query.Entry) {
 			item.Words = string(e.Operation().Verb)
 		}
 		if !e.Committed {
-			item.Frame = widget.DashedFrame
+			item.State = part.Pending
 		}
 		s.add(item, subjects...)
 	}
 }
 
-func (s *shelf) addLacks(names []string, ink draw.Token) {
+func (s *shelf) addLacks(names []string, ink part.Tone) {
 	for _, name := range names {
 		item := s.tableItem("no " + name)
-		item.Frame, item.Ink = widget.DashedFrame, ink
+		item.State, item.Tone = part.Absent, ink
 		s.add(item, s.cell(vocab.Table.Key(name)))
 	}
 }
@@ -163,22 +169,19 @@ func (s *shelf) addVoters(voters []content.Voter) {
 		}
 	}
 	if s.detail >= namesOnly && count > 0 {
-		s.addBelow(widget.Item{Words: trace.Counted(count, "voter"), Ink: draw.Muted, NewLine: true}, config)
+		s.addBelow(part.Value{Words: trace.Counted(count, "voter"), Tone: part.Quiet, NewLine: true}, config)
 		return
 	}
 	if count > 0 && s.detail < packed {
-		s.addBelow(widget.Item{Words: "voters", Ink: draw.Muted, NewLine: true}, config)
+		s.addBelow(part.Value{Words: "voters", Tone: part.Quiet, NewLine: true}, config)
 	}
 	for i, v := range voters {
 		name := s.Board.MemberNames([]vocab.Member{v.Member})[0]
-		chip, _ := widget.Member(name, v.Standing)
-		item := widget.Item{Words: chip.Text, Ink: chip.Ink, Frame: widget.SolidFrame, NewLine: i == 0 && s.detail == packed}
-		if v.Standing == query.NonVoter || v.Standing == query.UUIDMissing {
-			item.Frame = widget.DashedFrame
-		}
+		item, _ := depict.Member(name, v.Standing)
 		if v.Promoted {
-			item.Words, item.Frame = name, widget.SolidFrame
+			item = part.Kept(name)
 		}
+		item.NewLine = i == 0 && s.detail == packed
 		s.addBelow(item, config, s.cell(vocab.UUID.Key(v.Member.Node)))
 	}
 }
@@ -201,7 +204,7 @@ func (s *shelf) addEntries(log query.Log) {
 		last *= 3
 	}
 	if s.detail < namesOnly {
-		s.addBelow(widget.Item{Words: "log", Ink: draw.Muted, NewLine: true})
+		s.addBelow(part.Value{Words: "log", Tone: part.Quiet, NewLine: true})
 	}
 	showsDropped := log.Truncated.To > 0 && s.Frame.Now()-s.Frame.Trace().TimeOf(log.Truncated.Event) < droppedStays
 	first := log.Last - min(log.Last, last) // A workload makes a log far too long to read in every frame.
@@ -218,13 +221,13 @@ func (s *shelf) addEntries(log query.Log) {
 			continue
 		}
 		index := "#" + strconv.FormatUint(e.Index, 10)
-		item, shorter := widget.Item{Words: index, Frame: widget.SolidFrame, Ink: draw.Muted}, index
+		item, shorter := part.Value{Words: index, State: part.Held, Tone: part.Quiet}, index
 		if isSubject || e.Operation().Verb.ChangesTable() || vocab.RowsOfEntry(e.Name) > 0 {
-			item.Words, item.Ink = index+" "+e.Name, draw.Text
+			item.Words, item.Tone = index+" "+e.Name, part.Plain
 			shorter = index + " " + shortName(e)
 		}
 		if !e.Committed {
-			item.Frame = widget.DashedFrame
+			item.State = part.Pending
 		}
 		s.addBelow(s.shortened(item, shorter, index), s.entry(e))
 	}
@@ -242,7 +245,7 @@ func shortName(e query.Entry) string {
 }
 
 // shortened tries ever shorter wordings for an entry that is too wide for the shelf.
-func (s *shelf) shortened(entry widget.Item, wordings ...string) widget.Item {
+func (s *shelf) shortened(entry part.Value, wordings ...string) part.Value {
 	for _, words := range wordings {
 		if entry.Width() > s.width {
 			entry.Words, entry.Tight = words, true
@@ -255,6 +258,6 @@ func (s *shelf) addDropped(log query.Log) {
 	dropped := log.TruncatedEntry()
 	// Use an unused index, because the real one now identifies the entry that replaced this one.
 	dropped.Index = math.MaxUint64
-	item := widget.Item{Words: dropped.Name, Frame: widget.DashedFrame, Struck: true}
+	item := part.Value{Words: dropped.Name, State: part.Absent, Struck: true}
 	s.addBelow(s.shortened(item, shortName(dropped)), s.entry(dropped), query.Subject{Kind: query.DroppedSubject, Node: s.node})
 }

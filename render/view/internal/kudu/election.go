@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
@@ -13,10 +12,11 @@ import (
 	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/subject"
 )
 
-const ballotRadius = 11
+const ballotRadius, ballotLine = 10, 14
 
 // drawElection draws each master's ballot beside it, and writes the tally.
 func (k *Picture) drawElection() {
@@ -30,24 +30,14 @@ func (k *Picture) drawElection() {
 	if words == "" || len(k.Layout.Masters) == 0 || isOnBallot {
 		return
 	}
-	style, space := paint.Centred(paint.Strong(ink)), k.Layout.Space
+	space := k.Layout.Space
 	if k.Layout.Writing && !k.Layout.Upright {
 		space.Max.X = k.Layout.Masters[0].BallotLabel.Max.X
 	}
-	lines := wrapAtPunctuation(style, words, space.Dx()-12)
-	size := draw.Point{Y: float32(len(lines))*layout.StatusLine + 4}
-	for _, line := range lines {
-		size.X = max(size.X, paint.Measure(style, line)+6)
+	remark := part.NewRemark(words, ink, space.Dx()-12)
+	if box := k.placeVerdict(remark.Size()); k.pen.Free(box) {
+		k.pen.Remark(box, remark)
 	}
-	box := k.placeVerdict(size)
-	if !k.pen.Free(box) {
-		return
-	}
-	k.pen.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
-	for i, line := range lines {
-		k.pen.Write(draw.Box(box.Min.X, box.Min.Y+2+float32(i)*layout.StatusLine, box.Dx(), layout.StatusLine), style, line)
-	}
-	k.pen.Take(box)
 }
 
 // tallyReplacesOwnVote reports whether the vote count is written in place of the label of the candidate's own vote.
@@ -79,78 +69,67 @@ func (k *Picture) placeVerdict(size draw.Point) draw.Rect {
 // verdict returns the text and colour of the election's summary, such as "M1 has 1 vote, 2 needed". The text is "" if
 // there is nothing to say. For a campaign that has not been won, it counts the votes only if every master's answer is
 // known, which imported logs may not provide.
-func (k *Picture) verdict() (string, draw.Token) {
+func (k *Picture) verdict() (string, part.Tone) {
 	e := k.World.Election
 	candidate := eventtext.Name(k.Frame.Trace(), e.Candidate)
 	count := fmt.Sprintf("%s, %d needed", trace.Counted(e.Votes, "vote"), e.Needed)
 	switch {
 	case e.Candidate == 0 && e.MajorityLost() && e.Able > 0:
-		return fmt.Sprintf("No majority: %d of %d left, %d needed", e.Able, e.Voters, e.Needed), draw.AlarmGlyph
+		return fmt.Sprintf("No majority: %d of %d left, %d needed", e.Able, e.Voters, e.Needed), part.Alarm
 	case e.Candidate == 0:
 		return "", 0
 	case e.Won && e.Needed > 0 && e.Votes >= e.Needed:
-		return candidate + " is elected: " + count, draw.Text
+		return candidate + " is elected: " + count, part.Accent
 	case e.Won:
-		return candidate + " is elected", draw.Text
+		return candidate + " is elected", part.Accent
 	case e.MajorityLost() && e.Counted():
-		return "No leader: " + count, draw.AlarmGlyph
+		return "No leader: " + count, part.Alarm
 	case e.MajorityLost():
-		return fmt.Sprintf("No leader: %d of %d left, %d needed", e.Able, e.Voters, e.Needed), draw.AlarmGlyph
+		return fmt.Sprintf("No leader: %d of %d left, %d needed", e.Able, e.Voters, e.Needed), part.Alarm
 	case e.Counted():
-		return candidate + " has " + count, draw.Text
+		return candidate + " has " + count, part.Accent
 	case e.Lost:
-		return candidate + " is not elected", draw.Text
+		return candidate + " is not elected", part.Accent
 	}
-	return candidate + " asks for votes", draw.Text
+	return candidate + " asks for votes", part.Accent
 }
 
 func (k *Picture) drawBallot(m content.Master, ballot content.Ballot) {
 	place := k.Layout.Master(m.ID)
-	at := place.Ballot
-	style := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Muted), Width: paint.StrokeChip}
-	sign, signInk, ink := "–", draw.Muted, draw.Muted
+	text := part.Label(part.Quiet)
 	switch ballot {
 	case content.Granted:
-		style.Fill, style.Stroke = draw.Solid(draw.Text), draw.Solid(draw.Text)
-		sign, signInk, ink = "✓", draw.Background, draw.Text
+		text = part.Strong(part.Accent)
+		k.pen.Badge(part.Tick, place.Ballot, ballotRadius, part.Accent)
 	case content.Refused, content.LostDisk:
-		style.Stroke = draw.Solid(draw.Alarm)
-		sign, signInk, ink = "✗", draw.AlarmGlyph, draw.AlarmGlyph
-	case content.NotLogged:
-		style.Dash, sign = paint.Dashed, "?"
+		text = part.Strong(part.Alarm)
+		k.pen.Badge(part.Cross, place.Ballot, ballotRadius, part.Alarm)
 	default:
-		style.Dash = paint.Dashed
+		k.pen.Circle(part.Broken, part.Quiet, place.Ballot, ballotRadius-1, 1)
 	}
-	from := draw.Point{X: min(at.X, place.Box.Max.X), Y: min(at.Y, place.Box.Max.Y)}
 	k.pen.Marks.Add(legend.Ballot)
-	k.pen.List.Polyline(draw.Style{Stroke: style.Stroke, Width: paint.StrokeChip, Dash: style.Dash}, from, at)
-	k.pen.List.Circle(at, ballotRadius, style)
-	disc := paint.Around(at, 2*ballotRadius, 2*ballotRadius)
-	k.pen.Write(disc, paint.Centred(paint.Strong(signInk)), sign)
-	k.pen.Take(disc)
-
-	k.writeBesideBallot(place, paint.Strong(ink), k.ballotWordings(m, ballot))
+	k.pen.Take(draw.Ring(place.Ballot, ballotRadius))
+	k.writeBesideBallot(place, text, k.ballotWordings(m, ballot))
 }
 
 // writeBesideBallot labels a ballot with the first of the wordings that fits completely, on at most two lines.
-func (k *Picture) writeBesideBallot(place *layout.Master, style draw.TextStyle, wordings []string) {
+func (k *Picture) writeBesideBallot(place *layout.Master, style part.Text, wordings []string) {
 	lacksRoom := func(box draw.Rect) bool {
 		return box.Dx() > place.BallotLabel.Dx()+1 || !k.pen.Free(paint.Inset(box, 1))
 	}
 	for _, words := range wordings {
-		lines := wrapAtPunctuation(style, words, place.BallotLabel.Dx())
-		top := place.Ballot.Y - float32(len(lines))*layout.StatusLine/2
+		lines := style.WrapAtPunctuation(words, place.BallotLabel.Dx())
+		top := place.Ballot.Y - float32(len(lines))*ballotLine/2
 		var boxes []draw.Rect
 		for _, line := range lines {
-			boxes = append(boxes, draw.Box(place.BallotLabel.Min.X, top, paint.Measure(style, line)+1, layout.StatusLine))
-			top += layout.StatusLine
+			boxes = append(boxes, draw.Box(place.BallotLabel.Min.X, top, style.Width(line)+1, ballotLine))
+			top += ballotLine
 		}
 		if len(lines) > 2 || slices.ContainsFunc(boxes, lacksRoom) {
 			continue
 		}
 		for i, box := range boxes {
-			k.pen.List.Rect(box, 2, draw.Style{Fill: draw.Solid(draw.Background)})
-			k.pen.WriteAndTake(box, style, lines[i])
+			k.pen.WriteOver(box, style, lines[i])
 		}
 		return
 	}
@@ -186,16 +165,4 @@ func (k *Picture) ballotWordings(m content.Master, ballot content.Ballot) []stri
 		return []string{"not logged"}
 	}
 	return []string{"no answer"}
-}
-
-// wrapAtPunctuation wraps a text. If the text needs two lines, it breaks at a colon or a comma where both parts fit.
-func wrapAtPunctuation(style draw.TextStyle, words string, width float32) []string {
-	lines := paint.Wrap(style, words, width)
-	for _, punctuation := range []string{":", ","} {
-		first, second, found := strings.Cut(words, punctuation+" ")
-		if found && len(lines) == 2 && max(paint.Measure(style, first+punctuation), paint.Measure(style, second)) <= width {
-			return []string{first + punctuation, second}
-		}
-	}
-	return lines
 }

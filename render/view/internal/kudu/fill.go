@@ -9,7 +9,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
 // detail is a level of detail for the contents of a disk or a memory. The most detailed level that fits is used.
@@ -40,26 +40,26 @@ type shelf struct {
 	top, bottom []entry
 	// placeholder is the text that is drawn if top is empty, such as "no tables".
 	placeholder    string
-	placeholderInk draw.Token
+	placeholderInk part.Tone
 }
 
 // entry is an item on a shelf, with the subjects by which a stop can point at it.
 type entry struct {
-	widget.Item
+	part.Value
 	subjects []query.Subject
 }
 
-func (s *shelf) add(item widget.Item, subjects ...query.Subject) {
-	s.top = append(s.top, entry{Item: item, subjects: subjects})
+func (s *shelf) add(item part.Value, subjects ...query.Subject) {
+	s.top = append(s.top, entry{Value: item, subjects: subjects})
 }
 
-func (s *shelf) addBelow(item widget.Item, subjects ...query.Subject) {
-	s.bottom = append(s.bottom, entry{Item: item, subjects: subjects})
+func (s *shelf) addBelow(item part.Value, subjects ...query.Subject) {
+	s.bottom = append(s.bottom, entry{Value: item, subjects: subjects})
 }
 
 // addNote adds muted text that starts a new line.
 func (s *shelf) addNote(words string, subjects ...query.Subject) {
-	s.add(widget.Item{Words: words, Ink: draw.Muted, NewLine: true}, subjects...)
+	s.add(part.Value{Words: words, Tone: part.Quiet, NewLine: true}, subjects...)
 }
 
 func (s *shelf) cell(key string) query.Subject {
@@ -67,7 +67,7 @@ func (s *shelf) cell(key string) query.Subject {
 }
 
 const (
-	leastPitch, mostPitch = 16.5, 26
+	leastPitch, mostPitch = 17, 29
 	entryGap              = 3
 	placeholderLine       = 16
 )
@@ -78,8 +78,8 @@ func (s *shelf) fill(area draw.Rect, collect func()) {
 	s.width = area.Dx()
 	room := max(1, int(area.Dy()/leastPitch))
 	var top, bottom [][]entry
-	for s.detail = inFull; s.detail <= countsOnly; s.detail++ {
-		s.top, s.bottom, s.placeholder = nil, nil, ""
+	for level := inFull; level <= countsOnly; level++ {
+		s.detail, s.top, s.bottom, s.placeholder = level, nil, nil, ""
 		collect()
 		top, bottom = breakLines(s.top, s.width), breakLines(s.bottom, s.width)
 		if len(top)+len(bottom) <= room && !slices.ContainsFunc(s.top, s.tooWide) {
@@ -92,10 +92,10 @@ func (s *shelf) fill(area draw.Rect, collect func()) {
 		last := top[left-1]
 		last[len(last)-1].Words += "…"
 	}
-	pitch := min(mostPitch, area.Dy()/float32(min(room, max(3, len(top)+len(bottom)))))
+	pitch := min(mostPitch, area.Dy()/float32(min(room, max(2, len(top)+len(bottom)))))
 	y := area.Min.Y + 1
 	for _, line := range top {
-		s.drawLine(line, draw.Box(area.Min.X, y, area.Dx(), max(leastPitch-1, pitch-entryGap)))
+		s.drawLine(line, draw.Box(area.Min.X, y, area.Dx(), max(leastPitch-1, pitch-max(entryGap, pitch/7))))
 		y += pitch
 	}
 	end := area.Max.Y
@@ -104,12 +104,12 @@ func (s *shelf) fill(area draw.Rect, collect func()) {
 	}
 	for _, line := range slices.Backward(bottom) {
 		end -= pitch
-		height := max(leastPitch-1, pitch-entryGap)
+		height := max(leastPitch-1, pitch-max(entryGap, pitch/7))
 		s.drawLine(line, draw.Box(area.Min.X, end+pitch-height, area.Dx(), height))
 	}
 	free := draw.Rect{Min: draw.Point{X: area.Min.X, Y: y - 1}, Max: draw.Point{X: area.Max.X, Y: end + 1}}
 	if s.placeholder != "" && len(s.top) == 0 && free.Dy() >= placeholderLine {
-		s.writeCentred(draw.Box(free.Min.X+2, free.Min.Y, free.Dx()-4, free.Dy()), s.placeholder, s.placeholderInk)
+		s.pen.WriteWrapped(free, part.Label(s.placeholderInk), s.placeholder)
 	}
 }
 
@@ -160,28 +160,18 @@ func (s *shelf) drawLine(line []entry, area draw.Rect) {
 			width += spare / stretching
 		}
 		box := draw.Box(paint.Round(x), paint.Round(area.Min.Y), paint.Round(width), float32(int(area.Dy())))
-		e.Draw(s.pen, box)
-		s.register(e, box)
+		s.drawEntry(e, box)
 		x += width + gap
 	}
 }
 
-func (s *shelf) register(e entry, box draw.Rect) {
+func (s *shelf) drawEntry(e entry, box draw.Rect) {
+	if slices.ContainsFunc(e.subjects, s.Board.PointsAt) {
+		e.Value = e.AsSubject()
+	}
+	shape := s.pen.Value(box, e.Value)
 	for _, subject := range e.subjects {
-		shape := canvas.Shape{Box: paint.Inset(box, 1)}
-		if e.Frame != widget.NoFrame && s.Board.About(subject) {
-			shape.Outline = func(bold draw.Style) {
-				bold.Width--
-				if e.Frame == widget.DashedFrame {
-					bold.Dash = paint.Dashed
-				}
-				if e.Ink == draw.AlarmGlyph {
-					bold.Stroke = draw.Solid(draw.Alarm)
-				}
-				s.pen.List.Rect(box, 4, bold)
-			}
-		}
-		s.Board.DrewShape(subject, shape)
+		s.Board.Drew(subject, shape)
 		if server, ok := vocab.Server.Name(subject.Name); ok && s.kind == trace.Memory {
 			s.Board.AddSlot(canvas.Slot{Node: s.node, Kind: canvas.ServerSlot, Server: server}, paint.Centre(box))
 		}

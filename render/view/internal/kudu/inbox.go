@@ -9,6 +9,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/payload"
 	"tabletop/render/view/internal/viewmodel"
 )
@@ -17,7 +18,6 @@ const (
 	inboxRow     = 26
 	lowInboxRow  = 19
 	inboxPadding = 8
-	inboxRadius  = 8
 	// mostInboxRows is how many messages an open inbox lists. A last row stands for any others.
 	mostInboxRows = 5
 )
@@ -34,11 +34,11 @@ func (k *Picture) opensInbox(n *viewmodel.Node) bool {
 func (k *Picture) drawOpenInbox(n *viewmodel.Node) bool {
 	title := eventtext.Name(k.Frame.Trace(), n.ID) + "'s unread messages"
 	rows := inboxRows(k.Frame.Trace(), n.Unread)
-	titleStyle, rowStyle := paint.Small(draw.Muted), paint.Strong(draw.Text)
+	titleStyle := part.Label(part.Quiet)
 
-	width := paint.Measure(titleStyle, title)
+	width := titleStyle.Width(title)
 	for _, row := range rows {
-		width = max(width, paint.Measure(rowStyle, row)+2*inboxPadding)
+		width = max(width, part.Strong(part.Accent).Width(row)+2*inboxPadding)
 	}
 	width = paint.Ceil(width)
 	master := k.Layout.Master(n.ID).Box
@@ -56,15 +56,12 @@ func (k *Picture) drawOpenInbox(n *viewmodel.Node) bool {
 		at := box.Min.Add(inboxPadding+float32(column)*(width+inboxPadding), float32(line)*pitch+2)
 		return draw.Box(at.X, at.Y, width, pitch-3)
 	}
-	k.pen.List.Rect(box, inboxRadius, draw.Style{Fill: draw.Solid(draw.Background)})
+	card := k.pen.Card(box, part.Runs)
 	k.pen.Write(cell(0, 0), titleStyle, title)
 	for i, row := range rows {
-		line := cell(i%columns, 1+i/columns)
-		k.pen.List.Rect(line, 4, draw.Style{Fill: draw.Fade(draw.Muted, 0.15)})
-		k.pen.Write(draw.Box(line.Min.X+inboxPadding, line.Min.Y, line.Dx()-inboxPadding, line.Dy()), rowStyle, row)
+		k.pen.Value(cell(i%columns, 1+i/columns), part.Value{Words: row, Tone: part.Accent, State: part.Held, Tight: true})
 	}
-	k.pen.Take(box)
-	k.Board.DrewShape(query.Subject{Kind: query.InboxSubject, Node: n.ID}, k.Board.Rounded(box, inboxRadius))
+	k.Board.Drew(query.Subject{Kind: query.InboxSubject, Node: n.ID}, card)
 	return true
 }
 

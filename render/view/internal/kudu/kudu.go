@@ -13,13 +13,12 @@ import (
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/kudu/matrix"
-	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/subject"
 	"tabletop/render/view/internal/timeline"
 	"tabletop/render/view/internal/traffic"
 	"tabletop/render/view/internal/viewmodel"
-	"tabletop/render/view/internal/widget"
 )
 
 // Picture is one frame of a Kudu cluster.
@@ -39,7 +38,7 @@ type Picture struct {
 	// CutOff lists the nodes that an exercise asks the learner to cut off. A dotted line shows where to cut.
 	CutOff []trace.NodeID
 
-	pen        *paint.Pen
+	pen        *part.Pen
 	traffic    *traffic.Painter
 	annotated  []query.Subject // the subjects whose annotations have already been drawn
 	tasksDrawn []trace.NodeID  // the masters whose memories show a stuck task
@@ -50,8 +49,7 @@ type Picture struct {
 func (k *Picture) Paint() {
 	k.pen = k.Board.Pen
 	k.traffic = &traffic.Painter{Frame: k.Frame, Board: k.Board, Routes: k.Routes, Payload: k.payload}
-	ways := layout.Ways{Layout: k.Layout, Frame: k.Frame, Matrix: k.Matrix}
-	flows := finding.Of(k.Frame, ways)
+	flows := finding.Of(k.Frame, k.Layout.Paths())
 	writers := k.writerArrows()
 	k.drawWalls()
 	k.drawGates(writers)
@@ -60,31 +58,28 @@ func (k *Picture) Paint() {
 		k.drawServers()
 	}
 	k.drawFigure()
-	k.drawBandAroundCuts()
-	for _, cut := range k.Routes.Cuts {
-		k.pen.List.Polyline(paint.Link(), cut.Way...)
-	}
-	k.drawUnreadOfServers()
+	k.traffic.DrawFaultyWays()
+	inboxes := k.drawUnreadOfServers()
 	for _, w := range writers {
 		k.drawWriter(w)
 		k.traffic.Writers = append(k.traffic.Writers, w.way)
 	}
-	k.traffic.DrawWays()
-	k.drawReturnArrowheads()
-	k.drawCopyWays()
-	flows.DrawArrows(k.Board)
 	k.drawMasters()
 	for _, c := range k.World.Clients {
 		k.drawClient(c)
 	}
+	k.aimReports()
+	k.traffic.PlanArrows()
+	k.drawCopyWays()
+	flows.DrawArrows(k.Board)
 	k.drawCountdowns()
 	k.drawLineToCut()
-	k.traffic.DrawCuts(k.traffic.DrawBreak)
+	k.traffic.DrawCuts()
 	k.drawElection()
 	for _, m := range k.World.Masters {
 		k.drawBesideMaster(m)
 	}
-	k.annotateServers()
+	k.annotateServers(inboxes)
 	k.drawCopies()
 	highlight.DrawChips(k.Frame, k.Board)
 	// A label at rest takes its place before the unread messages do, while one that moves passes over them.
@@ -124,7 +119,7 @@ func (k *Picture) registerInboxes() {
 				shape = label
 			}
 		}
-		k.Board.DrewShape(query.Subject{Kind: query.InboxSubject, Node: s.Node}, shape)
+		k.Board.Drew(query.Subject{Kind: query.InboxSubject, Node: s.Node}, shape)
 	}
 }
 
@@ -149,9 +144,9 @@ func (k *Picture) callOut(box draw.Rect, words string) {
 }
 
 // mark returns a tablet's colour and number.
-func (k *Picture) mark(t vocab.TabletName) *widget.Tablet {
+func (k *Picture) mark(t vocab.TabletName) *part.Replica {
 	if k.Matrix == nil {
-		return &widget.Tablet{Number: t.Number, Hue: t.Number - 1}
+		return &part.Replica{Number: t.Number, Hue: t.Number - 1}
 	}
 	return new(k.Matrix.Mark(t))
 }

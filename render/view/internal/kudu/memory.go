@@ -7,37 +7,32 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
 func (s *shelf) addMemory(m content.Master) {
-	s.placeholderInk = draw.Muted
+	s.placeholderInk = part.Quiet
 	switch {
-	case s.Frame.Finding():
-		s.placeholder = "?"
 	case m.Process == trace.Crashed:
-		s.placeholder, s.placeholderInk = "lost", draw.AlarmGlyph
-	case s.Frame.Logged:
-		s.placeholder = "?"
-	case !m.Started:
+		s.placeholder, s.placeholderInk = "lost", part.Alarm
+	case s.Frame.Logged, !m.Started:
 	case m.Leads() && len(m.Disk.Tables) > 0:
 		s.placeholder = "not loaded yet"
 	case m.Leads():
 		s.placeholder = "no tables"
 	case s.Matrix == nil:
-		s.placeholder = "only a leader loads tables"
+		s.placeholder = "no tables until it leads"
 	}
 	if m.Closed {
 		s.sumUpMemory(m)
 		return
 	}
 	// unknown is the colour for what the master's memory lacks. That is a problem only on a leader.
-	unknown := draw.Muted
+	unknown := part.Plain
 	if m.Leads() {
-		unknown = draw.AlarmGlyph
+		unknown = part.Alarm
 	}
 	s.addTables(m.Memory.Tables)
 	if len(s.top) > 0 && !m.Leads() && !s.Frame.Logged {
@@ -46,7 +41,7 @@ func (s *shelf) addMemory(m content.Master) {
 	// A run without stops lists a table as missing only if that can make an answer wrong, so always use the alarm
 	// colour there.
 	if s.Frame.Unscripted() {
-		s.addLacks(m.Memory.Lacks, draw.AlarmGlyph)
+		s.addLacks(m.Memory.Lacks, part.Alarm)
 	} else {
 		s.addLacks(m.Memory.Lacks, unknown)
 	}
@@ -76,49 +71,49 @@ func (s *shelf) sumUpMemory(m content.Master) {
 	} else {
 		s.addServers(m.Memory.Servers)
 	}
-	for i := range s.bottom {
-		s.placeholder, s.bottom[i].Ink = "", draw.Muted
-		if s.bottom[i].Frame == widget.ReportedFrame {
-			s.bottom[i].Frame = widget.NoFrame
-		}
+	if len(s.bottom) > 0 {
+		s.placeholder = ""
 	}
 }
 
 // markLeftOver dims the tables that a follower still has in its memory from when it led.
 func (s *shelf) markLeftOver() {
 	for i := range s.top {
-		s.top[i].Ink = draw.Muted
+		s.top[i].Tone = part.Quiet
 	}
 	if s.detail == inFull && s.Matrix == nil { // If there are tablet servers, their names need this line.
-		s.add(widget.Item{Words: "left over", Ink: draw.Muted, NewLine: true, Stretch: true})
+		s.add(part.Value{Words: part.Label(part.Quiet).Fit(s.width, "from when it led", "old"), Tone: part.Quiet, NewLine: true, Stretch: true})
 	}
 }
 
 // addTasks adds the requests that a master has yet to send to tablet servers, or a dashed "no task" if there are none.
 func (s *shelf) addTasks(tasks []content.Task) {
 	if len(tasks) == 0 {
-		none := widget.Item{Words: "no task", Frame: widget.DashedFrame, Stretch: true, NewLine: true}
+		none := part.Value{Words: "no task", State: part.Absent, Stretch: true, NewLine: true}
 		s.add(none, s.cell(vocab.Tasks.Key("*")))
 	}
 	for _, task := range tasks {
 		verb := string(task.Verb())
-		item := widget.Item{Words: "task: " + verb, Frame: widget.SolidFrame, Stretch: true, NewLine: true}
-		item.Tablets = []widget.Tablet{*s.mark(s.Board.TabletName(task.Tablet()))}
+		item := part.Value{Words: "task: " + verb, State: part.Held, Stretch: true, NewLine: true}
+		item.Tablets = []part.Replica{*s.mark(s.Board.TabletName(task.Tablet()))}
 		s.add(s.shortened(item, verb), s.cell(vocab.Tasks.Key(task.What)))
 	}
 }
 
 // addLeaders adds the server that the master believes to lead each tablet.
-func (s *shelf) addLeaders(tablets []content.Tablet, unknown draw.Token) {
+func (s *shelf) addLeaders(tablets []content.Tablet, unknown part.Tone) {
 	if s.detail == countsOnly && len(tablets) > 2 {
 		s.addNote(trace.Counted(len(tablets), "tablet"), s.cell(vocab.Replicas.Key("*")))
 		return
 	}
 	for i, t := range tablets {
-		item := widget.Item{About: s.tabletMark(t), Crown: s.detail <= sharedLines || len(tablets) == 1, Words: t.Leader}
+		item := part.Value{About: s.tabletMark(t), Words: t.Leader}
+		if s.detail <= sharedLines || len(tablets) == 1 {
+			item.Icon = part.Crown
+		}
 		item.NewLine = i == 0 && s.detail == inFull
 		if t.Leader == "" {
-			item.Words, item.Ink = "?", unknown
+			item.Words, item.Tone = "?", unknown
 		}
 		s.add(item, s.cell(vocab.Tablet.Key(t.Tablet)), s.cell(vocab.Replicas.Key(t.Tablet)))
 	}
@@ -126,7 +121,7 @@ func (s *shelf) addLeaders(tablets []content.Tablet, unknown draw.Token) {
 
 // addReported adds the schema version that servers have reported for each tablet. If versions are not shown, it marks
 // only whether each tablet has been reported.
-func (s *shelf) addReported(tablets []content.Tablet, unknown draw.Token) {
+func (s *shelf) addReported(tablets []content.Tablet, unknown part.Tone) {
 	rebuilt := s.cell(vocab.KeyRebuilt)
 	if s.detail == countsOnly && len(tablets) > 2 {
 		count := vocab.Rebuilt{Of: len(tablets)}
@@ -142,12 +137,13 @@ func (s *shelf) addReported(tablets []content.Tablet, unknown draw.Token) {
 		s.addNote("reported", rebuilt)
 	}
 	for i, t := range tablets {
-		item := widget.Item{About: s.tabletMark(t), NewLine: i == 0 && s.detail <= sharedLines && s.World.Versions}
+		item := part.Value{About: s.tabletMark(t), NewLine: i == 0 && s.detail <= sharedLines && s.World.Versions}
 		switch {
+		case !s.World.Versions && t.Version == query.NoVersion:
+			item.About.State = part.Unreported
 		case !s.World.Versions:
-			item.About.Unreported = t.Version == query.NoVersion
 		case t.Version == query.NoVersion:
-			item.Words, item.Ink = "?", unknown
+			item.Words, item.Tone = "?", unknown
 		default:
 			item.Words = t.Version.String()
 		}
@@ -164,7 +160,7 @@ func (s *shelf) addFullReports(r content.FullReports) {
 	} else if r.OneTerm {
 		wordings = slices.Insert(wordings, 0, fmt.Sprintf("full reports in term %d", r.Term))
 	}
-	item := widget.Item{Frame: widget.ReportedFrame, Stretch: true, NewLine: true}
+	item := part.Value{State: part.Held, Tone: part.Soft, Stretch: true, NewLine: true}
 	for _, words := range wordings {
 		item.Words = words
 		if item.Width() <= s.width {
@@ -177,9 +173,9 @@ func (s *shelf) addFullReports(r content.FullReports) {
 
 // addLease adds the time left on a leader's lease, measured by the leader's own clock.
 func (s *shelf) addLease(lease query.Lease) {
-	item := widget.Item{Words: "lease over", Frame: widget.DashedFrame, Stretch: true, NewLine: true}
+	item := part.Value{Words: "lease over", State: part.Absent, Stretch: true, NewLine: true}
 	if lease.Left > 0 {
-		item.Words, item.Frame = "lease: "+paint.Elapsed(lease.Left)+" left", widget.SolidFrame
+		item.Words, item.State = "lease: "+paint.Elapsed(lease.Left)+" left", part.Held
 	}
 	// roomForTime is the width that the remaining time needs. In a narrower memory the text would fit only at some
 	// moments, so it is never shown there.
@@ -194,26 +190,26 @@ func (s *shelf) addLease(lease query.Lease) {
 // addServers adds a slot for each tablet server, which is blank until the server registers. If the slots need more than
 // two lines, it adds a count instead.
 func (s *shelf) addServers(servers []content.Server) {
-	var items []widget.Item
+	var items []part.Value
 	var widest float32
 	for _, server := range servers {
-		item := widget.Item{Words: server.Name, Frame: widget.SolidFrame, Stretch: true, Tight: true}
+		item := part.Value{Words: server.Name, State: part.Held, Stretch: true, Tight: true}
 		item.Struck = server.PresumedDown
 		if s.kind == trace.Memory {
-			item.Frame = widget.ReportedFrame
+			item.Tone = part.Soft
 		}
 		if server.HasReported && !s.closed {
 			item.Words += " ✓"
 		} else if server.OwesReport {
-			item.Words, item.Frame, item.Ink = server.Name+" ?", widget.DashedFrame, draw.Muted
+			item.Words, item.State, item.Tone = server.Name+" ?", part.Absent, part.Plain
 		}
 		widest = max(widest, item.Width())
 		switch {
 		case server.Known:
 		case s.Frame.Logged: // The server may have registered before the log begins.
-			item.Words, item.Frame, item.Ink = "?", widget.DashedFrame, draw.Muted
+			item.Words, item.State, item.Tone = "?", part.Absent, part.Plain
 		default:
-			item.Words, item.Frame = "", widget.DashedFrame
+			item.Words, item.State, item.Tone = "", part.Absent, part.Plain
 		}
 		items = append(items, item)
 	}
@@ -259,6 +255,6 @@ func (s *shelf) countServers(servers []content.Server) {
 	case alive < len(servers):
 		wordings = slices.Insert(wordings, 0, fmt.Sprintf("%d of %d servers", alive, len(servers)))
 	}
-	words := paint.Fit(paint.Strong(0), s.width, wordings...)
-	s.addBelow(widget.Item{Words: words, Ink: draw.Muted, NewLine: true, Stretch: true}, cells...)
+	words := part.Strong(part.Plain).Fit(s.width, wordings...)
+	s.addBelow(part.Value{Words: words, Tone: part.Soft, NewLine: true, Stretch: true}, cells...)
 }

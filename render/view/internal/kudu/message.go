@@ -9,35 +9,70 @@ import (
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/kudu/content"
+	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/payload"
 	"tabletop/render/view/internal/viewmodel"
-	"tabletop/render/view/internal/widget"
 )
 
-// payload returns the label of a message: a card if the message is about tablets, and otherwise plain text.
-func (k *Picture) payload(m *viewmodel.Message) payload.Payload {
-	c, isCard := k.cardOf(m)
-	if !isCard {
-		words := eventtext.AuthorsWords(k.Frame, m.Send, k.wordsOf(m))
-		room := min(k.Layout.Space.Dx()-24, k.pen.Area.Dx()*0.45) // On a phone, two labels must fit side by side.
-		return payload.Content{Words: words}.Payload(max(120, room))
-	}
+// mostTablets is the most tablets that a message shows one by one. For more it gives only their number.
+const mostTablets = 4
+
+// payload returns the label of a message. One about tablets draws them with their colours and numbers.
+func (k *Picture) payload(m *viewmodel.Message) (carried payload.Payload) {
+	room := k.Layout.LabelRoom(m.Event.Node, m.Event.Peer)
+	lines, aboutTablets := k.linesOf(m)
 	words, quoted := eventtext.StopsWords(k.Frame, m.Send)
-	if quoted {
-		c = card{lines: []widget.Item{{Words: words}}}
-	} else if words != "" {
-		c.lines = append(c.lines, widget.Item{Words: words})
+	switch {
+	case !aboutTablets || quoted:
+		lines = part.Words(eventtext.AuthorsWords(k.Frame, m.Send, k.wordsOf(m)), room)
+	case words != "":
+		lines = append(lines, part.Value{Words: words})
 	}
-	c.informs = m.Form == viewmodel.Report && (quoted || vocab.KindOf(k.Frame.Trace(), m.Event) != vocab.EmptyReport)
-	carried := c.payload()
+	carried.Lines = lines
+	isInbox := func(s query.Subject) bool { return s.Kind == query.InboxSubject && s.Node == m.Event.Peer }
+	if to := k.Frame.Node(m.Event.Peer); to != nil && slices.Contains(to.Unread, m.Send) && slices.ContainsFunc(k.Frame.Subjects(), isInbox) {
+		carried.Note = part.Label(part.Accent).Fit(room, to.Name+" has not read it", "not read yet", "unread")
+		if k.Layout.Upright && !m.OfClient { // Above the masters there is room for only one line.
+			carried.Lines, carried.Note = part.Words(k.wordsOf(m)+": "+carried.Note, room), ""
+		}
+	}
 	if m.Form == viewmodel.Report {
 		carried.Slot = canvas.Slot{Node: m.Event.Peer, Kind: canvas.ServerSlot, Server: k.Frame.Trace().Node(m.Event.Node).Name}
 	}
 	return carried
+}
+
+// aimReports lets each report end at the value that it changes.
+func (k *Picture) aimReports() {
+	for i := range k.Routes.Trips {
+		trip := &k.Routes.Trips[i]
+		if trip.Form == viewmodel.Report && trip.HasArrow() && !k.Frame.Crowded {
+			k.Routes.Aim(trip, draw.Rect{}, k.slotOf(trip.Message))
+		}
+	}
+}
+
+// slotOf returns the place in a master's memory that a report fills: the one that the stop points at, or else that of
+// the report's server.
+func (k *Picture) slotOf(report *viewmodel.Message) draw.Rect {
+	master, server := report.Event.Peer, k.Frame.Trace().Node(report.Event.Node).Name
+	if k.Layout.Master(master).Size != layout.CloseUp {
+		return draw.Rect{}
+	}
+	for _, s := range k.Frame.Focus.Subjects {
+		isInMemory := s.Kind == query.CellSubject && s.Node == master && s.Shelf == trace.Memory
+		if box := k.Board.Only(s); isInMemory && k.Frame.IsSubject(report.Send) && !box.Empty() {
+			return box
+		}
+	}
+	memory := shelf{node: master, kind: trace.Memory}
+	return k.Board.Only(memory.cell(vocab.Server.Key(server)))
 }
 
 func (k *Picture) wordsOf(m *viewmodel.Message) string {
@@ -45,7 +80,7 @@ func (k *Picture) wordsOf(m *viewmodel.Message) string {
 	words := said.Words
 	switch asked, refusal := m.Operation(), m.Refusal(); {
 	case said.Entry != nil && k.Frame.Focus.CloseUp && entriesStored(t, m.Send) >= leastOfCatchUp:
-		words = strconv.Itoa(entriesStored(t, m.Send)) + " log entries"
+		words = strconv.Itoa(entriesStored(t, m.Send)) + " missed entries"
 	case said.Entry != nil && said.Entry.Name == vocab.NoOp && k.Board.Diagram != query.LogDiagram:
 		// A no-op entry only announces the new leader.
 		words = "I lead " + paint.TermWords(said.Entry.Term)
@@ -55,14 +90,10 @@ func (k *Picture) wordsOf(m *viewmodel.Message) string {
 		words = "Is there a " + paint.Clip(asked.Target(), 20) + "?"
 	case refusal.Reason == label.HigherTerm:
 		words = "the term is " + strconv.FormatUint(refusal.Term, 10)
+	case m.Form == viewmodel.Report:
+		words = t.Node(m.Event.Node).Name + ": " + reportName(t, m)
 	case m.Form == viewmodel.Heartbeat && m.Event.Term != 0 && t.Node(m.Event.Node).Kind == trace.Master:
 		words = "I lead " + paint.TermWords(uint64(m.Event.Term))
-	}
-	isInbox := func(s query.Subject) bool { return s.Kind == query.InboxSubject && s.Node == m.Event.Peer }
-	to := k.Frame.Node(m.Event.Peer)
-	isUnread := to != nil && slices.Contains(to.Unread, m.Send)
-	if isUnread && slices.ContainsFunc(k.Frame.Subjects(), isInbox) {
-		return to.Name + " has not read yet: " + words
 	}
 	return words
 }
@@ -82,101 +113,90 @@ func entriesStored(t *trace.Trace, send trace.EventID) (count int) {
 	return count
 }
 
-// cardOf returns the card for a message that carries a report, rows, locations, a master's task or a request id. It
+// linesOf returns the lines of the label of a message that carries a report, rows, locations, a master's task or a request id. It
 // reports false for any other message.
-func (k *Picture) cardOf(m *viewmodel.Message) (card, bool) {
+func (k *Picture) linesOf(m *viewmodel.Message) ([]part.Value, bool) {
 	if k.Matrix == nil && !m.OfClient {
-		return card{}, false
+		return nil, false
 	}
 	t := k.Frame.Trace()
 	said := vocab.ContentOf(t, m.Send)
 	byHue := func(a, b vocab.TabletInfo) int { return k.markOf(a).Hue - k.markOf(b).Hue }
 	tablets := slices.SortedFunc(slices.Values(said.Tablets), byHue)
 	if m.Form == viewmodel.Report {
-		return k.report(m, tablets), true
+		return []part.Value{k.report(m, tablets)}, true
 	}
 	if said.Request != "" {
-		return card{lines: []widget.Item{{Words: k.wordsOf(m)}, requestItem(said.Request)}}, true
+		return []part.Value{{Words: k.wordsOf(m)}, requestItem(said.Request)}, true
 	}
 	if len(tablets) == 0 || k.Matrix == nil {
-		return card{}, false
+		return nil, false
 	}
-	item := widget.Item{About: k.markOf(tablets[0]), Words: trace.Counted(said.Rows, "row")}
+	item := part.Value{About: k.markOf(tablets[0]), Words: trace.Counted(said.Rows, "row")}
 	switch sender, receiver := t.Node(m.Event.Node).Kind, t.Node(m.Event.Peer).Kind; {
 	case sender == trace.Master && receiver == trace.Client:
 		return k.locations(tablets), true
 	case sender == trace.Master:
 		task := m.Task(tablets[0].Tablet)
-		item = widget.Item{Words: strings.TrimSpace(string(task.Verb) + " " + task.Part), About: item.About}
+		item = part.Value{Words: strings.TrimSpace(string(task.Verb) + " " + task.Part), About: item.About}
 	case sender == trace.Client && len(said.Keys) == 1 && k.Layout.View.ListsRows():
 		item.Words = content.ReadListing(k.Frame.State, k.Frame.Group).Key + " " + strconv.FormatInt(said.Keys[0], 10)
 	case sender == trace.Client && said.Rows == 0:
 		item.Words = "read"
 	}
-	return card{lines: []widget.Item{item}}, true
+	return []part.Value{item}, true
 }
 
-func (k *Picture) markOf(t vocab.TabletInfo) *widget.Tablet {
+func (k *Picture) markOf(t vocab.TabletInfo) *part.Replica {
 	return k.mark(k.Board.TabletName(t.Tablet))
 }
 
-func (k *Picture) locations(tablets []vocab.TabletInfo) (c card) {
+func (k *Picture) locations(tablets []vocab.TabletInfo) (lines []part.Value) {
 	if len(tablets) > mostTablets {
-		return card{lines: []widget.Item{{Words: trace.Counted(len(tablets), "location")}}}
+		return []part.Value{{Words: trace.Counted(len(tablets), "location")}}
 	}
 	for _, t := range tablets {
-		item := widget.Item{About: k.markOf(t), Words: "ask " + t.Leader}
+		item := part.Value{About: k.markOf(t), Words: "ask " + t.Leader}
 		if t.Leader == "" {
 			item.Words = "no leader"
 		}
-		c.lines = append(c.lines, item)
+		lines = append(lines, item)
 	}
-	return c
+	return lines
 }
 
-// report returns the card for a tablet server's report: a miniature of the server's row, with the reported tablets.
-func (k *Picture) report(m *viewmodel.Message, tablets []vocab.TabletInfo) card {
-	const leastWidth = 60 // The minimum width makes an empty report look like an empty row.
-	t := k.Frame.Trace()
-	kind, server := vocab.KindOf(t, m.Event), t.Node(m.Event.Node).Name
-	item, caption := widget.Item{Words: server, MinWidth: leastWidth}, kind.String()
-	_, described := t.Message(m.Send)
-	hasTable := func(master content.Master) bool { return len(master.Disk.Tables)+len(master.Memory.Tables) > 0 }
-	noTables := !k.Frame.Logged && !slices.ContainsFunc(k.World.Masters, hasTable)
-	switch {
-	case kind == vocab.EmptyReport && noTables:
-		// An empty report is normally labelled "no news". Before any table exists there can be no news, so call it a
-		// heartbeat.
-		caption = "heartbeat"
+// reportName returns the name of a kind of report. Registering is done with a full report, if the server has tablets.
+func reportName(t *trace.Trace, m *viewmodel.Message) string {
+	switch kind := vocab.KindOf(t, m.Event); {
 	case kind == vocab.EmptyReport:
-		caption = "no news"
-	case !described: // The report's contents are unknown, so it must not look empty.
-		return card{lines: []widget.Item{{Words: server + ": " + caption}}}
-	case kind == vocab.Register && len(tablets) > 0:
-		caption = vocab.FullReport.String()
-	case kind == vocab.Report && len(tablets) == 1 && tablets[0].Leader == server:
-		caption = "I lead it"
-	case kind == vocab.Report && len(tablets) == 1 && tablets[0].Leader != "":
-		caption = tablets[0].Leader + " leads it"
+		return "heartbeat"
+	case kind == vocab.Register && len(vocab.ContentOf(t, m.Send).Tablets) > 0:
+		return vocab.FullReport.String()
+	default:
+		return kind.String()
 	}
-	if k.World.Versions && len(tablets) == 1 {
-		caption = kind.String() + ": " + tablets[0].Version.String()
+}
+
+// report returns the label of a tablet server's report, with the reported tablets if there is room for them.
+func (k *Picture) report(m *viewmodel.Message, tablets []vocab.TabletInfo) part.Value {
+	t := k.Frame.Trace()
+	server, what := t.Node(m.Event.Node).Name, reportName(t, m)
+	switch isOfOne := len(tablets) == 1; {
+	case isOfOne && k.World.Versions:
+		what += ", " + tablets[0].Version.String()
+	case !isOfOne || vocab.KindOf(t, m.Event) != vocab.Report:
+	case tablets[0].Leader == server:
+		what = "I lead"
+	case tablets[0].Leader != "":
+		what = tablets[0].Leader + " leads"
 	}
-	if len(tablets) > mostTablets {
-		item.Words += ": " + trace.Counted(len(tablets), "tablet")
-		tablets = nil
+	line := part.Value{Words: server + ": " + what}
+	for _, tablet := range tablets[:min(len(tablets), mostTablets+1)] {
+		line.Tablets = append(line.Tablets, *k.markOf(tablet))
 	}
-	for _, tablet := range tablets {
-		item.Tablets = append(item.Tablets, *k.markOf(tablet))
+	isTooWide := (part.Message{Lines: []part.Value{line}}).Size().X > k.Layout.LabelRoom(m.Event.Node, m.Event.Peer)
+	if len(tablets) > mostTablets || k.Layout.Writing || isTooWide {
+		line.Tablets = nil
 	}
-	rows := k.Layout.Servers
-	reachesNextRow := len(rows) > 1 && rows[1].At.Y-rows[0].At.Y < 2*cardLine
-	if reachesNextRow || k.Layout.Writing {
-		item.MinWidth, item.Words = 0, server+": "+caption
-		if item.Width() > k.Layout.Space.Dx()-30 || k.Layout.Writing {
-			item.Tablets = nil
-		}
-		caption = ""
-	}
-	return card{lines: []widget.Item{item}, caption: caption}
+	return line
 }

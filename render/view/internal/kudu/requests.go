@@ -6,9 +6,10 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
-// drawHeldRequests draws the requests that wait at each recorded master or tablet server, as a chip at its edge.
+// drawHeldRequests draws the requests that wait at each recorded master or tablet server, as a tag at its edge.
 func (k *Picture) drawHeldRequests() {
 	const gap = 4
 	for _, m := range k.World.Masters {
@@ -22,12 +23,12 @@ func (k *Picture) drawHeldRequests() {
 	}
 	for _, server := range k.Layout.Servers {
 		k.drawRequestsAt(server.Node, func(width float32) draw.Point {
-			return draw.Point{X: server.Box.Min.X - gap - width, Y: paint.Centre(server.Box).Y - paint.ChipHeight/2}
+			return draw.Point{X: server.Box.Min.X - gap - width, Y: paint.Centre(server.Box).Y - part.TagHeight/2}
 		})
 	}
 }
 
-// drawRequestsAt draws the longest wording that has room. The function corner places a chip of some width.
+// drawRequestsAt draws the longest wording that has room. The function corner places a tag of some width.
 func (k *Picture) drawRequestsAt(node trace.NodeID, corner func(width float32) draw.Point) {
 	oldest, count := k.Frame.Node(node).HeldRequests()
 	if count == 0 {
@@ -36,11 +37,10 @@ func (k *Picture) drawRequestsAt(node trace.NodeID, corner func(width float32) d
 	number := strconv.Itoa(count)
 	whole := number + " × " + oldest.Name + " waiting, " + paint.Elapsed(oldest.Waited)
 	for _, text := range []string{whole, number + " waiting"} {
-		words := []paint.Word{paint.Say(draw.SansSemi, draw.Text, text)}
-		width := paint.ChipWidth(words)
-		at := corner(width)
-		if k.pen.Free(draw.Box(at.X, at.Y, width, paint.ChipHeight)) {
-			k.pen.Chip(at.X, at.Y, words, true)
+		tag := part.Fact(text, part.Alarm)
+		at := corner(tag.Width())
+		if box := draw.Box(at.X, at.Y, tag.Width(), part.TagHeight); k.pen.Free(box) {
+			k.pen.Tag(box, tag)
 			return
 		}
 	}

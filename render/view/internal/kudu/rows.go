@@ -12,16 +12,15 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
 // This file draws the rows of a small Kudu table, both as one list and divided into tablets.
 
 const (
-	blockRadius, blockGap, blockPadding = 8, 6, 5
-	blockHeading                        = 22
-	leastRowPitch, mostRowPitch         = 17, 40
+	blockGap, blockPadding      = 6, 6
+	blockHeading                = 22
+	leastRowPitch, mostRowPitch = 17, 40
 )
 
 func (k *Picture) drawTable(listing content.Listing) {
@@ -53,30 +52,27 @@ func (k *Picture) drawTabletsBesideServers(listing content.Listing) {
 // beside a vertical one.
 func (k *Picture) drawStep(room draw.Rect, first, second string) {
 	const clear = 10
-	middle, style := paint.Centre(room), paint.Centred(paint.Strong(draw.Muted))
+	middle, style := paint.Centre(room), part.Label(part.Quiet).Centred()
 	if room.Dx() > 3*room.Dy() {
-		k.traffic.DrawArrow(route.Way{{X: middle.X, Y: room.Min.Y + 4}, {X: middle.X, Y: room.Max.Y - 2}}, draw.Muted)
+		k.pen.Arrow(part.Wire, part.Quiet, draw.Point{X: middle.X, Y: room.Min.Y + 4}, draw.Point{X: middle.X, Y: room.Max.Y - 2})
 		beside := draw.Rect{Min: draw.Point{X: middle.X + clear, Y: room.Min.Y}, Max: room.Max}
-		k.pen.WriteAndTake(beside, paint.Strong(draw.Muted), first+" "+second)
+		k.pen.WriteAndTake(beside, part.Label(part.Quiet), first+" "+second)
 		return
 	}
-	k.traffic.DrawArrow(route.Way{{X: room.Min.X + clear, Y: middle.Y}, {X: room.Max.X - clear, Y: middle.Y}}, draw.Muted)
-	k.pen.WriteAndTake(paint.Around(middle.Add(0, -16), room.Dx(), paint.LineHeight), style, first)
-	k.pen.WriteAndTake(paint.Around(middle.Add(0, 16), room.Dx(), paint.LineHeight), style, second)
+	k.pen.Arrow(part.Wire, part.Quiet, draw.Point{X: room.Min.X + clear, Y: middle.Y}, draw.Point{X: room.Max.X - clear, Y: middle.Y})
+	k.pen.WriteAndTake(paint.Around(middle.Add(0, -16), room.Dx(), part.LineHeight), style, first)
+	k.pen.WriteAndTake(paint.Around(middle.Add(0, 16), room.Dx(), part.LineHeight), style, second)
 }
 
 func (k *Picture) drawWholeTable(listing content.Listing, box draw.Rect) {
 	box = paint.Inset(box, 2)
-	style := draw.Style{Fill: draw.Solid(draw.Rule), Stroke: draw.Solid(draw.Hair), Width: 1}
-	title := "table " + paint.Quoted(listing.Name)
+	title, life := "table "+paint.Quoted(listing.Name), part.Runs
 	if listing.Name == "" {
-		style.Fill, style.Dash, title = draw.Solid(draw.Background), paint.Dashed, "no table yet"
+		title, life = "no table yet", part.Gone
 	}
-	k.pen.List.Rect(box, blockRadius, style)
-	k.pen.Take(box)
-	k.writeBlockHeading(box, draw.Text, title)
+	k.Board.Drew(query.Subject{Kind: query.TabletSubject}, k.pen.Card(box, life))
+	k.writeBlockHeading(box, part.Plain, title)
 	k.drawRows(box, listing.Key, listing.Keys(), 0)
-	k.Board.DrewShape(query.Subject{Kind: query.TabletSubject}, k.Board.Rounded(box, blockRadius))
 }
 
 func (k *Picture) drawTablets(listing content.Listing, area draw.Rect) {
@@ -86,14 +82,14 @@ func (k *Picture) drawTablets(listing content.Listing, area draw.Rect) {
 	}
 	for i, box := range blocks(paint.Inset(area, 2), len(listing.Tablets)) {
 		tablet := listing.Tablets[i]
-		k.drawTabletBlock(box, tablet)
+		shape := k.drawTabletBlock(box, tablet)
 		k.drawRows(box, listing.Key, tablet.Keys, mostRows)
 		k.pen.Take(box)
 		if k.Frame.Playback != nil { // A step takes the tablet's replicas from here to their servers.
-			k.Board.Drew(query.Subject{Kind: query.CellSubject, Name: vocab.Replica.Key(tablet.Tablet)}, box)
+			k.Board.DrewIn(query.Subject{Kind: query.CellSubject, Name: vocab.Replica.Key(tablet.Tablet)}, box)
 		}
 		if k.Matrix == nil { // If the servers are drawn, a stop highlights the tablet's column in the matrix instead.
-			k.Board.DrewShape(tabletSubject(tablet.Number), k.Board.Rounded(box, blockRadius))
+			k.Board.Drew(tabletSubject(tablet.Number), shape)
 		}
 	}
 }
@@ -123,22 +119,22 @@ func blocks(area draw.Rect, count int) (all []draw.Rect) {
 	return all
 }
 
-func (k *Picture) drawTabletBlock(box draw.Rect, tablet content.ListedTablet) {
-	fill, ink := k.mark(tablet.TabletName).Colors()
-	k.pen.List.Rect(box, blockRadius, draw.Style{Fill: draw.Solid(fill)})
-	name := "tablet " + strconv.Itoa(tablet.Number)
-	if tablet.Range.Tablet == "" {
-		k.writeBlockHeading(box, ink, name)
-		return
+func (k *Picture) drawTabletBlock(box draw.Rect, tablet content.ListedTablet) part.Shape {
+	mark := *k.mark(tablet.TabletName)
+	mark.Blank = true
+	shape, name := k.pen.Replica(box, mark), "tablet "+strconv.Itoa(tablet.Number)
+	wordings := []string{name}
+	if tablet.Range.Tablet != "" {
+		keys := fmt.Sprintf("%d–%d", tablet.Range.From, tablet.Range.To-1)
+		wordings = []string{name + ": keys " + keys, name + ": " + keys, name}
 	}
-	keys := fmt.Sprintf("%d–%d", tablet.Range.From, tablet.Range.To-1)
-	k.writeBlockHeading(box, ink, name+": keys "+keys, name+": "+keys, name)
+	k.writeBlockHeading(box, mark.Tone(), wordings...)
+	return shape
 }
 
-func (k *Picture) writeBlockHeading(block draw.Rect, ink draw.Token, wordings ...string) {
-	style := draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeBubble, Color: draw.Solid(ink)}
+func (k *Picture) writeBlockHeading(block draw.Rect, ink part.Tone, wordings ...string) {
 	heading := draw.Box(block.Min.X+blockPadding+3, block.Min.Y+2, block.Dx()-2*blockPadding-3, blockHeading)
-	k.pen.Write(heading, style, wordings...)
+	k.pen.Write(heading, part.Strong(ink), wordings...)
 }
 
 // blockBody returns the part of a block below its heading.
@@ -160,10 +156,8 @@ func (k *Picture) drawRows(block draw.Rect, column string, keys []int64, room in
 	}
 	pitch := min(mostRowPitch, body.Dy()/float32(room))
 	for i, line := range lines {
-		row := draw.Box(body.Min.X, paint.Round(body.Min.Y+float32(i)*pitch), body.Dx(), paint.Round(pitch)-2)
-		k.pen.List.Rect(row, 4, draw.Style{Fill: draw.Solid(draw.Background)})
-		style := draw.TextStyle{Font: draw.SansMedium, Size: paint.SizeBubble, Color: draw.Solid(draw.Text)}
-		k.pen.Write(draw.Rect{Min: row.Min.Add(8, 0), Max: row.Max}, style, line)
+		row := draw.Box(body.Min.X, paint.Round(body.Min.Y+float32(i)*pitch), body.Dx(), paint.Round(pitch*0.88))
+		k.pen.Value(row, part.Kept(line))
 	}
 }
 
@@ -186,14 +180,14 @@ func (k *Picture) drawCatalog(m content.Master, area draw.Rect) {
 func (k *Picture) drawPlacement(body draw.Rect, tablet content.Tablet) {
 	followers := slices.DeleteFunc(tablet.Placement().Voters, func(server string) bool { return server == tablet.Leader })
 	body.Max.Y -= 2
-	k.pen.List.Rect(body, 4, draw.Style{Fill: draw.Solid(draw.Background)})
+	k.pen.Well(body, part.Plain, part.Held)
 	line := min(22, body.Dy()/2)
 	upper := draw.Box(body.Min.X+6, paint.Centre(body).Y-line, body.Dx()-8, line)
-	leader := widget.Item{Crown: true, Words: paint.Fit(paint.Strong(0), upper.Dx()-16, tablet.Leader+" leads", tablet.Leader)}
+	leader := part.Value{Icon: part.Crown, Words: part.Strong(part.Plain).Fit(upper.Dx()-16, tablet.Leader+" leads", tablet.Leader)}
 	if tablet.Leader == "" {
 		leader.Words = "?"
 	}
-	leader.Draw(k.pen, upper)
+	k.pen.Value(upper, leader)
 	others := strings.Join(followers, ", ")
-	k.pen.Write(draw.Box(upper.Min.X, upper.Max.Y, upper.Dx(), line), paint.Small(draw.Muted), "also on "+others, others)
+	k.pen.Write(draw.Box(upper.Min.X, upper.Max.Y, upper.Dx(), line), part.Label(part.Quiet), "also on "+others, others)
 }

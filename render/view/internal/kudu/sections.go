@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // section is a group of items on the disk or in the memory of a close-up.
@@ -25,8 +25,8 @@ const (
 )
 
 const (
-	headingLine = 18
-	wideShelf   = 250
+	headingLine, tightHeading = 18, 14
+	wideShelf                 = 250
 )
 
 // addSection makes a section of the items that have been added since the previous one.
@@ -42,10 +42,10 @@ func (s *shelf) addSection(headings ...string) {
 	s.top, s.bottom = nil, nil
 }
 
-// fillSections draws the sections that collect adds, and returns the area that is left below them. It reports false, and
-// draws nothing, if there are no sections or if they fit in no arrangement.
-func (s *shelf) fillSections(area draw.Rect, collect func()) (rest draw.Rect, fits bool) {
-	const roomyPitch, widestPitch = 21, 31
+// arrangeSections collects a shelf's sections, and finds the first arrangement in which they fit into an area. It returns
+// the distance between their lines, or 0 if there are no sections or if they fit in no arrangement.
+func (s *shelf) arrangeSections(area draw.Rect, collect func()) (pitch float32) {
+	const roomyPitch, widestPitch = 21, 34
 	first := listed
 	// During a change the items come and go, and the arrangement should stay the same.
 	isWide := area.Dx() >= wideShelf || s.Frame.FollowsChange()
@@ -55,34 +55,36 @@ func (s *shelf) fillSections(area draw.Rect, collect func()) (rest draw.Rect, fi
 	for s.arrangement = first; s.arrangement <= crowded; s.arrangement++ {
 		s.sections, s.width = nil, area.Dx()
 		collect()
-		height := area.Dy() - s.headingHeight()*float32(len(s.sections))
 		if s.arrangement == tabled {
 			s.width = area.Dx() - s.headingColumn(area.Dx())
 		}
 		lines, fitsWidth := s.countLines()
-		pitch := float32(int(height) / max(1, lines))
+		pitch = float32(int(s.heightForLines(area)) / max(1, lines))
 		fitsHeight := pitch >= roomyPitch || pitch >= placeholderLine && s.arrangement >= tabled
 		if lines > 0 && fitsWidth && fitsHeight {
-			pitch = min(pitch, widestPitch)
-			return s.drawSections(area, pitch, height-pitch*float32(lines)), true
+			return min(pitch, widestPitch)
 		}
 	}
-	return draw.Rect{}, false
+	return 0
+}
+
+func (s *shelf) heightForLines(area draw.Rect) float32 {
+	return area.Dy() - s.headingHeight()*float32(len(s.sections))
 }
 
 func (s *shelf) headingHeight() float32 {
-	return [...]float32{listed: headingLine, flowed: headingLine, tabled: 0, crowded: layout.StatusLine}[s.arrangement]
+	return [...]float32{listed: headingLine, flowed: headingLine, tabled: 0, crowded: tightHeading}[s.arrangement]
 }
 
 // headingColumn returns the width of the headings that stand at the left of their items.
 func (s *shelf) headingColumn(whole float32) (width float32) {
-	style := paint.Small(draw.Muted)
+	style := part.Label(part.Quiet)
 	if whole >= wideShelf { // The columns of several masters then line up.
 		return paint.Round(0.43 * whole)
 	}
 	for _, sec := range s.sections {
-		short := paint.Measure(style, sec.headings[len(sec.headings)-1])
-		width = max(width, short, paint.Measure(style, paint.Fit(style, 0.45*whole, sec.headings...)))
+		short := style.Width(sec.headings[len(sec.headings)-1])
+		width = max(width, short, style.Width(style.Fit(0.45*whole, sec.headings...)))
 	}
 	return paint.Ceil(width) + 2*entryGap
 }
@@ -97,10 +99,13 @@ func (s *shelf) countLines() (lines int, fitWidth bool) {
 	return lines, true
 }
 
-func (s *shelf) drawSections(area draw.Rect, pitch, spare float32) (rest draw.Rect) {
+// drawSections draws the sections that arrangeSections has found, and returns the area that is left below them.
+func (s *shelf) drawSections(area draw.Rect, pitch float32) (rest draw.Rect) {
 	const widestGap = 10
+	lines, _ := s.countLines()
+	spare := s.heightForLines(area) - pitch*float32(lines)
 	gap := min(widestGap, float32(int(spare)/len(s.sections)))
-	height := pitch - entryGap
+	height := pitch - 5
 	if pitch < mostPitch {
 		height = max(leastPitch-1, pitch-2)
 	}
@@ -108,10 +113,10 @@ func (s *shelf) drawSections(area draw.Rect, pitch, spare float32) (rest draw.Re
 		area.Min.Y += gap / 2
 		heading := draw.Box(area.Min.X, area.Min.Y, area.Dx()-s.width-entryGap, height)
 		if s.arrangement != tabled {
-			heading = draw.Box(area.Min.X, area.Min.Y, area.Dx(), layout.StatusLine)
+			heading = draw.Box(area.Min.X, area.Min.Y, area.Dx(), tightHeading)
 			area.Min.Y += s.headingHeight()
 		}
-		s.pen.Write(heading, paint.Small(draw.Muted), sec.headings...)
+		s.pen.Write(heading, part.Label(s.tone()), sec.headings...)
 		for _, line := range breakLines(sec.entries, s.width) {
 			s.drawLine(line, draw.Box(area.Max.X-s.width, area.Min.Y, s.width, height))
 			area.Min.Y += pitch

@@ -1,107 +1,95 @@
 package kudu
 
 import (
-	"math"
-
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
 // drawShelves draws a master's disk and its memory.
 func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
-	isOnlyNamed := place.Size != layout.Usual && !m.Started && !k.Frame.Logged
-	if place.Disk.Empty() || isOnlyNamed {
+	if place.Disk.Empty() || !m.Started {
 		return
 	}
-	style := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Muted), Width: 1.25}
-	if !m.Started && !k.Frame.Finding() {
-		style.Stroke = paint.Link().Stroke
+	disk, memory := depict.Disk(m.Disk.Wiped), depict.Memory(m.Process == trace.Crashed)
+	if place.Size == layout.CloseUp && !place.Memory.Empty() {
+		disk.Titles, disk.Subtitle = []string{"Disk: hard state", "Disk"}, "survives a crash"
+		memory.Titles, memory.Subtitle = []string{"Memory: soft state", "Memory"}, "lost in a crash"
 	}
-	cylinder := func(style draw.Style) {
-		if m.Disk.Wiped {
-			style.Stroke, style.Width = draw.Solid(draw.Alarm), max(style.Width, paint.StrokeLink)
-		}
-		drawCylinder(k.pen, place.Disk, style)
-	}
-	cylinder(style)
-	disk := &shelf{Picture: k, node: m.ID, kind: trace.Disk}
-	inside := draw.Rect{Min: place.Disk.Min.Add(4, 2*rimOf(place.Disk)+2), Max: place.Disk.Max.Add(-4, -4)}
-	k.Board.DrewShape(disk.subject(), canvas.Shape{Box: place.Disk, Outline: cylinder})
+	s := &shelf{Picture: k, node: m.ID, kind: trace.Disk}
 	if k.Layout.View == query.CatalogView {
-		k.drawCatalog(m, paint.Inset(inside, 2))
+		k.Board.Drew(s.subject(), k.pen.Shelf(place.Disk, disk, part.NoTitle))
+		k.drawCatalog(m, part.NoTitle.Inside(place.Disk))
 		return
 	}
-	rest, hasSections := disk.fillCloseUp(inside, func() { disk.addDiskSections(m) })
-	if !hasSections {
-		disk.fill(inside, func() { disk.addDisk(m) })
-	}
+	rest, _ := s.draw(place.Disk, disk, func() { s.addDiskSections(m) }, func() { s.addDisk(m) })
 	k.annotateInDisk(m.ID, rest)
 	if place.Memory.Empty() {
 		return
 	}
-
-	lost := m.Process == trace.Crashed && !k.Frame.Finding() || !m.Started && !k.Frame.Logged
-	widget.Memory(k.pen, place.Memory, style, lost)
-	if lost {
-		style.Dash = paint.Dashed
+	box := place.Memory
+	if k.Board.Only(s.subject()).Empty() { // The disk was left out.
+		box = paint.Union(box, place.Disk)
 	}
-	memory := &shelf{Picture: k, node: m.ID, kind: trace.Memory, closed: m.Closed}
-	_, hasSections = memory.fillCloseUp(insideMemory(place.Memory), func() { memory.addMemorySections(m) })
-	if hasSections {
+	s = &shelf{Picture: k, node: m.ID, kind: trace.Memory, closed: m.Closed}
+	if _, hasSections := s.draw(box, memory, func() { s.addMemorySections(m) }, func() { s.addMemory(m) }); hasSections {
 		k.tasksDrawn = append(k.tasksDrawn, m.ID)
-	} else {
-		memory.fill(insideMemory(place.Memory), func() { memory.addMemory(m) })
 	}
-	k.Board.DrewShape(memory.subject(), k.Board.Outlined(place.Memory, widget.MemoryRadius, style))
 }
 
-// fillCloseUp calls fillSections for a master in close-up, and reports false for any other. Replayed logs get no
-// sections, because an empty slot would claim that the master lacks something that the logs only do not show.
-func (s *shelf) fillCloseUp(area draw.Rect, collect func()) (rest draw.Rect, filled bool) {
-	const roomy, margin = 150, 3
-	if s.Layout.Master(s.node).Size != layout.CloseUp || s.Frame.Logged {
-		return draw.Rect{}, false
+// draw draws a shelf with its contents. A master in close-up gets the sections that addSections adds, if they fit, and the
+// area left below them is returned. Any other gets the items that addItems adds.
+//
+// Replayed logs get no sections, because an empty slot would claim that the master lacks something that the logs only do
+// not show. For the same reason, a shelf of which they show nothing is left out.
+func (s *shelf) draw(box draw.Rect, look part.Shelf, addSections, addItems func()) (rest draw.Rect, hasSections bool) {
+	size := s.Layout.Master(s.node).Size
+	for title := titleFor(box, look); size == layout.CloseUp && !s.Frame.Logged && title <= part.NoTitle; title++ {
+		if pitch := s.arrangeSections(title.Inside(box), addSections); pitch > 0 {
+			s.Board.Drew(s.subject(), s.pen.Shelf(box, look, title))
+			return s.drawSections(title.Inside(box), pitch), true
+		}
 	}
-	if area.Dx() >= roomy {
-		area.Min.X, area.Max.X = area.Min.X+margin, area.Max.X-margin
+	title := titleFor(box, look)
+	if s.width = title.Inside(box).Dx(); s.Frame.Logged && !s.Board.About(s.subject()) {
+		addItems()
+		if len(s.top)+len(s.bottom) == 0 && s.placeholder == "" {
+			return draw.Rect{}, false
+		}
 	}
-	return s.fillSections(area, collect)
+	s.Board.Drew(s.subject(), s.pen.Shelf(box, look, title))
+	s.fill(title.Inside(box), addItems)
+	return draw.Rect{}, false
 }
 
-// insideMemory returns the area for a memory's contents. A narrow memory gets thinner margins, so that three servers
-// fit on one line.
-func insideMemory(box draw.Rect) draw.Rect {
-	const narrow = 110
-	inside := paint.Inset(box, 4)
-	if box.Dx() < narrow {
-		inside.Min.X, inside.Max.X = box.Min.X+2, box.Max.X-2
+// titleFor returns the fullest heading for which a shelf has room. It does not depend on the shelf's contents, so that
+// those do not move when more are added.
+func titleFor(box draw.Rect, look part.Shelf) part.ShelfTitle {
+	const high, wide, roomy, leastForIcon = 200, 140, 68, 120
+	switch {
+	case look.Subtitle != "" && box.Dy() >= high && box.Dx() >= wide:
+		return part.WithSubtitle
+	case box.Dy() >= roomy:
+		return part.TitleAbove
+	case box.Dx() >= leastForIcon:
+		return part.IconAtLeft
 	}
-	return inside
+	return part.NoTitle
 }
 
 func (s *shelf) subject() query.Subject {
 	return query.Subject{Kind: query.ShelfSubject, Node: s.node, Shelf: s.kind}
 }
 
-func rimOf(disk draw.Rect) float32 { return min(4, disk.Dy()/12) }
-
-func drawCylinder(p *paint.Pen, box draw.Rect, style draw.Style) {
-	const steps = 12
-	rim := rimOf(box)
-	half := func(y, direction float32) (points []draw.Point) {
-		for i := range steps + 1 {
-			sin, cos := math.Sincos(math.Pi * float64(i) / steps)
-			x := paint.Centre(box).X + direction*float32(cos)*box.Dx()/2
-			points = append(points, draw.Point{X: x, Y: y + direction*float32(sin)*rim})
-		}
-		return points
+// tone returns the tone of the headings on the shelf.
+func (s *shelf) tone() part.Tone {
+	if s.kind == trace.Memory {
+		return part.Soft
 	}
-	p.List.Polygon(style, append(half(box.Min.Y+rim, -1), half(box.Max.Y-rim, 1)...)...)
-	p.List.Polyline(draw.Style{Stroke: style.Stroke, Width: min(style.Width, paint.StrokeChip)}, half(box.Min.Y+rim, 1)...)
+	return part.Quiet
 }

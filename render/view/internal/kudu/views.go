@@ -10,8 +10,8 @@ import (
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/matrix"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/subject"
-	"tabletop/render/view/internal/widget"
 )
 
 // drawFigure draws the extra figure of the current view, such as a table's rows or a timeline. Some views have none.
@@ -35,7 +35,7 @@ func (k *Picture) drawFigure() {
 
 func (k *Picture) drawTimeline() {
 	area := k.Layout.Figure
-	k.Timeline.Draw(k.pen.List, area, k.Frame.Now(), func(tablet vocab.TabletName) widget.Tablet {
+	k.Timeline.Draw(k.pen, area, k.Frame.Now(), func(tablet vocab.TabletName) part.Replica {
 		return matrix.MarkAmong(k.Frame.State.AllTablets(), tablet)
 	})
 	k.pen.Take(area)
@@ -44,7 +44,7 @@ func (k *Picture) drawTimeline() {
 			continue
 		}
 		if bar, found := k.Timeline.BarOf(s, area); found {
-			k.Board.Drew(s, bar)
+			k.Board.DrewIn(s, bar)
 		}
 	}
 }
@@ -52,10 +52,10 @@ func (k *Picture) drawTimeline() {
 // registerTablets tells the canvas where the first table's columns are, so that a stop can point at all replicas of a
 // tablet.
 func (k *Picture) registerTablets() {
-	const margin = 5
+	const margin = 3
 	for number, column := range k.Matrix.TabletColumns() {
 		column = draw.Rect{Min: column.Min.Add(-margin, -2), Max: column.Max.Add(margin, margin)}
-		k.Board.DrewShape(tabletSubject(number), k.Board.Rounded(column, blockRadius))
+		k.Board.DrewIn(tabletSubject(number), column)
 	}
 }
 
@@ -75,38 +75,29 @@ func (k *Picture) drawCountdowns() {
 
 func (k *Picture) drawCountdown(s query.Subject, row draw.Rect, wait vocab.SilentReplica) {
 	const radius, ring, width = 38, 8, 116
-	size := draw.Point{X: width, Y: 2*radius + 2*ring + 2*paint.LineHeight + 6}
+	size := draw.Point{X: width, Y: 2*radius + 2*ring + 2*part.LineHeight + 6}
 	edge := draw.Box(row.Min.X, row.Min.Y, 1, row.Dy())
 	left, name := max(0, wait.Deadline-k.Frame.Now()), k.Frame.Trace().Node(s.Node).Name
 	box := subject.Beside(k.pen, edge, size)
 	if !k.pen.Free(box) { // On a small stage the dial does not fit, so write only the text.
 		k.callOut(row, secondsLeft(left)+" left for "+name)
-		k.Board.DrewShape(s, k.Board.Rounded(row, blockRadius))
+		k.Board.DrewIn(s, row)
 		return
 	}
-	k.pen.List.Rect(box, blockRadius, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: 1})
 	joint := draw.Point{X: row.Min.X, Y: paint.Centre(row).Y}
-	k.pen.List.Polyline(paint.Link(), draw.Point{X: box.Max.X, Y: max(box.Min.Y, min(joint.Y, box.Max.Y))}, joint)
-
+	k.pen.Line(part.Wire, part.Quiet, paint.Nearest(box, joint), joint)
+	k.Board.Drew(s, k.pen.Card(box, part.Runs))
 	at := draw.Point{X: paint.Centre(box).X, Y: box.Min.Y + radius + ring + 3}
-	k.pen.List.Circle(at, radius, draw.Style{Stroke: draw.Solid(draw.Rule), Width: ring})
-	if left > 0 {
-		spent := 1 - float32(left)/float32(wait.Deadline-wait.Since)
-		k.pen.List.Arc(at, radius, spent, 1, draw.Style{Stroke: draw.Solid(draw.Alarm), Width: ring})
-	}
-	number := draw.TextStyle{Font: draw.SansBold, Size: 18, Align: draw.Center, Color: draw.Solid(draw.Text)}
-	k.pen.Write(paint.Around(at, 2*radius-ring, 24), number, secondsLeft(left))
-
+	k.pen.Ring(at, radius+ring/2, float32(left)/float32(wait.Deadline-wait.Since), part.Alarm)
+	k.pen.Write(paint.Around(at, 2*radius-ring, 24), part.Name(part.Plain).Sized(18).Centred(), secondsLeft(left))
 	lines := [2]string{"left for " + name, "to come back"}
 	if left == 0 {
 		lines = [2]string{name + " counts", "as failed"}
 	}
 	for i, line := range lines {
-		top := at.Y + radius + ring + float32(i)*(paint.LineHeight-2)
-		k.pen.Write(draw.Box(box.Min.X+2, top, width-4, paint.LineHeight), paint.Centred(paint.Strong(draw.Text)), line)
+		top := at.Y + radius + ring + float32(i)*(part.LineHeight-2)
+		k.pen.Write(draw.Box(box.Min.X+2, top, width-4, part.LineHeight), part.Label(part.Plain).Centred(), line)
 	}
-	k.pen.Take(box)
-	k.Board.DrewShape(s, k.Board.Rounded(box, blockRadius))
 }
 
 // secondsLeft rounds up, so that it says 0 s only when the time is over.

@@ -5,15 +5,12 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/eventtext"
-	"tabletop/render/view/internal/kudu/content"
-	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/traffic"
 	"tabletop/render/view/internal/viewmodel"
-	"tabletop/render/view/internal/widget"
 )
 
 // writerArrow is the arrow that shows where a client sends its writes for one tablet.
@@ -41,90 +38,39 @@ func (k *Picture) writerArrows() (all []writerArrow) {
 	return all
 }
 
-// arrowOf returns the arrow from a client to the server that gets its writes for one tablet. The argument part, from 0
+// arrowOf returns the arrow from a client to the server that gets its writes for one tablet. The argument down, from 0
 // to 1, says how far down the server's row the arrow aims. If the writes do not arrive, the arrow stops short of the
 // server and of its stack of unread messages.
-func (k *Picture) arrowOf(w viewmodel.Writer, client trace.NodeID, part float32) writerArrow {
+func (k *Picture) arrowOf(w viewmodel.Writer, client trace.NodeID, down float32) writerArrow {
 	server := k.Frame.Node(w.Server)
 	arrives := w.State != viewmodel.Searching && server.Runs() && k.World.Links.Reaches(client, w.Server)
 	short := float32(1)
 	if !arrives {
-		short = traffic.UnreadWidth + 9
+		short = traffic.InboxWidth + 9
 	} else if server.HasBacklog() {
-		short = traffic.UnreadWidth + 4
+		short = traffic.InboxWidth + 4
 	}
-	way := k.Layout.WriterWay(k.Layout.Client(client), k.Layout.Server(w.Server), part, short)
+	way := k.Layout.WriterWay(k.Layout.Client(client), k.Layout.Server(w.Server), down, short)
 	return writerArrow{Writer: w, way: way, arrives: arrives}
 }
 
 func (k *Picture) drawWriter(w writerArrow) {
-	const head, questionRadius = 12, 9
-	color, _ := k.mark(w.Tablet).Colors()
-	line, mark := draw.Style{Stroke: draw.Solid(color), Width: paint.StrokeArc}, legend.Writes
+	const questionRadius = 9
+	tone, line, mark := k.mark(w.Tablet).Tone(), part.Bold, legend.Writes
 	if w.State != viewmodel.Writing || !w.arrives {
-		line.Dash, mark = draw.Dash{On: 7, Off: 5}, legend.StuckWrites
+		line, mark = part.Ahead, legend.StuckWrites
 	}
 	tip, right := w.way[len(w.way)-1], draw.Point{X: 1}
 	k.pen.Marks.Add(mark)
-	// A dark edge keeps the arrow visible on a light background.
-	casing := draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: line.Width + 1, Dash: line.Dash}
-	k.pen.List.Polyline(casing, w.way[:len(w.way)-1]...)
-	k.pen.List.Polyline(line, w.way[:len(w.way)-1]...)
-	k.pen.Take(paint.Around(tip.Add(-head/2, 0), head+8, head))
+	k.pen.Line(line, tone, w.way[:len(w.way)-1]...)
+	k.pen.Take(paint.Around(tip.Add(-part.HeadLength/2, 0), part.HeadLength+8, part.HeadLength+2))
 	k.pen.Avoid(w.way...)
-	switch w.State {
-	case viewmodel.Writing, viewmodel.Waiting:
-		k.pen.ArrowHead(tip, right, head, color)
-		if !w.arrives {
-			k.pen.Barrier(tip.Add(2, 0), right)
-		}
-	case viewmodel.Searching:
-		at := tip.Add(-head/2, 0)
-		k.pen.List.Circle(at, questionRadius, draw.Style{Fill: draw.Solid(draw.Background), Stroke: line.Stroke, Width: 2})
-		k.pen.Write(paint.Around(at, 2*questionRadius, 2*questionRadius), paint.Centred(paint.Strong(draw.AlarmGlyph)), "?")
-	}
-}
-
-// writeWorkload writes the progress and the problems of a client's workload below the client.
-func (k *Picture) writeWorkload(c content.Client, area draw.Rect) {
-	say := func(style draw.TextStyle, words string) {
-		size := annotationSize(style, words)
-		left := k.pen.Within(paint.Centre(area).X-size.X/2, size.X)
-		k.writeAnnotation(draw.Box(left, area.Min.Y, size.X, size.Y), style, words)
-		area.Min.Y += size.Y
-	}
-	if c.Process != trace.Running {
-		say(paint.Strong(draw.AlarmGlyph), c.Process.String())
+	if w.State == viewmodel.Searching {
+		k.pen.Number("?", tip.Add(-part.HeadLength/2, 0), questionRadius, part.Alarm)
 		return
 	}
-	progress, trouble := eventtext.Writers(k.Frame.Trace(), c.Writers)
-	if progress != "" {
-		say(paint.Small(draw.Muted), progress)
-	}
-	if trouble != "" {
-		say(paint.Strong(draw.AlarmGlyph), trouble)
-	}
-}
-
-// drawAnswersAbove draws a client's outcome above the client. Above that it draws the last table change that a master
-// confirmed.
-func (k *Picture) drawAnswersAbove(c content.Client, place *layout.Client) {
-	room := place.Outcome
-	stack := func(pill widget.Pill) draw.Rect {
-		left := max(room.Min.X, paint.Round(paint.Centre(place.Box).X-pill.Size.X/2))
-		box := draw.Box(left, room.Max.Y-pill.Size.Y, pill.Size.X, pill.Size.Y)
-		room.Max.Y = box.Min.Y - 4
-		return box
-	}
-	if o, found := k.outcomeOf(c, room); found {
-		k.drawOutcome(c, o, stack(o.pill))
-	}
-	if c.Told == nil || c.HasOutcome && c.Told.Invoke == c.Invoke {
-		return
-	}
-	pill := widget.NewPill(toldBy(c.Told)+" "+paint.Quoted(eventtext.Says(c.Told)), room.Dx())
-	if box := stack(pill); k.pen.Free(paint.Inset(box, 2)) || len(k.Layout.Clients) == 1 {
-		pill.Draw(k.pen, box, draw.Hair, draw.Text)
-		k.pen.Take(box)
+	k.pen.Head(tip, right, tone)
+	if !w.arrives {
+		k.pen.Barrier(tip.Add(2, 0), right)
 	}
 }

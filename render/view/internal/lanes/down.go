@@ -9,6 +9,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // On a phone time runs down, and each node has a column. The shapes are those of the lanes, turned; words are set anew, for they
@@ -42,7 +43,7 @@ func (l *Lanes) lying(m *Instant, area draw.Rect, shapes *draw.List) laneFrame {
 	}
 	z := place(l.whole.X(m.At)-width/2, width)
 	f := laneFrame{Lanes: l, model: m, area: lies, zoom: z, axis: l.Axis(lies, z), left: lies.Min.X + laneLeft, right: area.Max.Y - downRest,
-		pen: &paint.Pen{List: shapes, Area: penArea(lies)}}
+		pen: part.NewPen(shapes, penArea(lies))}
 	high, others := area.Max.X-paint.Edge-area.Min.X-downTimes, float32(len(l.rows)-l.clients)
 	f.narrow = min(downClient, high/2/float32(max(1, l.clients)))
 	f.pitch = (high - f.narrow*float32(l.clients)) / max(1, others)
@@ -55,7 +56,7 @@ func (l *Lanes) lying(m *Instant, area draw.Rect, shapes *draw.List) laneFrame {
 func (m *Instant) down(list *draw.List, l *Lanes, area draw.Rect) legend.Set {
 	var shapes draw.List
 	f := l.lying(m, area, &shapes)
-	p := &paint.Pen{List: list, Area: penArea(area)}
+	p := part.NewPen(list, penArea(area))
 	f.windows()
 	f.tick = func(y float32, text string) bool { return f.tickBeside(p, area, y, text) }
 	f.plateBeside(p, area)
@@ -97,13 +98,10 @@ func turn(list, shapes *draw.List) {
 }
 
 // plateBeside writes the time of the cursor beside its line.
-func (f *laneFrame) plateBeside(p *paint.Pen, area draw.Rect) {
+func (f *laneFrame) plateBeside(p *part.Pen, area draw.Rect) {
 	box := draw.Box(area.Min.X+4, max(f.cursor-9, area.Min.Y+downNames), downTimes-8, 18)
 	p.Take(box)
-	p.List.Rect(box, 3, draw.Style{Fill: draw.Solid(draw.Text)})
-	text := short(f.clock(float64(f.model.At), 3))
-	p.List.Text(draw.Point{X: box.Min.X + (downTimes-8)/2, Y: box.Min.Y + 13}, text,
-		draw.TextStyle{Font: draw.MonoSemi, Size: textSize, Align: draw.Center, Color: draw.Solid(draw.Background)})
+	p.Handle(box, timeText(), short(f.clock(float64(f.model.At), 3)), draw.Point{})
 }
 
 // short cuts hours and minutes from a time of day that has no room for them.
@@ -118,54 +116,51 @@ func short(text string) string {
 	return text
 }
 
-func (f *laneFrame) tickBeside(p *paint.Pen, area draw.Rect, y float32, text string) bool {
+func (f *laneFrame) tickBeside(p *part.Pen, area draw.Rect, y float32, text string) bool {
 	box := draw.Box(area.Min.X+4, y-8, downTimes-10, 16)
 	if y < area.Min.Y+downNames+8 || !p.Free(box) {
 		return false
 	}
 	p.Take(box)
-	p.List.Text(draw.Point{X: box.Max.X - 4, Y: paint.Round(y) + 4}, short(text),
-		draw.TextStyle{Font: draw.MonoMedium, Size: textSize, Align: draw.Right, Color: draw.Solid(draw.Muted)})
+	p.Put(draw.Point{X: box.Max.X - 4, Y: paint.Round(y) + 4}, timeText().Aligned(draw.Right), short(text))
 	return true
 }
 
 // namesAbove writes whose column each is; the names of some tell where the others are.
-func (f *laneFrame) namesAbove(p *paint.Pen, area draw.Rect) {
-	s := draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeLabel, Align: draw.Center, Color: draw.Solid(draw.Text)}
+func (f *laneFrame) namesAbove(p *part.Pen, area draw.Rect) {
+	s := part.Strong(part.Plain).Centred()
 	for i, r := range f.rows {
 		name, x := r.name, f.middle(i)
 		if i < f.clients && f.clients > 1 {
 			name, x = f.crowd(), (f.top(0)+f.top(f.clients))/2
 		}
-		for runes := 12; paint.Width(s.Font, s.Size, name) > max(f.pitch-4, downTimes) && runes > 1; runes-- {
-			name = paint.Clip(name, runes)
-		}
-		half := paint.Width(s.Font, s.Size, name)/2 + 2
+		name = s.Shorten(name, max(f.pitch-4, downTimes))
+		half := s.Width(name)/2 + 2
 		if box := draw.Box(x-half, area.Min.Y+4, 2*half, 16); p.Free(box) {
 			p.Take(box)
-			p.List.Text(draw.Point{X: x, Y: area.Min.Y + 17}, name, s)
+			p.Put(draw.Point{X: x, Y: area.Min.Y + 17}, s, name)
 		}
 		if r.node == f.model.Selected && r.node != 0 {
-			p.List.Rect(draw.Box(x-10, area.Min.Y+22, 20, 3), 0, draw.Style{Fill: draw.Solid(draw.Text)})
+			p.Bar(draw.Box(x-10, area.Min.Y+22, 20, 3), part.Accent, part.Loud)
 		}
 	}
 }
 
 // wordsDown prints terms, and how long something was so, at the right of a column's bar.
-func (f *laneFrame) wordsDown(p *paint.Pen, row int) {
+func (f *laneFrame) wordsDown(p *part.Pen, row int) {
 	if f.hidden(row) || f.pitch < 2*downClient {
 		return
 	}
 	x, last := f.middle(row)+12, uint32(0)
 	f.visible(row, func(v Interval, from, to float32, span trace.Time) {
 		from, to = max(from, f.left), min(to, f.right)
-		if v.HasTerm && v.HasRole && v.Term != 0 && v.Term != last && to-from >= paint.LineHeight {
-			tag := paint.TermTag(v.Term)
+		if v.HasTerm && v.HasRole && v.Term != 0 && v.Term != last && to-from >= part.LineHeight {
+			tag := termTag(v.Term)
 			if tag.Width() > min(f.pitch-18, f.area.Max.X-x) {
-				tag.Text = strconv.FormatUint(uint64(v.Term), 10)
+				tag.Words = strconv.FormatUint(uint64(v.Term), 10)
 			}
-			p.Tag(x, from, tag)
-			last, from = v.Term, from+paint.LineHeight+2
+			p.Tag(draw.Box(x, from, tag.Width(), tagHeight), tag)
+			last, from = v.Term, from+part.LineHeight+2
 		}
 		words := ""
 		switch {
@@ -182,13 +177,13 @@ func (f *laneFrame) wordsDown(p *paint.Pen, row int) {
 			lines = lines[:1]
 		}
 		for _, text := range lines {
-			s := laneStyle(draw.Text)
-			box := draw.Box(x-2, from+2, paint.Width(s.Font, s.Size, text)+4, 15)
+			s := laneStyle(part.Plain)
+			box := draw.Box(x-2, from+2, s.Width(text)+4, 15)
 			if words == "" || box.Max.Y > to || box.Max.X > f.middle(row)+f.pitch-6 {
 				return
 			}
-			p.List.Rect(box, 0, draw.Style{Fill: draw.Fade(draw.Background, 0.7)}) // messages pass below
-			p.List.Text(draw.Point{X: x, Y: from + 13}, text, s)
+			p.Clear(box) // messages pass below
+			p.Put(draw.Point{X: x, Y: from + 13}, s, text)
 			from += 15
 		}
 	})

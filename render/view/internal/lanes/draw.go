@@ -6,13 +6,14 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // laneFrame is one picture of the lanes.
 type laneFrame struct {
 	*Lanes
 	model               *Instant
-	pen                 *paint.Pen
+	pen                 *part.Pen
 	area                draw.Rect
 	zoom                Zoom
 	axis                Axis
@@ -31,7 +32,7 @@ func (m *Instant) Draw(list *draw.List, l *Lanes, area draw.Rect, z Zoom) legend
 		return m.down(list, l, area)
 	}
 	f := laneFrame{Lanes: l, model: m, area: area, zoom: z, axis: l.Axis(area, z), left: area.Min.X + laneLeft,
-		right: area.Max.X - paint.Margin, pen: &paint.Pen{List: list, Area: penArea(area)}}
+		right: area.Max.X - paint.Margin, pen: part.NewPen(list, penArea(area))}
 	f.narrow, f.pitch = l.pitches(area)
 	f.bottom = min(area.Max.Y, f.top(len(l.rows)))
 	f.cursor = paint.Round(float32(f.axis.X(m.At)))
@@ -142,35 +143,38 @@ func (f *laneFrame) names() {
 		top, next := f.top(i), f.top(i+1)
 		if i < f.clients && (f.narrow < laneLeast || f.asked > f.clients) {
 			if i == 0 {
-				f.pen.List.Text(draw.Point{X: f.area.Min.X + laneNames, Y: paint.Baseline(top, f.top(f.clients)-top, textSize)},
-					f.crowd(), draw.TextStyle{Font: draw.SansSemi, Size: textSize, Color: draw.Solid(draw.Text)})
+				f.pen.Write(f.nameBox(top, f.top(f.clients)), part.Strong(part.Plain).Sized(textSize), f.crowd())
 			}
 			continue
 		}
 		if i > 0 && next-top >= nameLeast {
-			f.pen.List.Rect(draw.Box(f.area.Min.X+laneNames, paint.Round(top), f.right-f.area.Min.X-laneNames, 1), 0,
-				draw.Style{Fill: draw.Fade(draw.Rule, 0.6)})
+			f.rule(f.area.Min.X+laneNames, f.right, paint.Round(top))
 		}
-		s := draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeBubble, Color: draw.Solid(draw.Text)}
 		if top < last+nameLeast && i >= f.clients {
 			continue // the names of some tell where the others are
 		}
 		last = top
+		tone, size := part.Plain, float32(14)
 		if f.pitch < 18 {
-			s.Size = textSize
+			size = textSize
 		}
 		if f.hidden(i) {
-			s.Color = draw.Solid(draw.Muted)
+			tone = part.Quiet
 		}
 		if f.rows[i].node == f.model.Selected && f.model.Selected != 0 {
-			f.pen.List.Rect(draw.Box(f.area.Min.X+12, paint.Round(top)+4, 4, next-top-8), 0, draw.Style{Fill: draw.Solid(draw.Text)})
+			f.pen.Bar(draw.Box(f.area.Min.X+12, paint.Round(top)+4, 4, next-top-8), part.Accent, part.Loud)
 		}
-		name := f.rows[i].name
-		for runes := 12; paint.Width(s.Font, s.Size, name) > laneLeft-laneNames-8 && runes > 1; runes-- {
-			name = paint.Clip(name, runes)
-		}
-		f.pen.List.Text(draw.Point{X: f.area.Min.X + laneNames, Y: paint.Baseline(top, next-top, s.Size)}, name, s)
+		f.pen.Write(f.nameBox(top, next), part.Strong(tone).Sized(size), f.rows[i].name)
 	}
+}
+
+func (f *laneFrame) nameBox(top, bottom float32) draw.Rect {
+	return draw.Box(f.area.Min.X+laneNames, top, laneLeft-laneNames-4, bottom-top)
+}
+
+// rule draws a level line.
+func (f *laneFrame) rule(from, to, y float32) {
+	f.pen.Line(part.Rule, part.Quiet, draw.Point{X: from, Y: y}, draw.Point{X: to, Y: y})
 }
 
 // windows lays the times with a stale leader behind all lanes.
@@ -182,8 +186,7 @@ func (f *laneFrame) windows() {
 		f.visible(i, func(v Interval, from, to float32, _ trace.Time) {
 			if v.Stale && to-from >= 1 {
 				from, to = max(from, f.left), min(to, f.right)
-				f.pen.List.Rect(draw.Box(from, f.area.Min.Y+laneAxis, to-from, f.bottom-f.area.Min.Y-laneAxis), 0,
-					draw.Style{Fill: draw.Solid(draw.Panel)})
+				f.pen.Shade(f.column(from, to), part.Alarm)
 			}
 		})
 	}
@@ -228,12 +231,12 @@ func (f *laneFrame) seen(v Interval) Interval {
 	return v
 }
 
-// color returns the colour of a node's term, muted where it is not known.
-func (v Interval) color() draw.Token {
+// tone returns the colour of a node's term, muted where it is not known.
+func (v Interval) tone() part.Tone {
 	if !v.HasTerm {
-		return draw.Muted
+		return part.Quiet
 	}
-	return draw.Term(v.Term)
+	return part.Data(v.Term)
 }
 
 // bars draws what a node was.
@@ -248,141 +251,78 @@ func (f *laneFrame) bars(row int) {
 		case v.HasProcess && query.Absent(f.trace, v.Process, v.From):
 		case v.HasProcess && v.Process == trace.Crashed:
 			if !v.ShutDown {
-				f.pen.Cross(draw.Point{X: from, Y: y}, 5, 2.4, draw.AlarmGlyph)
+				f.pen.Badge(part.Cross, draw.Point{X: from, Y: y}, crashRadius, part.Alarm)
 			}
 		case v.HasProcess && v.Process == trace.Paused:
-			f.paused(v, from, to, y)
+			f.paused(v, from, to, y, min(16, f.pitch-2))
 		case !v.HasRole && v.HasProcess && !f.rows[row].client:
-			f.pen.List.Rect(draw.Box(from, y-0.75, max(to-from, 1), 1.5), 0, draw.Style{Fill: draw.Solid(draw.Muted)})
-		case !v.HasRole:
-		case v.Role == trace.Leader:
-			f.leader(v, from, to, y)
-		case v.Role == trace.Candidate:
-			f.candidate(v, from, to, y)
-		default:
-			f.follower(v, from, to, y)
+			f.bar(from, to, y, 1.5, part.Quiet, part.Loud)
+		case v.HasRole:
+			f.role(v, from, to, y)
 		}
 	})
 }
 
-// bar draws a rectangle that may begin and end out of sight; inferred ones are dotted with a dashed outline.
-func (f *laneFrame) bar(from, to, y, height float32, s draw.Style, guessed bool) {
-	if guessed {
-		ink := s.Fill
-		if s.Hatch.Opacity == 0 {
-			s.Dots, s.Fill = ink, draw.Color{}
-		}
-		s.Stroke, s.Width, s.Dash = ink, 1, draw.Dash{On: 3, Off: 2}
-		if s.Hatch.Opacity != 0 {
-			s.Stroke = draw.Solid(draw.Muted)
-		}
-	}
-	box := draw.Box(from, y-height/2, max(to-from, 1), height)
-	f.pen.List.Rect(box, 0, s)
-	if guessed { // pale colours need it on a white ground
-		f.pen.List.Rect(box, 0, draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: 1, Dash: s.Dash})
-	}
+// bar draws a period that may begin and end out of sight.
+func (f *laneFrame) bar(from, to, y, height float32, tone part.Tone, state part.State) {
+	f.pen.Bar(draw.Box(from, y-height/2, max(to-from, 1), height), tone, state)
 }
 
-func (f *laneFrame) paused(v Interval, from, to, y float32) {
-	s := draw.Style{Fill: draw.Solid(draw.Panel), Hatch: draw.Fade(draw.Muted, 0.55), Stroke: draw.Solid(draw.Hair), Width: 1}
+// paused draws a pause. Its words say whether it is inferred.
+func (f *laneFrame) paused(v Interval, from, to, y, height float32) {
+	tone := part.Plain
 	if v.HasRole && v.HasTerm {
-		s.Fill = draw.Solid(draw.PausedTerm(v.Term))
+		tone = v.tone()
 	}
-	f.bar(from, to, y, min(16, f.pitch-2), s, v.GuessedProcess)
+	f.bar(from, to, y, height, tone, part.Frozen)
 }
 
-func (f *laneFrame) leader(v Interval, from, to, y float32) {
-	s := draw.Style{Fill: draw.Solid(v.color()), Stroke: draw.Solid(draw.NodeLine), Width: 2}
+// role draws a thick bar for a leader, a gold one for a candidate, and a thin one for a follower.
+func (f *laneFrame) role(v Interval, from, to, y float32) {
+	const thin = 3.5
 	switch {
+	case v.Role == trace.Candidate || v.Role == trace.PreCandidate:
+		f.pen.Campaign(draw.Box(from, y-f.thick()/2, max(to-from, 2), f.thick()), v.Role == trace.PreCandidate)
+	case v.Role == trace.Leader && v.GuessedRole:
+		f.bar(from, to, y, f.thick(), v.tone(), part.Inferred)
+	case v.Role == trace.Leader && v.Stale:
+		f.bar(from, to, y, f.thick(), part.Alarm, part.Loud)
+	case v.Role == trace.Leader:
+		f.bar(from, to, y, f.thick(), v.tone(), part.Loud)
 	case v.GuessedRole:
-		f.bar(from, to, y, f.thick(), s, true)
-	case v.Stale:
-		f.pen.List.Polygon(s, ragged(from, to, y)...)
+		f.pen.Line(part.Tie, v.tone(), draw.Point{X: from, Y: y}, draw.Point{X: max(to, from+1), Y: y})
 	default:
-		f.bar(from, to, y, f.thick(), s, false)
+		f.bar(from, to, y, thin, v.tone(), part.Loud)
 	}
-	if v.HasTerm && v.Term/6%2 == 1 && !v.GuessedRole {
-		f.pen.List.Rect(draw.Box(from, y-1, max(to-from, 1), 1.25), 0, draw.Style{Fill: draw.Fade(draw.Ink, 0.7)})
-	}
-}
-
-// ragged returns a bar whose lower edge is torn.
-func ragged(from, to, y float32) []draw.Point {
-	const tooth, depth = 8, 5
-	points := []draw.Point{{X: from, Y: y - 5}, {X: to, Y: y - 5}, {X: to, Y: y + 2}}
-	for x := to - tooth/2; x > from; x -= tooth {
-		points = append(points, draw.Point{X: x, Y: y + 2 + depth})
-		if x-tooth/2 > from {
-			points = append(points, draw.Point{X: x - tooth/2, Y: y + 2})
-		}
-	}
-	return append(points, draw.Point{X: from, Y: y + 2})
-}
-
-// follower draws the thin line of a follower or the dashed one of a pre-candidate.
-func (f *laneFrame) follower(v Interval, from, to, y float32) {
-	s := draw.Style{Stroke: draw.Solid(v.color()), Width: 3}
-	switch {
-	case v.Role == trace.PreCandidate:
-		s.Dash = draw.Dash{On: 7, Off: 4}
-	case v.GuessedRole:
-		s.Dash = draw.Dash{On: 2.5, Off: 2.5}
-	default:
-		f.bar(from, to, y, 3+paint.Casing, draw.Style{Fill: draw.Solid(draw.NodeLine)}, false)
-		f.bar(from, to, y, 3, draw.Style{Fill: s.Stroke}, false)
-		return
-	}
-	for _, line := range []draw.Style{{Stroke: draw.Solid(draw.NodeLine), Width: s.Width + paint.Casing, Dash: s.Dash}, s} {
-		f.pen.List.Polyline(line, draw.Point{X: from, Y: y}, draw.Point{X: max(to, from+1), Y: y})
-	}
-}
-
-func (f *laneFrame) candidate(v Interval, from, to, y float32) {
-	const step, height = 6, 5
-	points := []draw.Point{{X: from, Y: y}}
-	side := float32(height)
-	for x := from + step/2; x < to; x += step {
-		points = append(points, draw.Point{X: x, Y: y - side})
-		side = -side
-	}
-	if len(points) == 1 { // too short for a tooth
-		points = []draw.Point{{X: from, Y: y + height}, {X: from, Y: y - height}}
-	} else {
-		points = append(points, draw.Point{X: to, Y: y})
-	}
-	s := draw.Style{Stroke: draw.Solid(v.color()), Width: 2.5, Round: true}
-	if v.GuessedRole {
-		s.Dash = draw.Dash{On: 2.5, Off: 2.5}
-	}
-	f.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: 2.5 + paint.Casing}, points...)
-	f.pen.List.Polyline(s, points...)
 }
 
 // veil dims what lies in the future.
-func (f *laneFrame) veil() { f.cover(f.cursor, draw.Fade(draw.Background, 0.42)) }
+func (f *laneFrame) veil() { f.pen.Veil(f.future(f.cursor)) }
 
 // hide covers what nobody is to know yet: all that comes for who is asked or looks through a node's eyes, else what has not been seen.
 func (f *laneFrame) hide() {
 	switch m := f.model; {
 	case m.Asked || m.Lens:
-		f.cover(f.cursor, draw.Solid(draw.Background))
+		f.pen.Cover(f.future(f.cursor))
 	case m.Ahead > 0:
-		f.cover(max(f.cursor, f.x(m.Ahead)), draw.Solid(draw.Background))
+		f.pen.Cover(f.future(max(f.cursor, f.x(m.Ahead))))
 	}
 }
 
-func (f *laneFrame) cover(from float32, fill draw.Color) {
-	if from = max(from, f.left); from < f.right {
-		f.pen.List.Rect(draw.Box(from, f.area.Min.Y+laneAxis, f.right-from, f.bottom-f.area.Min.Y-laneAxis), 0, draw.Style{Fill: fill})
-	}
+// future returns the part of all lanes that lies behind a place.
+func (f *laneFrame) future(from float32) draw.Rect {
+	return f.column(max(f.left, min(from, f.right)), f.right)
+}
+
+// column returns the part of all lanes that lies between two places.
+func (f *laneFrame) column(from, to float32) draw.Rect {
+	return draw.Box(from, f.area.Min.Y+laneAxis, to-from, f.bottom-f.area.Min.Y-laneAxis)
 }
 
 // line draws the cursor through all lanes.
 func (f *laneFrame) line() {
 	if f.cursor >= f.left-1 && f.cursor <= f.right+1 {
-		f.pen.List.Rect(draw.Box(f.cursor-1, f.area.Min.Y+21, 2, f.bottom-f.area.Min.Y-21), 0,
-			draw.Style{Fill: draw.Solid(draw.Text)})
+		f.pen.Cursor(f.cursor, f.area.Min.Y+21, f.bottom)
 	}
 }
 
@@ -425,12 +365,12 @@ func (f *laneFrame) addToLegend(v Interval) {
 		return
 	case v.Role == trace.Leader:
 		marks.Add(legend.LaneLeader)
-	case v.Role == trace.Candidate:
+	case v.Role == trace.Candidate || v.Role == trace.PreCandidate:
 		marks.Add(legend.LaneCandidate)
 	default:
 		marks.Add(legend.LaneFollower)
 	}
-	if v.GuessedRole || v.GuessedProcess && v.Process == trace.Paused {
+	if v.GuessedRole {
 		f.pen.Marks.Add(legend.LaneInferred)
 	}
 }

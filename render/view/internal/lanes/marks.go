@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // HistoryMark is what somebody beside the logs says happened: a signal that was sent to a node, a phase of a test. No node knew
@@ -44,16 +45,15 @@ func (f *laneFrame) marks() {
 
 // pointer draws one mark.
 func (f *laneFrame) pointer(at draw.Point, words string) {
-	const wide, high = 4, 7
-	f.pen.List.Polygon(draw.Style{Fill: draw.Solid(draw.Text), Stroke: draw.Solid(draw.Background), Width: 1},
-		draw.Point{X: at.X - wide, Y: at.Y + 1}, draw.Point{X: at.X + wide, Y: at.Y + 1}, draw.Point{X: at.X, Y: at.Y + 1 + high})
-	s := laneStyle(draw.Text)
+	const wide, high = 4, part.HeadLength
+	f.pen.Head(at.Add(0, 1+high), draw.Point{Y: 1}, part.Plain)
+	s := laneStyle(part.Plain)
 	words = paint.Clip(words, 24)
-	box := draw.Box(at.X-wide, at.Y, 3*wide+paint.Width(s.Font, s.Size, words)+4, 13)
+	box := draw.Box(at.X-wide, at.Y, 3*wide+s.Width(words)+4, 13)
 	if !f.roomy() || box.Max.X > f.right || !f.pen.Free(box) {
 		return
 	}
 	f.pen.Take(box)
-	f.pen.List.Rect(draw.Box(at.X+wide+1, at.Y, box.Max.X-at.X-wide, 14), 2, draw.Style{Fill: draw.Fade(draw.Background, 0.8)})
-	f.pen.List.Text(draw.Point{X: at.X + wide + 3, Y: at.Y + 11}, words, s)
+	f.pen.Clear(draw.Box(at.X+wide+1, at.Y, box.Max.X-at.X-wide, 14))
+	f.pen.Put(draw.Point{X: at.X + wide + 3, Y: at.Y + 11}, s, words)
 }

@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 const (
@@ -128,34 +129,26 @@ func (f *laneFrame) message(send trace.EventID) {
 	}
 	stroke(f.pen, e, p0, p1)
 	if e.Kind == trace.Refusal && a[0] >= float64(f.left) {
-		f.pen.List.Circle(draw.Point{X: p0.X, Y: y0}, 4.5, draw.Style{Fill: draw.Solid(draw.Background),
-			Stroke: draw.Solid(termColor(e)), Width: paint.StrokeLink})
+		f.pen.Point(draw.Point{X: p0.X, Y: y0}, part.Alarm, false)
 	}
 	if lost && b[0] <= float64(f.right) {
-		f.pen.Cross(p1, 3.5, 2, draw.Muted)
+		f.pen.Icon(part.Cross, p1, textSize, part.Quiet)
 	}
 }
 
-// stroke draws the way of a message: answers and what was inferred are dashed.
-func stroke(p *paint.Pen, e *trace.Event, from, to draw.Point) {
-	s := draw.Style{Stroke: draw.Solid(termColor(e)), Width: paint.StrokeLink}
+// stroke draws the way of a message in the colour of its term. Answers are thinner, and what was inferred is dotted.
+func stroke(p *part.Pen, e *trace.Event, from, to draw.Point) {
+	kind, tone := part.Path, part.Data(e.Term)
 	if e.Term == 0 {
-		s.Width = paint.StrokeChip
+		tone = part.Quiet
 	}
-	if e.Kind == trace.Answer || e.Kind == trace.Refusal || e.Prov == trace.Inferred {
-		s.Dash = draw.Dash{On: 4, Off: 3}
-	} else if e.Term != 0 {
-		p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: paint.StrokeLink + paint.Casing}, from, to)
+	switch {
+	case e.Prov == trace.Inferred:
+		kind = part.Tie
+	case e.Kind == trace.Answer || e.Kind == trace.Refusal || e.Term == 0:
+		kind = part.Wire
 	}
-	p.List.Polyline(s, from, to)
-}
-
-// termColor returns the colour of the term that a message carries.
-func termColor(e *trace.Event) draw.Token {
-	if e.Term == 0 {
-		return draw.Muted
-	}
-	return draw.Term(e.Term)
+	p.Line(kind, tone, from, to)
 }
 
 // steep reports whether a message without a word about terms, or a heartbeat, would be drawn as an upright line, which
@@ -183,7 +176,7 @@ func (f *laneFrame) cut(a, b [2]float64) draw.Point {
 // MessageAt returns the message whose line in the lanes lies under a point, NoEvent for none.
 func (m *Instant) MessageAt(l *Lanes, area draw.Rect, z Zoom, at draw.Point) trace.EventID {
 	f := laneFrame{Lanes: l, model: m, area: area, axis: l.Axis(area, z), left: area.Min.X + laneLeft, right: area.Max.X - paint.Margin,
-		pen: &paint.Pen{List: &draw.List{}}}
+		pen: part.NewPen(&draw.List{}, area)}
 	f.narrow, f.pitch = l.pitches(area)
 	if Down(area) {
 		f, at = l.lying(m, area, &draw.List{}), swapped(at)

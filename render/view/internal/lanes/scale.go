@@ -9,6 +9,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // Zoom is the part of the whole run that the lanes show, in places on the whole scale from 0 to 1. The zero value is
@@ -90,16 +91,16 @@ func (l *Lanes) Axis(area draw.Rect, z Zoom) Axis {
 // scale draws the ticks, the borders between the intervals of the scale and the plate of the cursor.
 func (f *laneFrame) scale() {
 	p, base := f.pen, f.area.Min.Y+17
-	muted := draw.TextStyle{Font: draw.MonoMedium, Size: textSize, Color: draw.Solid(draw.Muted)}
+	muted := timeText()
 	words := "Time"
 	if !f.zoom.whole() {
 		words = ratio(f.zoom)
 	}
-	p.List.Rect(draw.Box(f.left, f.area.Min.Y+laneAxis-1, f.right-f.left, 1), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
-	f.plate(base)
-	if name := draw.Box(f.area.Min.X+laneNames, f.area.Min.Y+4, paint.Width(muted.Font, muted.Size, words)+6, 16); p.Free(name) {
+	f.rule(f.left, f.right, f.area.Min.Y+laneAxis)
+	f.plate()
+	if name := draw.Box(f.area.Min.X+laneNames, f.area.Min.Y+4, muted.Width(words)+6, 16); p.Free(name) {
 		p.Take(name)
-		p.List.Text(draw.Point{X: name.Min.X, Y: base}, words, muted)
+		p.Put(draw.Point{X: name.Min.X, Y: base}, muted, words)
 	}
 	f.tick = func(x float32, text string) bool { return f.tickAbove(x, base, text) }
 	f.ticks(laneTicks)
@@ -113,7 +114,7 @@ func ratio(z Zoom) string {
 }
 
 // plate writes the time of the cursor on the axis.
-func (f *laneFrame) plate(base float32) {
+func (f *laneFrame) plate() {
 	if f.cursor < f.left-1 || f.cursor > f.right+1 {
 		return
 	}
@@ -122,12 +123,11 @@ func (f *laneFrame) plate(base float32) {
 		digits = 6
 	}
 	text := f.clock(float64(f.model.At), digits)
-	s := draw.TextStyle{Font: draw.MonoSemi, Size: textSize, Align: draw.Center, Color: draw.Solid(draw.Background)}
-	span := max(60, paint.Ceil(paint.Width(s.Font, s.Size, text))+16)
+	s := timeText()
+	span := max(60, paint.Ceil(s.Width(text))+16)
 	left := paint.Round(max(paint.Edge, min(f.cursor-span/2, f.area.Max.X-paint.Edge-span)))
 	box := draw.Box(left, f.area.Min.Y+3, span, 18)
-	f.pen.List.Rect(box, 3, draw.Style{Fill: draw.Solid(draw.Text)})
-	f.pen.List.Text(draw.Point{X: (box.Min.X + box.Max.X) / 2, Y: base}, text, s)
+	f.pen.Handle(box, s, text, draw.Point{})
 	f.pen.Take(box)
 }
 
@@ -139,8 +139,8 @@ func (f *laneFrame) ticks(apart float64) {
 			continue
 		}
 		if x0 > float64(f.left) && x0 < float64(f.right) {
-			f.pen.List.Rect(draw.Box(paint.Round(float32(x0)), f.area.Min.Y+laneAxis, 1, f.bottom-f.area.Min.Y-laneAxis), 0,
-				draw.Style{Fill: draw.Fade(draw.Rule, 0.6)})
+			top := draw.Point{X: paint.Round(float32(x0)), Y: f.area.Min.Y + laneAxis}
+			f.pen.Line(part.Rule, part.Quiet, top, draw.Point{X: top.X, Y: f.bottom})
 		}
 		for room := apart; room >= apart/8; room /= 2 { // a narrow interval still gets one tick
 			if f.steps(f.axis.times[i-1], f.axis.times[i], x0, x1, room) {
@@ -173,15 +173,16 @@ func (f *laneFrame) steps(t0, t1, x0, x1, room float64) (drawn bool) {
 
 // tickAbove draws a tick of the axis above the lanes.
 func (f *laneFrame) tickAbove(x, base float32, text string) bool {
-	s := draw.TextStyle{Font: draw.MonoMedium, Size: textSize, Align: draw.Center, Color: draw.Solid(draw.Muted)}
-	half := paint.Width(s.Font, s.Size, text)/2 + 6
+	s := timeText().Centred()
+	half := s.Width(text)/2 + 6
 	box := draw.Box(x-half, f.area.Min.Y+4, 2*half, 16)
 	if box.Max.X > f.area.Max.X || !f.pen.Free(box) {
 		return false
 	}
 	f.pen.Take(box)
-	f.pen.List.Rect(draw.Box(paint.Round(x)-0.5, f.area.Min.Y+laneAxis-5, 1, 4), 0, draw.Style{Fill: draw.Solid(draw.Hair)})
-	f.pen.List.Text(draw.Point{X: paint.Round(x), Y: base}, text, s)
+	onAxis := draw.Point{X: paint.Round(x), Y: f.area.Min.Y + laneAxis}
+	f.pen.Line(part.Wire, part.Quiet, onAxis.Add(0, -5), onAxis)
+	f.pen.Put(draw.Point{X: paint.Round(x), Y: base}, s, text)
 	return true
 }
 

@@ -10,6 +10,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // server is one of the tablet servers that share a row.
@@ -125,15 +126,15 @@ const (
 	notchPitch = 3
 )
 
-// reports draws a parallelogram for each report, hollow when it was empty. Of those that would lie on one another only the
+// reports draws a dot for each report, small and grey when it was empty. Of those that would lie on one another only the
 // first is drawn; empty ones give way.
 func (f *laneFrame) reports() {
 	if f.servers < 0 || f.hidden(f.servers) {
 		return
 	}
 	y := f.middle(f.servers)
-	f.sparse(f.empty, sheetPitch, func(x float32) { f.sheet(x, y, draw.Background, draw.Muted) })
-	f.sparse(f.carrying, toldPitch, func(x float32) { f.sheet(x, y, draw.Text, draw.Background) })
+	f.sparse(f.empty, sheetPitch, func(x float32) { f.pen.Dot(draw.Point{X: x, Y: y}, part.Quiet, true) })
+	f.sparse(f.carrying, toldPitch, func(x float32) { f.pen.Dot(draw.Point{X: x, Y: y}, part.Soft, false) })
 	for i := range f.rows[f.servers].crew {
 		f.fate(&f.rows[f.servers].crew[i], y)
 	}
@@ -153,25 +154,16 @@ func (f *laneFrame) sparse(list []trace.EventID, pitch float64, each func(x floa
 	}
 }
 
-func (f *laneFrame) sheet(x, y float32, fill, line draw.Token) {
-	const slant = 4
-	w, h := float32(paint.SheetWidth)/2, min(paint.SheetHeight, f.pitch-6)/2
-	f.pen.List.Polygon(draw.Style{Fill: draw.Solid(fill), Stroke: draw.Solid(line), Width: 1.25}, draw.Point{X: x - w + slant, Y: y - h},
-		draw.Point{X: x + w, Y: y - h}, draw.Point{X: x + w - slant, Y: y + h}, draw.Point{X: x - w, Y: y + h})
-}
-
 // fate draws the crashes and pauses of one server over the reports of all.
 func (f *laneFrame) fate(s *server, y float32) {
 	f.within(s.intervals, func(v Interval, from, to float32, span trace.Time) {
 		switch {
 		case v.ShutDown:
 		case v.HasProcess && v.Process == trace.Crashed:
-			f.pen.List.Circle(draw.Point{X: from, Y: y}, 8, draw.Style{Fill: draw.Solid(draw.Background)})
-			f.pen.Cross(draw.Point{X: from, Y: y}, 5, 2.4, draw.AlarmGlyph)
+			f.pen.Badge(part.Cross, draw.Point{X: from, Y: y}, crashRadius, part.Alarm)
 			f.named(from+10, y, s.name)
 		case v.HasProcess && v.Process == trace.Paused:
-			f.bar(from, to, y, paint.SheetHeight, draw.Style{Fill: draw.Solid(draw.Panel), Hatch: draw.Fade(draw.Muted, 0.55), Stroke: draw.Solid(draw.Hair),
-				Width: 1}, v.GuessedProcess)
+			f.paused(v, from, to, y, f.thick())
 			f.named(from+5, y, s.name)
 		}
 	})
@@ -179,14 +171,14 @@ func (f *laneFrame) fate(s *server, y float32) {
 
 // named writes a server's name on a ground of its own.
 func (f *laneFrame) named(x, y float32, name string) {
-	s := laneStyle(draw.Text)
-	box := draw.Box(x-3, y-7.5, paint.Width(s.Font, s.Size, name)+6, 15)
-	if box.Min.X < f.left || box.Max.X > f.right || f.pitch < paint.LineHeight || !f.pen.Free(box) {
+	s := laneStyle(part.Plain)
+	box := draw.Box(x-3, y-7.5, s.Width(name)+6, 15)
+	if box.Min.X < f.left || box.Max.X > f.right || f.pitch < part.LineHeight || !f.pen.Free(box) {
 		return
 	}
 	f.pen.Take(box)
-	f.pen.List.Rect(box, 2, draw.Style{Fill: draw.Solid(draw.Background)})
-	f.pen.List.Text(draw.Point{X: paint.Round(x), Y: y + 4}, name, s)
+	f.pen.Clear(box)
+	f.pen.Put(draw.Point{X: paint.Round(x), Y: y + 4}, s, name)
 }
 
 // notches cuts the tries that never left a master into its bar, and says how many there have been.
@@ -205,7 +197,7 @@ func (f *laneFrame) notches(row int) {
 		if x > float64(f.right) {
 			break
 		}
-		f.pen.List.Rect(draw.Box(float32(x)-1, y-high/2, 2, high), 0, draw.Style{Fill: draw.Solid(draw.Ink)})
+		f.pen.Bar(draw.Box(float32(x)-1, y-high/2, 2, high), part.Plain, part.Loud)
 		i = max(i+1, at(x+notchPitch))
 	}
 }
@@ -226,18 +218,18 @@ func (f *laneFrame) tried(row int) {
 		}
 		count[a.task]++
 	}
-	y, s := f.middle(row), laneStyle(draw.Text)
+	y, s := f.middle(row), laneStyle(part.Plain)
 	for _, a := range tasks[:min(len(tasks), most)] {
 		x, words := f.x(a.at), tryWords(count[a.task], f.rows[row].name)
-		span := paint.Width(s.Font, s.Size, words)
+		span := s.Width(words)
 		if x >= f.left && x < f.cursor && x+span > f.cursor-6 { // they do not stand on the cursor's line
 			x = max(f.left, f.cursor-6-span)
 		}
 		box := draw.Box(x-2, y+6, span+4, 15)
 		if x >= f.left && box.Max.X <= f.right && f.pen.Free(box) {
 			f.pen.Take(box)
-			f.pen.List.Rect(box, 0, draw.Style{Fill: draw.Solid(draw.Background)})
-			f.pen.List.Text(draw.Point{X: paint.Round(x), Y: y + 18}, words, s)
+			f.pen.Clear(box)
+			f.pen.Put(draw.Point{X: paint.Round(x), Y: y + 18}, s, words)
 		}
 	}
 }

@@ -5,8 +5,8 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/part"
 )
 
 // sync records the interval in which a node waits for a slow disk, if event e starts one. A crash ends the interval
@@ -24,7 +24,7 @@ func (b *laneBuilder) sync(id trace.EventID, e *trace.Event) {
 	}
 }
 
-// syncs draws a dotted frame around the parts of a node's bar in which the node waited for its disk.
+// syncs draws a dashed frame around the parts of a node's bar in which the node waited for its disk.
 func (f *laneFrame) syncs(row int) {
 	if f.hidden(row) {
 		return
@@ -41,8 +41,7 @@ func (f *laneFrame) syncs(row int) {
 		}
 		high := f.thick() + 6
 		f.pen.Marks.Add(legend.LaneSync)
-		dotted := draw.Style{Stroke: draw.Solid(draw.Text), Width: 1.5, Dash: draw.Dash{On: 2, Off: 2}}
-		f.pen.List.Rect(draw.Box(from, y-high/2, to-from, high), 3, dotted)
+		f.bar(from, to, y, high, part.Plain, part.Absent)
 		f.plaque(max(from, f.left), to, y, "sync "+lasted)
 	}
 }

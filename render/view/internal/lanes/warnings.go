@@ -7,6 +7,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // Warnings counts the warnings and errors that one node logged within a short period.
@@ -47,7 +48,7 @@ func (f *laneFrame) warnings() {
 			}
 			high := min(3+paint.Round(float32(math.Log2(1+count))), max(3, (bottom-f.top(row))/3))
 			bar := draw.Box(f.left+float32(i*warningsWidth), bottom-high, warningsWidth, high)
-			f.pen.List.Rect(bar, 0, draw.Style{Fill: draw.Solid(draw.Alarm)})
+			f.pen.Bar(bar, part.Alarm, part.Loud)
 			f.pen.Marks.Add(legend.LaneWarnings)
 		}
 	}

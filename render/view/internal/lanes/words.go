@@ -11,11 +11,12 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // labels prints the terms beside their colours and says what is not a mere role.
 func (f *laneFrame) labels(row int) {
-	if f.hidden(row) || f.pitch < paint.LineHeight {
+	if f.hidden(row) || f.pitch < part.LineHeight {
 		return
 	}
 	y, last := f.middle(row), uint32(0)
@@ -41,10 +42,10 @@ func (f *laneFrame) labels(row int) {
 			last = 0
 			return
 		}
-		if v.HasRole && v.HasTerm && v.Term != 0 && v.Term != last && to-from >= paint.LineHeight {
-			if t := paint.TermTag(v.Term); to-from >= t.Width()+10 {
+		if v.HasRole && v.HasTerm && v.Term != 0 && v.Term != last && to-from >= part.LineHeight {
+			if t := termTag(v.Term); to-from >= t.Width()+10 {
 				from = f.aside(from, t.Width(), to)
-				f.pen.Tag(from, y-paint.LineHeight/2, t)
+				f.pen.Tag(draw.Box(from, y-tagHeight/2, t.Width(), tagHeight), t)
 				last, edge = v.Term, from+t.Width()+4
 				from = edge
 			}
@@ -89,17 +90,19 @@ func (f *laneFrame) shownLength(from, span trace.Time, to float32) (length trace
 	return end - from, min(to, f.x(end)), false
 }
 
-func laneStyle(color draw.Token) draw.TextStyle {
-	return draw.TextStyle{Font: draw.SansMedium, Size: textSize, Color: draw.Solid(color)}
-}
+func laneStyle(tone part.Tone) part.Text { return part.Label(tone).Sized(textSize) }
+
+func timeText() part.Text { return part.Digits(part.Quiet).Sized(textSize) }
+
+func termTag(term uint32) part.Tag { return part.Fact(paint.TermWords(uint64(term)), part.Data(term)) }
 
 // remark writes muted words where they end before the given place.
 func (f *laneFrame) remark(at draw.Point, to float32, words string) {
-	s := laneStyle(draw.Muted)
-	span := paint.Width(s.Font, s.Size, words)
+	s := laneStyle(part.Quiet)
+	span := s.Width(words)
 	if at.X = f.aside(at.X, span, f.right); at.X+span <= to {
-		f.pen.List.Rect(draw.Box(at.X-2, at.Y-7.5, span+4, 15), 0, draw.Style{Fill: draw.Solid(draw.Background)})
-		f.pen.List.Text(draw.Point{X: at.X, Y: at.Y + 4}, words, s)
+		f.pen.Clear(draw.Box(at.X-2, at.Y-7.5, span+4, 15))
+		f.pen.Put(draw.Point{X: at.X, Y: at.Y + 4}, s, words)
 	}
 }
 
@@ -128,24 +131,22 @@ func (f *laneFrame) beside(from, to, span float32) float32 {
 
 // plaque writes words into the middle of a bar, on a ground of their own.
 func (f *laneFrame) plaque(from, to, y float32, words string) {
-	s := laneStyle(draw.Text)
-	s.Font, s.Align = draw.SansSemi, draw.Center
-	span := paint.Width(s.Font, s.Size, words) + 10
+	s := part.Strong(part.Plain).Sized(textSize).Centred()
+	span := s.Width(words) + 10
 	if to-from < span+16 {
 		return
 	}
 	middle := f.beside(from, to, span)
-	f.pen.List.Rect(draw.Box(middle-span/2, y-7.5, span, 15), 0, draw.Style{Fill: draw.Solid(draw.Background)})
-	f.pen.List.Text(draw.Point{X: middle, Y: y + 4}, words, s)
+	f.pen.Clear(draw.Box(middle-span/2, y-7.5, span, 15))
+	f.pen.Put(draw.Point{X: middle, Y: y + 4}, s, words)
 }
 
 // dimension writes how long something was so above a bar, between two arrows, where nothing else stands.
 func (f *laneFrame) dimension(from, to, y float32, words string) {
-	s := laneStyle(draw.Text)
-	s.Font, s.Align = draw.SansSemi, draw.Center
-	w := paint.Width(s.Font, s.Size, words) + 12
+	s := part.Strong(part.Plain).Sized(textSize).Centred()
+	w := s.Width(words) + 12
 	y -= 11
-	middle, line := f.beside(from, to, w), draw.Style{Stroke: draw.Solid(draw.Muted), Width: 1}
+	middle := f.beside(from, to, w)
 	box, arrows := draw.Box(middle-w/2, y-6, w, 12), draw.Box(from, y-2, to-from, 4)
 	if to-from < w+24 || !f.pen.Free(box) || !f.pen.Free(arrows) {
 		return
@@ -154,11 +155,11 @@ func (f *laneFrame) dimension(from, to, y float32, words string) {
 	f.pen.Take(arrows)
 	for _, side := range []float32{-1, 1} {
 		tip := (from+to)/2 + side*(to-from)/2
-		f.pen.List.Polyline(line, draw.Point{X: middle + side*w/2, Y: y}, draw.Point{X: tip, Y: y})
-		f.pen.List.Polyline(line, draw.Point{X: tip - side*5, Y: y - 3}, draw.Point{X: tip, Y: y}, draw.Point{X: tip - side*5, Y: y + 3})
+		f.pen.Line(part.Wire, part.Quiet, draw.Point{X: middle + side*w/2, Y: y}, draw.Point{X: tip, Y: y})
+		f.pen.Line(part.Wire, part.Quiet, draw.Point{X: tip - side*5, Y: y - 3}, draw.Point{X: tip, Y: y}, draw.Point{X: tip - side*5, Y: y + 3})
 	}
-	f.pen.List.Rect(box, 0, draw.Style{Fill: draw.Solid(draw.Panel)})
-	f.pen.List.Text(draw.Point{X: paint.Round(middle), Y: y + 4}, words, s)
+	f.pen.Clear(box)
+	f.pen.Put(draw.Point{X: paint.Round(middle), Y: y + 4}, s, words)
 }
 
 // client draws the operations of a client, its verdict and its pauses.
@@ -170,10 +171,9 @@ func (f *laneFrame) client(row int) {
 	f.visible(row, func(v Interval, from, to float32, _ trace.Time) {
 		switch {
 		case v.HasProcess && v.Process == trace.Paused:
-			f.bar(from, to, y, max(1, min(16, f.narrow-2)), draw.Style{Fill: draw.Solid(draw.Panel), Hatch: draw.Fade(draw.Muted, 0.55),
-				Stroke: draw.Solid(draw.Hair), Width: 1}, v.GuessedProcess)
+			f.paused(v, from, to, y, max(1, min(16, f.narrow-2)))
 		case v.HasProcess && v.Process == trace.Crashed:
-			f.pen.Cross(draw.Point{X: from, Y: y}, 5, 2.4, draw.AlarmGlyph)
+			f.pen.Badge(part.Cross, draw.Point{X: from, Y: y}, crashRadius, part.Alarm)
 		}
 	})
 	f.verdict(row, y)
@@ -241,8 +241,7 @@ func (f *laneFrame) firstOp(ops []operation) int {
 
 // unanswered draws what begins with the first operation without an answer and never ends.
 func (f *laneFrame) unanswered(from, y float32) {
-	f.pen.List.Rect(draw.Box(from, y-f.thin()/2, f.right+laneOut-from, f.thin()), 0,
-		draw.Style{Stroke: draw.Solid(draw.Muted), Width: paint.StrokeChip, Dash: draw.Dash{On: 5, Off: 4}})
+	f.bar(from, f.right+laneOut, y, f.thin(), part.Plain, part.Absent)
 }
 
 // operation draws a bar from call to return, or only the call, and returns where it ends.
@@ -255,14 +254,14 @@ func (f *laneFrame) operation(o operation, from, y float32) float32 {
 		if g, ok := f.model.GaveUp[o.invoke]; ok {
 			to = f.x(g.At)
 		}
-		f.pen.List.Rect(draw.Box(from, y-f.thin()/2, max(paint.StrokeChip, to-from), f.thin()), 0, draw.Style{Fill: draw.Solid(draw.Muted)})
+		f.bar(from, max(to, from+1.5), y, f.thin(), part.Quiet, part.Loud)
 		return to
 	}
-	s, to := draw.Style{Fill: draw.Solid(draw.Muted)}, f.x(o.done)
+	tone, to := part.Quiet, f.x(o.done)
 	if f.misled(o.end) {
-		s.Fill = draw.Solid(draw.Alarm)
+		tone = part.Alarm
 	}
-	f.pen.List.Rect(RequestBar(from, to, y, f.thin(), 2), 0, s)
+	f.pen.Bar(RequestBar(from, to, y, f.thin(), 2), tone, part.Loud)
 	return to
 }
 
@@ -280,7 +279,7 @@ func (f *laneFrame) opWords(ops []operation, o operation, y float32) {
 	if to < f.left || from >= f.right {
 		return
 	}
-	s := laneStyle(draw.Text)
+	s := laneStyle(part.Plain)
 	words, result := f.told(o)
 	words = paint.Clip(words, 24)
 	done := o.end != trace.NoEvent && o.done <= f.model.At
@@ -293,13 +292,13 @@ func (f *laneFrame) opWords(ops []operation, o operation, y float32) {
 	case done:
 		words += ": " + paint.Clip(result, 20)
 	default:
-		s.Color = draw.Solid(draw.Muted)
+		s = laneStyle(part.Quiet)
 	}
 	wrong := done && f.model.Illegal[o.end]
 	if wrong {
-		s.Font = draw.SansSemi
+		s = part.Strong(part.Alarm).Sized(textSize)
 	}
-	span := paint.Width(s.Font, s.Size, words)
+	span := s.Width(words)
 	least, most := f.left, f.right-span
 	i := sort.Search(len(ops), func(i int) bool { return ops[i].call >= o.call })
 	if i > 0 {
@@ -326,7 +325,7 @@ func (f *laneFrame) opWords(ops []operation, o operation, y float32) {
 			f.tie(from, left, y)
 		}
 		if after := max(to, left+span) + 12; wrong && f.label(after+14, y, "Wrong answer", s) {
-			f.pen.Cross(draw.Point{X: after + 5, Y: y - 14}, 3.5, 2, draw.AlarmGlyph)
+			f.pen.Icon(part.Cross, draw.Point{X: after + 5, Y: y - 14}, textSize, part.Alarm)
 		}
 		return
 	}
@@ -335,20 +334,20 @@ func (f *laneFrame) opWords(ops []operation, o operation, y float32) {
 // tie draws a line from the beginning of a bar up to its words.
 func (f *laneFrame) tie(bar, words, y float32) {
 	top := draw.Point{X: paint.Round(words) - 3, Y: y - 19}
-	f.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: 1}, top, top.Add(0, 11), draw.Point{X: bar + 1, Y: y - f.thin()/2})
+	f.pen.Line(part.Wire, part.Quiet, top, top.Add(0, 11), draw.Point{X: bar + 1, Y: y - f.thin()/2})
 }
 
 // label writes words at a bar if nothing stands there.
-func (f *laneFrame) label(left, y float32, words string, s draw.TextStyle) bool {
-	box := draw.Box(left-5, y-22, paint.Width(s.Font, s.Size, words)+10, 15)
+func (f *laneFrame) label(left, y float32, words string, s part.Text) bool {
+	box := draw.Box(left-5, y-22, s.Width(words)+10, 15)
 	if box.Max.X > f.right+6 || !f.pen.Free(box) {
 		return false
 	}
 	f.pen.Take(box)
 	if f.low() { // the client's line runs there
-		f.pen.List.Rect(box, 0, draw.Style{Fill: draw.Solid(draw.Background)})
+		f.pen.Clear(box)
 	}
-	f.pen.List.Text(draw.Point{X: paint.Round(left), Y: y - 10}, words, s)
+	f.pen.Put(draw.Point{X: paint.Round(left), Y: y - 10}, s, words)
 	return true
 }
 
@@ -357,8 +356,8 @@ func (f *laneFrame) misled(answer trace.EventID) bool {
 	return f.model.Illegal[answer] && (f.model.Wall && !f.lesson || f.trace.Events[answer].At <= f.model.At)
 }
 
-// verdict draws the line that ties the operations of one client together: one as long as every answer was legal, two after one
-// that was not.
+// verdict draws the line that ties the operations of one client together. It turns red after an answer that was not
+// legal.
 func (f *laneFrame) verdict(row int, y float32) {
 	r := &f.rows[row]
 	if len(r.ops) == 0 {
@@ -373,13 +372,13 @@ func (f *laneFrame) verdict(row int, y float32) {
 			wrong = min(wrong, f.x(f.trace.Events[e].At))
 		}
 	}
-	f.pen.List.Rect(draw.Box(first, y-1, max(0, wrong-first), 2), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
+	f.pen.Line(part.Link, part.Quiet, draw.Point{X: first, Y: y}, draw.Point{X: max(first, wrong), Y: y})
 	end := min(f.right, f.cursor)
 	if f.model.Wall && !f.lesson { // logs are judged whole
 		end = f.right
 	}
-	for _, by := range []float32{-3, 1} {
-		f.pen.List.Rect(draw.Box(wrong, y+by, max(0, end-wrong), 2), 0, draw.Style{Fill: draw.Solid(draw.Alarm)})
+	if end > wrong {
+		f.bar(wrong, end, y, 3, part.Alarm, part.Loud)
 	}
 }
 
@@ -391,3 +390,5 @@ type GaveUp struct {
 
 // textSize is that of most words in the lanes, whose rows are lower than a line on the stage.
 const textSize = 12
+
+const tagHeight, crashRadius = 17, 6.5

@@ -4,7 +4,7 @@ package legend
 
 import "iter"
 
-// Mark identifies one symbol of the picture, such as the hexagon of a leader.
+// Mark identifies one symbol of the picture, such as the crown of a leader.
 type Mark uint8
 
 // The marks are declared in the order in which a legend lists them.
@@ -14,7 +14,6 @@ const (
 	Learner
 	PreCandidate
 	Candidate
-	Member
 	Term
 	Timer
 	Paused
@@ -23,7 +22,6 @@ const (
 	SlowDisk
 	WrongClock
 	Subject
-	BelievedLeader
 	Mistaken
 	Ballot
 	Report
@@ -72,59 +70,57 @@ type Entry struct{ Shape, Meaning string }
 // Entry returns the mark's line of a legend.
 func (m Mark) Entry() Entry {
 	return [marks]Entry{
-		Leader:         {"Hexagon", "believes that it leads"},
-		Follower:       {"Disc", "a follower"},
-		Learner:        {"Small disc", "receives the log, but has no vote"},
-		PreCandidate:   {"Dashed ring", "asks whether it would win an election"},
-		Candidate:      {"Diamond", "a candidate, with a pip for each vote"},
-		Member:         {"Grey disc", "a node that runs"},
-		Term:           {"Colour of a node or an entry", "a term; each has at most one leader"},
-		Timer:          {"Arc", "what is left of the election timeout"},
-		Paused:         {"Hatching", "paused: it keeps its memory and hears nothing"},
-		Crashed:        {"Dashed outline", "not running: its memory is gone, its disk is kept"},
-		PowerCut:       {"Power sign", "its power was cut: what its disk had not synced is gone too"},
-		SlowDisk:       {"Disk on a node", "its disk is slow or stalls; the ring around it closes as a sync goes on"},
-		WrongClock:     {"Clock on a node", "its clock runs at a wrong rate, stands still, or is behind"},
-		Subject:        {"Bold outline or corners", "what to look at"},
-		BelievedLeader: {"Outlined hexagon", "whom the node of the lens takes for the leader"},
-		Mistaken:       {"Cross in a ring", "the node of the lens is wrong about this one"},
-		Ballot:         {"Disc beside a master", "its vote in the last election: given, refused or not heard"},
-		Report:         {"Parallelogram in the lanes", "a tablet server's report"},
-		Message:        {"Label or dot between nodes", "a message"},
-		Writes:         {"Coloured arrow", "where the client keeps sending its writes to the tablet of that colour"},
-		StuckWrites: {"Dashed arrow",
+		Leader:       {"Dark disc with a crown", "believes that it leads"},
+		Follower:     {"Light disc", "a node that runs, and does not lead"},
+		Learner:      {"Small disc", "receives the log, but has no vote"},
+		PreCandidate: {"Dashed gold ring", "asks whether it would win an election"},
+		Candidate:    {"Gold ring", "a candidate"},
+		Term:         {"Colour of a term's tag or of an entry", "a term; each has at most one leader"},
+		Timer:        {"Grey ring", "what is left of the election timeout"},
+		Paused:       {"Hatching", "paused: it keeps its memory and hears nothing"},
+		Crashed:      {"Dashed outline", "not running: its memory is gone, its disk is kept"},
+		PowerCut:     {"Power sign", "its power was cut: what its disk had not synced is gone too"},
+		SlowDisk:     {"Disk on a node", "its disk is slow or stalls; the ring around it closes as a sync goes on"},
+		WrongClock:   {"Clock on a node", "its clock runs at a wrong rate, stands still, or is behind"},
+		Subject:      {"Halo or solid colour", "what to look at"},
+		Mistaken:     {"Red cross at the top left", "the node of the lens is wrong about this one"},
+		Ballot:       {"Disc beside a master", "its vote in the last election: given, refused or not heard"},
+		Report:       {"Dot in the lanes", "a tablet server's report"},
+		Message:      {"Label or dot between nodes", "a message: solid until it is read, with dots for the rest of its way"},
+		Writes:       {"Coloured arrow", "where the client keeps sending its writes to the tablet of that colour"},
+		StuckWrites: {"Dotted arrow",
 			"the writes are stuck: at a bar the server does not read them, at “?” no leader is found"},
-		Unread:     {"Stack", "messages that have arrived and are not read yet"},
-		Reported:   {"Violet frame", "a tablet server's report, or what a master has learnt from one"},
+		Unread:     {"Envelopes", "messages that have arrived and are not read yet"},
+		Reported:   {"Violet", "a tablet server's report, or what a master has learnt from one"},
 		FaultyLink: {"Cross on a link", "the link is cut, slow or loses messages"},
 		OneWayCut:  {"Arrow against a bar", "the link is cut in this direction only"},
-		Wall:       {"Wall", "a partition"},
+		Wall:       {"Red fence", "a partition"},
 
 		ReplicaLeads:   {"Crown on a replica", "leader"},
-		ReplicaFollows: {"Filled square", "follower"},
-		ReplicaStopped: {"Empty square", "a replica that does not run"},
+		ReplicaFollows: {"Tinted square", "follower"},
+		ReplicaStopped: {"Grey dashed square", "a replica that does not run"},
 		ReplicaFailed:  {"Square with a cross", "a replica that has failed"},
-		ReplicaCopying: {"Dashed square", "a new replica, which has no vote yet"},
-		ReplicaStale:   {"Orange crown on a replica", "a stale leader: it has not heard that another was elected"},
+		ReplicaCopying: {"Coloured dashed square", "a new replica, which has no vote yet"},
+		ReplicaStale:   {"Red crown on a replica", "a stale leader: it has not heard that another was elected"},
 		ReplicaEvicted: {"Square with a slash", "an evicted replica: its server has the data, but it is no longer a member"},
 		Tombstone:      {"Headstone", "a tombstone: the replica's data is deleted, but its term and its vote are kept"},
-		Committed:      {"Filled entry", "committed"},
+		Committed:      {"Tinted entry", "committed"},
 		Uncommitted:    {"Dashed entry", "not committed"},
-		Unsynced:       {"Hatched entry", "not yet on disk"},
-		Conflict:       {"Entry with a double outline", "conflicts"},
+		Unsynced:       {"Disk on an entry", "not yet on disk"},
+		Conflict:       {"Red cross on an entry", "conflicts"},
 		Truncated:      {"Struck entry", "dropped"},
-		Value:          {"Filled box", "a node's value"},
+		Value:          {"Box", "a node's value"},
 		WaitingValue:   {"Dashed box", "received, not yet in effect"},
-		OutdatedValue:  {"Value with a double outline", "outdated"},
-		Quorum:         {"Outline around nodes", "who has promised or accepted a ballot; dashed until they are a quorum"},
+		OutdatedValue:  {"Red value", "outdated"},
+		Quorum:         {"Loop around nodes", "who has promised or accepted a ballot; dashed until they are a quorum"},
 
-		LaneLeader:    {"Thick bar in the lanes", "a leader; torn while it is stale"},
+		LaneLeader:    {"Thick bar in the lanes", "a leader; red while it is stale"},
 		LaneFollower:  {"Thin bar in the lanes", "a follower"},
-		LaneCandidate: {"Zigzag in the lanes", "a candidate"},
+		LaneCandidate: {"Gold bar in the lanes", "a candidate"},
 		LanePaused:    {"Hatched bar in the lanes", "a pause"},
 		LaneCrashed:   {"Cross in the lanes", "a crash"},
-		LaneSync:      {"Dotted frame in the lanes", "the node waits for a slow disk"},
-		LaneInferred:  {"Dots and dashes in the lanes", "inferred: no line says so"},
+		LaneSync:      {"Dashed frame in the lanes", "the node waits for a slow disk"},
+		LaneInferred:  {"Dots in the lanes", "inferred: no line says so"},
 		LaneOperation: {"Bar in a client's lane", "an operation, from call to answer"},
 		LaneWarnings:  {"Small bars under a lane", "warnings and errors in its log; higher for more"},
 	}[m]

@@ -7,7 +7,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
 // showsApplied reports whether each member's tables are drawn below its log. They are if the stop points at all of a
@@ -24,19 +24,19 @@ func (p *Painter) drawApplied(n trace.NodeID, line draw.Rect) {
 // drawTables draws a heading, followed by a chip for each table that a master has created by applying its log.
 func (p *Painter) drawTables(n trace.NodeID, area draw.Rect, heading string) {
 	names := p.Tables(n, trace.Disk)
-	chips := []widget.Chip{{Text: "none", Ink: draw.Muted}}
+	chips := []part.Value{part.Note("none")}
 	if len(names) > 0 {
 		chips = nil
 	}
 	for _, name := range names {
-		chips = append(chips, widget.Filled(name))
+		chips = append(chips, part.Kept(name))
 	}
-	boxes, _ := widget.Flow(p.Pen, area, heading, chips)
-	for i, box := range boxes {
+	shapes, _ := p.Pen.Flow(area, heading, chips)
+	for i, shape := range shapes {
 		name := "" // The chip "none" gets an empty table name, so that a stop that points at the tables highlights it.
 		if i < len(names) {
 			name = names[i]
 		}
-		p.Drew(cell(n, trace.Disk, vocab.Table.Key(name)), box)
+		p.Drew(cell(n, trace.Disk, vocab.Table.Key(name)), shape)
 	}
 }

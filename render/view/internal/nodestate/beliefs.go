@@ -7,15 +7,16 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
 // chipLine is a heading followed by small labels (chips). A stop that points at the subject in the field whole
 // highlights the entire line.
 type chipLine struct {
 	heading string
-	chips   []widget.Chip
+	chips   []part.Value
 	whole   query.Subject
 	// each has the subjects that the chips represent, in order. It may be shorter than chips.
 	each []query.Subject
@@ -24,7 +25,7 @@ type chipLine struct {
 func linesHigh(width float32, lines []chipLine) float32 {
 	high := float32(-4) // Subtract the gap after the last line.
 	for _, l := range lines {
-		high += widget.FlowHigh(width, l.heading, l.chips)
+		high += part.FlowHeight(width, l.heading, l.chips)
 	}
 	return high
 }
@@ -34,7 +35,7 @@ func linesHigh(width float32, lines []chipLine) float32 {
 func (p *Painter) leastNeeded(lines []chipLine) int {
 	need := func(l chipLine) int {
 		isSubject := p.About(l.whole) || slices.ContainsFunc(l.each, p.About)
-		alarms := slices.ContainsFunc(l.chips, func(c widget.Chip) bool { return c.Ink == draw.AlarmGlyph })
+		alarms := slices.ContainsFunc(l.chips, func(c part.Value) bool { return c.Tone == part.Alarm })
 		return 2*count(isSubject) + count(alarms || l.whole.Kind == query.InboxSubject)
 	}
 	least := 0
@@ -54,12 +55,12 @@ func (p *Painter) drawLines(area draw.Rect, lines ...chipLine) {
 	}
 	area = middle(area, linesHigh(area.Dx(), lines))
 	for _, l := range lines {
-		boxes, bottom := widget.Flow(p.Pen, area, l.heading, l.chips)
-		for i, box := range boxes[:min(len(boxes), len(l.each))] {
-			p.Drew(l.each[i], box)
+		shapes, bottom := p.Pen.Flow(area, l.heading, l.chips)
+		for i, shape := range shapes[:min(len(shapes), len(l.each))] {
+			p.Drew(l.each[i], shape)
 		}
-		for _, box := range boxes {
-			p.Drew(l.whole, paint.Union(box, draw.Box(area.Min.X, area.Min.Y, 1, widget.ChipHigh)))
+		for _, shape := range shapes {
+			p.DrewIn(l.whole, paint.Union(shape.Box, draw.Box(area.Min.X, area.Min.Y, 1, part.ValueHeight)))
 		}
 		area.Min.Y = bottom
 	}
@@ -83,7 +84,7 @@ func (p *Painter) drawBeliefs() {
 		slices.SortStableFunc(beliefs, func(a, b query.Belief) int { return int(b.Topic) - int(a.Topic) })
 		var lines []chipLine
 		for _, b := range beliefs {
-			l := chipLine{heading: headings[b.Topic], chips: widget.Belief(b), whole: shelf(s.Node, trace.Memory)}
+			l := chipLine{heading: headings[b.Topic], chips: depict.Belief(b), whole: shelf(s.Node, trace.Memory)}
 			family := vocab.Table
 			if b.Topic == query.TablesInMemory && p.Focus.Inbox && s.Panel.Dx() < 300 {
 				l.heading = "Memory"
@@ -120,7 +121,7 @@ func (p *Painter) inbox(n trace.NodeID, room float32) (lines []chipLine) {
 		return nil
 	}
 	t, whole := p.Trace(), query.Subject{Kind: query.InboxSubject, Node: n}
-	add := func(l *chipLine, send trace.EventID, c widget.Chip) {
+	add := func(l *chipLine, send trace.EventID, c part.Value) {
 		l.chips = append(l.chips, c)
 		l.each = append(l.each, query.Subject{Kind: query.MessageSubject, Node: t.Events[send].Node, Event: send})
 	}
@@ -134,15 +135,15 @@ func (p *Painter) inbox(n trace.NodeID, room float32) (lines []chipLine) {
 	read, waiting := chipLine{heading: "Has read", whole: whole}, chipLine{heading: "Unread", whole: whole}
 	most := 1 + count(room > 400)
 	for i := max(0, len(in.Read)-most); i < len(in.Read); i++ {
-		add(&read, in.Read[i], widget.Filled(words(in.Read[i])))
+		add(&read, in.Read[i], part.Kept(words(in.Read[i])))
 	}
 	for _, send := range in.Waiting[:min(len(in.Waiting), most)] {
-		add(&waiting, send, widget.Dashed(words(send), draw.Text, draw.Text))
+		add(&waiting, send, part.Value{Words: words(send), State: part.Pending})
 	}
 	if in.Handshakes > 0 && len(in.Read)+len(in.Waiting) == 0 {
-		waiting.chips = []widget.Chip{widget.Dashed("attempts to connect", draw.Hair, draw.Muted)}
+		waiting.chips = []part.Value{part.Missing("attempts to connect", part.Plain)}
 	} else if len(in.Read)+len(in.Waiting) == 0 {
-		waiting.chips = []widget.Chip{{Text: "nothing", Ink: draw.Muted}}
+		waiting.chips = []part.Value{part.Note("nothing")}
 	}
 	return slices.DeleteFunc([]chipLine{read, waiting}, func(l chipLine) bool { return l.chips == nil })
 }

@@ -2,13 +2,13 @@ package nodestate
 
 import (
 	"fmt"
-	"math"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // drawClocks draws each member's clock, with a bar beside it for a leader's remaining lease or a follower's election
@@ -24,10 +24,10 @@ func (p *Painter) drawClocks() {
 		switch hasTables := vocab.TraitsOf(p.Trace()).Catalog; {
 		case hasTables && s.Panel.Dx() >= roomyFrom:
 			rest.Max.X -= tablesWide + gap
-			heading := draw.Box(rest.Max.X+gap, s.Panel.Min.Y-4, tablesWide, paint.LineHeight)
-			p.write(heading, paint.Small(draw.Muted), "its tables")
+			heading := draw.Box(rest.Max.X+gap, s.Panel.Min.Y-4, tablesWide, part.LineHeight)
+			p.write(heading, part.Label(part.Quiet), "its tables")
 			p.drawTables(s.Node, draw.Box(rest.Max.X+gap, s.Panel.Min.Y+15, tablesWide, s.Panel.Dy()-15), "")
-		case hasTables && s.Panel.Dy() >= 2*rowHigh+paint.LineHeight:
+		case hasTables && s.Panel.Dy() >= 2*rowHigh+part.LineHeight:
 			rest.Max.Y -= rowHigh
 			p.drawTables(s.Node, draw.Box(rest.Min.X, rest.Max.Y, rest.Dx(), rowHigh), "")
 		}
@@ -42,30 +42,14 @@ func (p *Painter) drawClocks() {
 // drawClock draws a member's clock as a stopwatch that started with the trace. A faulty clock is drawn in the alarm
 // colour.
 func (p *Painter) drawClock(n trace.NodeID, at draw.Point, radius float32) {
-	const turn, ticks = 10_000_000, 10 // One turn takes ten seconds.
+	const turn = 10_000_000 // One turn takes ten seconds.
 	clock := p.Clock(n, p.Now)
-	reading, ink := p.Now+clock.Ahead, draw.Text
+	reading, ink := p.Now+clock.Ahead, part.Quiet
 	if clock.Stopped || clock.Gains != 0 || clock.Ahead != 0 {
-		ink = draw.AlarmGlyph
+		ink = part.Alarm
 	}
-	towards := func(turns float64, part float32) draw.Point {
-		sin, cos := math.Sincos(2 * math.Pi * turns)
-		return at.Add(part*radius*float32(sin), -part*radius*float32(cos))
-	}
-	turned := float64(reading%turn) / turn
-	p.Pen.List.Circle(at, radius, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(ink), Width: 2})
-	if turned > 0 {
-		p.Pen.List.Arc(at, 0.8*radius, 0, float32(turned), draw.Style{Stroke: draw.Fade(ink, 0.35), Width: 0.32 * radius})
-	}
-	for i := range ticks {
-		tick := float64(i) / ticks
-		p.Pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Muted), Width: 1}, towards(tick, 0.82), towards(tick, 0.97))
-	}
-	p.Pen.List.Polyline(draw.Style{Stroke: draw.Solid(ink), Width: 3, Round: true}, towards(turned, 0.6), towards(turned, 0.97))
-	box := paint.Around(at, 2*radius, 2*radius)
-	p.Pen.Write(box, paint.Centred(paint.Strong(ink)), fmt.Sprintf("%.1f s", float64(reading)/1e6))
-	p.Pen.Take(box)
-	p.DrewShape(query.Subject{Kind: query.ClockSubject, Node: n}, p.Cornered(paint.Inset(box, -2)))
+	dial := p.Pen.Dial(at, radius, float32(reading%turn)/turn, fmt.Sprintf("%.1f s", float64(reading)/1e6), ink)
+	p.Drew(query.Subject{Kind: query.ClockSubject, Node: n}, dial)
 }
 
 // drawLease draws what is left of a leader's lease by its own clock.
@@ -77,10 +61,10 @@ func (p *Painter) drawLease(n trace.NodeID, area draw.Rect) {
 	case !held || lease.Term != term:
 		p.writeInstead(area, "It holds no lease.", "no lease")
 	case lease.Left <= 0:
-		p.drawCountdown(subject, area, 0, draw.None, "lease: over for "+paint.Elapsed(-lease.Left), "lease: over")
+		p.drawCountdown(subject, area, 0, part.Quiet, "lease: over for "+paint.Elapsed(-lease.Left), "lease: over")
 	default:
 		scale, figure := max(lease.Length, p.LongestTimeout(p.Main)), paint.Elapsed(lease.Left)+" left"
-		p.drawCountdown(subject, area, float32(lease.Left)/float32(scale), draw.Term(uint32(term)),
+		p.drawCountdown(subject, area, float32(lease.Left)/float32(scale), part.Data(term),
 			"lease: "+figure+" by its clock", "lease: "+figure)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // drawElection draws each member's election timeout and its vote.
@@ -29,17 +30,11 @@ func (p *Painter) drawVote(n trace.NodeID, area draw.Rect) {
 		return
 	}
 	heading, box := gauge(area)
-	p.write(heading, paint.Centred(paint.Small(draw.Muted)), "vote in "+paint.TermWords(term), "its vote")
-	if chosen == 0 {
-		p.Pen.List.Rect(box, 4, draw.Style{Stroke: draw.Solid(draw.Hair), Width: paint.StrokeChip, Dash: paint.Dashed})
-		p.Pen.Write(box, paint.Centred(paint.Small(draw.Muted)), "not used")
-	} else {
-		text := paint.Centred(paint.Strong(draw.TermInk(uint32(term))))
-		text.Size = max(text.Size, min(20, box.Dy()-6))
-		filled := draw.Style{Fill: draw.Solid(draw.Term(uint32(term))), Stroke: draw.Solid(draw.NodeLine), Width: 1}
-		p.Pen.List.Rect(box, 4, filled)
-		p.Pen.Write(box, text, "for "+p.name(chosen), p.name(chosen))
+	p.write(heading, part.Label(part.Quiet).Centred(), "vote in "+paint.TermWords(term), "its vote")
+	vote := part.Missing("not used", part.Plain)
+	if chosen != 0 {
+		vote = part.Value{Words: "for " + p.name(chosen), Short: p.name(chosen), Tone: part.Data(term), State: part.Held}
+		vote.Size = max(part.LabelSize, min(16, box.Dy()-6))
 	}
-	p.Pen.Take(box)
-	p.Drew(cell(n, trace.Disk, vocab.KeyVote), box)
+	p.drawValue(box, vote, cell(n, trace.Disk, vocab.KeyVote))
 }

@@ -1,7 +1,7 @@
 package nodestate
 
 import (
-	"math"
+	"cmp"
 	"slices"
 
 	"tabletop/engine/trace/query"
@@ -9,6 +9,7 @@ import (
 	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 const sampleHigh, sampleWide = 14, 22
@@ -56,43 +57,44 @@ func (p *Painter) DrawLegend() {
 	}
 	at := area.Min
 	for _, k := range p.keys() {
-		span := sampleWide + 4 + paint.Measure(paint.Small(draw.Muted), k.words)
+		span := sampleWide + 4 + part.Label(part.Quiet).Width(k.words)
 		if at.X > area.Min.X && (at.X+span > area.Max.X || area.Dy() > 2*lineHigh) {
 			at = draw.Point{X: area.Min.X, Y: at.Y + lineHigh}
 		}
 		overflows := at.Y+lineHigh > area.Max.Y+2 || at.X+span > area.Max.X
-		if overflows || !p.Pen.Free(draw.Box(at.X, at.Y+4, span-4, paint.LineHeight-8)) {
+		if overflows || !p.Pen.Free(draw.Box(at.X, at.Y+4, span-4, part.LineHeight-8)) {
 			return
 		}
 		sample := draw.Box(at.X, at.Y+2, sampleWide, sampleHigh)
 		p.drawSample(k, sample)
 		p.Pen.Take(sample)
-		p.write(draw.Box(sample.Max.X+4, at.Y, span, paint.LineHeight), paint.Small(draw.Muted), k.words)
+		p.write(draw.Box(sample.Max.X+4, at.Y, span, part.LineHeight), part.Label(part.Quiet), k.words)
 		at.X += span + 14
 	}
 }
 
+// drawSample draws a symbol of the legend.
 func (p *Painter) drawSample(k key, box draw.Rect) {
-	at, line := paint.Centre(box), draw.Style{Stroke: draw.Solid(draw.Muted), Width: paint.StrokeChip}
-	square := draw.Box(at.X-sampleHigh/2, box.Min.Y, sampleHigh, sampleHigh)
+	sample := part.Value{Tone: cmp.Or(p.lastTone, part.Quiet), State: part.Pending}
 	switch k.mark {
-	case legend.Committed, legend.Uncommitted, legend.Unsynced, legend.WaitingValue, legend.OutdatedValue:
-		// The sample is wide so that it does not look like a replica, and grey because colours stand for terms.
-		p.Pen.Mark(k.mark, box, draw.Muted)
 	case legend.Quorum:
-		if k.dashed {
-			line.Dash = paint.Dashed
-		}
-		p.Pen.List.Rect(box, sampleHigh/2, line)
+		p.Pen.Loop(paint.Outline([]draw.Point{paint.Centre(box)}, sampleHigh/2), part.Quiet, !k.dashed)
+		return
 	case legend.Timer:
-		var arc []draw.Point
-		for i := range 13 {
-			sin, cos := math.Sincos(float64(i) * math.Pi / 8)
-			arc = append(arc, at.Add(6*float32(sin), -6*float32(cos)))
-		}
-		line.Width = 2
-		p.Pen.List.Polyline(line, arc...)
-	default:
-		p.Pen.Mark(k.mark, square, draw.Muted)
+		p.Pen.Ring(paint.Centre(box), sampleHigh/2, 0.7, part.Quiet)
+		return
+	case legend.Conflict:
+		p.Pen.Badge(part.Cross, paint.Centre(box), sampleHigh/2, part.Alarm)
+		return
+	case legend.Unsynced:
+		p.Pen.Icon(part.Disk, paint.Centre(box), sampleHigh, part.Quiet)
+		return
+	case legend.Committed:
+		sample.State = part.Held
+	case legend.OutdatedValue:
+		sample.Tone, sample.State = part.Alarm, part.Held
+	case legend.Truncated:
+		sample = part.Value{Words: " ", State: part.Absent, Struck: true}
 	}
+	p.Pen.Value(box, sample)
 }

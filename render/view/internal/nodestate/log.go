@@ -9,10 +9,11 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
 func (p *Painter) drawLogs() {
@@ -28,7 +29,7 @@ func (p *Painter) drawLogs() {
 		room.Y -= rowHigh
 		for i := range spots {
 			spots[i].Panel.Max.Y -= rowHigh
-			p.drawApplied(spots[i].Node, draw.Box(spots[i].Panel.Min.X, spots[i].Panel.Max.Y, room.X, widget.ChipHigh))
+			p.drawApplied(spots[i].Node, draw.Box(spots[i].Panel.Min.X, spots[i].Panel.Max.Y, room.X, part.ValueHeight))
 		}
 	}
 	p.termsInside = room.Y < twoLineEntry
@@ -41,7 +42,7 @@ func (p *Painter) drawLogs() {
 
 func (p *Painter) named(e query.Entry) query.Entry {
 	if p.termsInside {
-		return widget.WithTerm(e)
+		return depict.WithTerm(e)
 	}
 	return e
 }
@@ -61,19 +62,22 @@ func (p *Painter) dropped(n trace.NodeID, log query.Log, from uint64) []query.En
 	return entries
 }
 
-// markIndexes draws a frame in every member's log at each index that the stop points at. A single frame around all logs
-// would cross the text between them, and a filled box would look like a committed entry.
+// markIndexes draws a halo in every member's log at each index that the stop points at. A single one around all logs
+// would cross the text between them.
 func (p *Painter) markIndexes(spots []grouplayout.Spot, columns []column) {
 	for _, c := range columns {
 		index := query.Subject{Kind: query.IndexSubject, Index: c.index}
 		if c.earlier || c.later || !p.About(index) {
 			continue
 		}
+		var all draw.Rect
 		for _, s := range spots {
-			p.Pen.List.Rect(paint.Inset(slotOf(s, c, columns), -2), 5, draw.Style{Stroke: draw.Solid(draw.Text), Width: 1})
+			all = paint.Union(all, slotOf(s, c, columns))
+			if p.AtStop {
+				p.Pen.Emphasize(part.Region(slotOf(s, c, columns)))
+			}
 		}
-		box := paint.Inset(paint.Union(slotOf(spots[0], c, columns), slotOf(spots[len(spots)-1], c, columns)), -3)
-		p.DrewShape(index, p.CorneredBy(box, 14))
+		p.Drew(index, part.Shape{Box: all, Loud: true})
 	}
 }
 
@@ -82,14 +86,14 @@ func (p *Painter) drawLog(s grouplayout.Spot, log query.Log, columns []column) {
 	line.Max.Y = line.Min.Y + lowEntry
 	switch _, started := p.Process(s.Node); {
 	case !log.Known && p.Trace().Header.OfCalls():
-		p.write(line, paint.Small(draw.Muted), "no call shows an entry yet", "no entry seen")
+		p.write(line, part.Label(part.Quiet), "no call shows an entry yet", "no entry seen")
 		return
 	case !log.Known:
-		p.write(line, paint.Small(draw.Muted), "its log file names no entries", "entries not logged")
+		p.write(line, part.Label(part.Quiet), "its log file names no entries", "entries not logged")
 		return
 	case len(columns) == 0 || !started && !p.Logged() && log.Last == 0:
-		p.write(line, paint.Small(draw.Muted), "its log is empty")
-		p.Drew(shelf(s.Node, trace.Disk), line)
+		p.write(line, part.Label(part.Quiet), "its log is empty")
+		p.DrewIn(shelf(s.Node, trace.Disk), line)
 		return
 	}
 	entries, dropped := log.Entries(columns[0].index), p.dropped(s.Node, log, columns[0].index)
@@ -103,9 +107,9 @@ func (p *Painter) drawLog(s grouplayout.Spot, log query.Log, columns []column) {
 		held, gone := slices.IndexFunc(entries, isHere), slices.IndexFunc(dropped, isHere)
 		switch {
 		case c.earlier && log.Last > 0:
-			widget.Unseen(p.Pen, box, indexRange(1, min(log.Last, c.index-1)))
+			p.Pen.Value(box, unseen(indexRange(1, min(log.Last, c.index-1))))
 		case c.later && log.Last >= c.index:
-			widget.Unseen(p.Pen, box, indexRange(c.index, log.Last))
+			p.Pen.Value(box, unseen(indexRange(c.index, log.Last)))
 		case c.earlier || c.later:
 			continue
 		case held >= 0 && gone >= 0 && !p.termsInside:
@@ -119,17 +123,25 @@ func (p *Painter) drawLog(s grouplayout.Spot, log query.Log, columns []column) {
 		case gone >= 0:
 			p.drawDropped(s.Node, box, dropped[gone])
 		case c.index <= log.Last:
-			widget.Unseen(p.Pen, box, "compacted")
+			p.Pen.Value(box, unseen("compacted"))
 		case c.committed != nil:
 			// Every follower briefly lacks each new entry, so only a leader's missing entry gets the alarm colour.
-			widget.Lack(p.Pen, box, *c.committed, p.leadsIn(s.Node, p.Group()))
-			p.Drew(entry(s.Node, *c.committed), box)
+			tone := part.Plain
+			if p.leadsIn(s.Node, p.Group()) {
+				tone = part.Alarm
+			}
+			p.drawValue(box, depict.Lacked(*c.committed, tone), entry(s.Node, *c.committed))
 		default:
 			continue
 		}
 		p.Pen.Take(box)
-		p.Drew(shelf(s.Node, trace.Disk), box)
+		p.DrewIn(shelf(s.Node, trace.Disk), box)
 	}
+}
+
+// unseen returns the place of entries that are not drawn one by one.
+func unseen(words string) part.Value {
+	return part.Value{Words: words, Short: "…", Tone: part.Quiet, State: part.Held, Tight: true}
 }
 
 func indexRange(first, last uint64) string {
@@ -140,20 +152,28 @@ func indexRange(first, last uint64) string {
 }
 
 func (p *Painter) drawEntry(n trace.NodeID, box draw.Rect, e query.Entry, c column) {
-	unsynced := p.Disk(n).Pending(e.Index)
+	v := depict.Entry(p.named(e))
 	if box.Dy() >= twoLineEntry {
-		widget.TallEntry(p.Pen, box, e, unsynced)
-	} else {
-		widget.Entry(p.Pen, box, p.named(e), unsynced)
+		v = depict.Entry(e)
+		v.Above = paint.TermWords(e.Term)
 	}
-	p.Drew(entry(n, e), box)
-	if c.committed != nil && c.committed.Term != e.Term {
-		p.Pen.Mark(legend.Conflict, paint.Inset(box, -2), 0)
+	switch {
+	case p.Disk(n).Pending(e.Index):
+		p.Pen.Marks.Add(legend.Unsynced)
+		v.Icon, v.State = part.Disk, part.Absent
+	case e.Committed:
+		p.Pen.Marks.Add(legend.Committed)
+	default:
+		p.Pen.Marks.Add(legend.Uncommitted)
 	}
+	if v.Wrong = c.committed != nil && c.committed.Term != e.Term; v.Wrong {
+		p.Pen.Marks.Add(legend.Conflict)
+	}
+	p.drawValue(box, v, entry(n, e))
 }
 
 func (p *Painter) drawDropped(n trace.NodeID, box draw.Rect, e query.Entry) {
-	widget.Dropped(p.Pen, box, e)
-	p.Drew(query.Subject{Kind: query.DroppedSubject, Node: n}, box)
-	p.Drew(query.Subject{Kind: query.EntrySubject, Node: n, Index: math.MaxUint64, Name: e.Name}, box)
+	shape := p.Pen.Value(box, depict.Dropped(e))
+	p.Drew(query.Subject{Kind: query.DroppedSubject, Node: n}, shape)
+	p.Drew(query.Subject{Kind: query.EntrySubject, Node: n, Index: math.MaxUint64, Name: e.Name}, shape)
 }

@@ -5,16 +5,18 @@ import (
 
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
 const (
-	entryGap = 4
+	entryGap = 6
 	// These are heights of a log entry's box. A box at least twoLineEntry high shows the term above the entry's name.
 	// No box is taller than tallEntry.
-	lowEntry, twoLineEntry, tallEntry = widget.ChipHigh, 35, 42
+	lowEntry, twoLineEntry, tallEntry = part.ValueHeight, 35, 42
+	widestEntry                       = 210
 	mostEntries                       = 12
 )
 
@@ -50,7 +52,11 @@ func (p *Painter) columnsOf(logs []query.Log, widest float32) []column {
 				continue
 			}
 			c := &all[e.Index-from]
-			wide := max(widget.EntryWidth(p.named(e)), paint.Measure(paint.Small(0), paint.TermWords(e.Term))+12)
+			v := depict.Entry(p.named(e))
+			if v.Above = paint.TermWords(e.Term); p.Disk(n).Pending(e.Index) {
+				v.Icon = part.Disk
+			}
+			wide := min(widestEntry, v.Width()+4)
 			c.box.Max.X = max(c.box.Max.X, min(wide, widest))
 			c.isSubject = c.isSubject || p.About(entry(n, e))
 			if e.Committed {

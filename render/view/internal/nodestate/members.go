@@ -6,8 +6,8 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/draw"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/depict"
+	"tabletop/render/view/internal/part"
 )
 
 // drawMembers draws, beside each node, the members in that node's own configuration.
@@ -28,10 +28,10 @@ func (p *Painter) votersLine(m query.Membership, v query.View) chipLine {
 	for i, standing := range v.Standings {
 		member := m.Members[i].Member
 		name := p.MemberNames([]vocab.Member{member})[0]
-		chip, listed := widget.Member(name, standing)
+		chip, listed := depict.Member(name, standing)
 		// The member has been promoted to a voter, but this node has not learned of it yet.
 		if standing == query.NonVoter && slices.Contains(latest.Voters, member) {
-			chip = widget.Dashed(name+": voter, not told yet", draw.Muted, draw.Text)
+			chip = part.Value{Words: name + ": voter, not told yet", State: part.Pending}
 			chip.Short = name + ": not told"
 		}
 		replaced := standing == query.Removed && slices.ContainsFunc(v.Config.Members(), func(other vocab.Member) bool {
@@ -45,7 +45,7 @@ func (p *Painter) votersLine(m query.Membership, v query.View) chipLine {
 		l.heading = "No voters yet"
 	}
 	if _, started := p.Process(v.Node); l.chips == nil && started && !p.Logged() {
-		l.heading, l.chips = "Its disk", []widget.Chip{widget.Dashed("is empty", draw.Hair, draw.Muted)}
+		l.heading, l.chips = "Its disk", []part.Value{part.Missing("is empty", part.Plain)}
 	}
 	return l
 }

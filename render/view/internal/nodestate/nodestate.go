@@ -11,8 +11,8 @@ import (
 	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/viewmodel"
-	"tabletop/render/view/internal/widget"
 )
 
 // Painter draws the state of the nodes of a raft group or a ring, for one frame.
@@ -27,6 +27,7 @@ type Painter struct {
 
 	// termsInside is true if log entries show their term after their name, because there is no space above it.
 	termsInside bool
+	lastTone    part.Tone  // lastTone is the colour of the entry or value that was drawn last, which the legend takes.
 	ring        query.Ring // ring caches the result of ViewedRing.
 }
 
@@ -52,17 +53,28 @@ func (p *Painter) Draw() {
 	}
 }
 
-const lineHigh, rowHigh = 20, widget.ChipHigh + 3
+const lineHigh, rowHigh = 20, part.ValueHeight + 3
 
 // write draws the first of the wordings that fits, and reserves its space. It returns the text's width.
-func (p *Painter) write(box draw.Rect, s draw.TextStyle, wordings ...string) float32 {
+func (p *Painter) write(box draw.Rect, s part.Text, wordings ...string) float32 {
 	return p.Pen.WriteAndTake(box, s, wordings...)
 }
 
+// drawValue draws a value that a stop can point at. One that has a colour becomes solid when it is the subject.
+func (p *Painter) drawValue(box draw.Rect, v part.Value, s query.Subject) {
+	if v.Tone.IsData() {
+		p.lastTone = v.Tone
+	}
+	if p.PointsAt(s) {
+		v = v.AsSubject()
+	}
+	p.Drew(s, p.Pen.Value(box, v))
+}
+
 // writeRight draws the first of the wordings that fits, aligned with the right edge of box.
-func (p *Painter) writeRight(box draw.Rect, s draw.TextStyle, wordings ...string) {
-	if i := slices.IndexFunc(wordings, func(w string) bool { return paint.Measure(s, w) <= box.Dx() }); i >= 0 {
-		box.Min.X = box.Max.X - paint.Measure(s, wordings[i]) - 1
+func (p *Painter) writeRight(box draw.Rect, s part.Text, wordings ...string) {
+	if i := slices.IndexFunc(wordings, func(w string) bool { return s.Width(w) <= box.Dx() }); i >= 0 {
+		box.Min.X = box.Max.X - s.Width(wordings[i]) - 1
 		p.write(box, s, wordings[i])
 	}
 }

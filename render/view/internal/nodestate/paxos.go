@@ -2,6 +2,7 @@ package nodestate
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"tabletop/engine/trace"
@@ -9,10 +10,12 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/grouplayout"
+	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
 // ViewedRing returns the Cassandra token ring as one node sees it.
@@ -43,7 +46,7 @@ func (p *Painter) DrawRing() {
 	}
 	// If members are left out, the line would join nodes that are not neighbours.
 	if p.Plan.LeftOut == 0 && len(line) > 2 {
-		p.Pen.List.Polygon(paint.Link(), line...)
+		p.Pen.Line(part.Link, part.Quiet, append(line, line[0])...)
 	}
 	for i, q := range r.Quorums {
 		var points []draw.Point
@@ -53,12 +56,11 @@ func (p *Painter) DrawRing() {
 			}
 		}
 		if points != nil {
-			outline := widget.Quorum(p.Pen, q, points, p.Plan.Spots[0].Radius+6+5*float32(i))
-			p.DrewBold(query.Subject{Kind: query.QuorumsSubject}, draw.Bounds(outline))
-			// Record the outline, so that labels avoid it.
-			for k, from := range outline {
-				p.Pen.Lines = append(p.Pen.Lines, paint.Segment{From: from, To: outline[(k+1)%len(outline)]})
-			}
+			outline := paint.Outline(points, p.Plan.Spots[0].Radius+4+5*float32(i))
+			p.Pen.Marks.Add(legend.Quorum)
+			p.Pen.Loop(outline, depict.QuorumTone(q), q.Reached())
+			p.Drew(query.Subject{Kind: query.QuorumsSubject}, part.Shape{Box: draw.Bounds(outline), Loud: true})
+			p.Pen.Avoid(append(outline, outline[0])...)
 		}
 	}
 }
@@ -121,31 +123,27 @@ func (p *Painter) drawKey(r query.Ring) {
 	shown := slices.DeleteFunc(slices.Clone(r.Nodes), func(n query.RingNode) bool { return p.Plan.Spot(n.Node) == nil })
 	place := float32(max(0, slices.IndexFunc(shown, func(n query.RingNode) bool { return n.Token >= r.Token }))) - 0.5
 	at, words := p.Plan.OnRing(place), "key "+paint.Clip(r.Key, 8)
-	wide := paint.Measure(paint.Strong(0), words) + 14
-	box := draw.Box(paint.Round(at.X-wide/2), paint.Round(at.Y-widget.ChipHigh/2), wide, widget.ChipHigh)
+	wide := part.Strong(part.Plain).Width(words) + 14
+	box := draw.Box(paint.Round(at.X-wide/2), paint.Round(at.Y-part.ValueHeight/2), wide, part.ValueHeight)
 	// Move the label inwards. The inside of the ring is free until a ballot begins.
 	if !p.Pen.Free(box) && len(r.Quorums) == 0 {
 		inward := paint.Direction(at, p.Plan.Middle)
-		box = draw.Box(paint.Round(box.Min.X+14*inward.X), paint.Round(box.Min.Y+14*inward.Y), wide, widget.ChipHigh)
+		box = draw.Box(paint.Round(box.Min.X+14*inward.X), paint.Round(box.Min.Y+14*inward.Y), wide, part.ValueHeight)
 	}
 	if !p.Pen.Free(box) {
 		return
 	}
-	p.Pen.List.Rect(box, 5, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Text), Width: paint.StrokeChip})
-	p.Pen.Write(box, paint.Centred(paint.Strong(draw.Text)), words)
-	p.Pen.Take(box)
+	p.Pen.Tag(box, part.Fact(words, part.Plain))
 	for ahead := place; ahead < place+0.4; ahead += 0.02 {
 		if tip := p.Plan.OnRing(ahead); p.Pen.Free(draw.Box(tip.X-12, tip.Y-12, 24, 24)) {
-			head := []draw.Point{{X: 3}, {X: -7, Y: -5}, {X: -7, Y: 5}}
-			toward := paint.Direction(p.Plan.OnRing(ahead-0.04), tip)
-			p.Pen.List.Polygon(draw.Style{Fill: draw.Solid(draw.Text)}, paint.Turned(tip, toward, head)...)
+			p.Pen.Head(tip, paint.Direction(p.Plan.OnRing(ahead-0.04), tip), part.Quiet)
 			return
 		}
 	}
 }
 
 // AcceptorHigh is the height of the box that shows a replica's Paxos state.
-const AcceptorHigh = 3*widget.ChipHigh + 6
+const AcceptorHigh = 3*part.ValueHeight + 6
 
 // DrewAcceptor reports whether the box with a node's Paxos state was drawn in this frame.
 func (p *Painter) DrewAcceptor(n trace.NodeID) bool {
@@ -155,7 +153,7 @@ func (p *Painter) DrewAcceptor(n trace.NodeID) bool {
 
 // drawAcceptor draws what a replica has on disk for the key.
 func (p *Painter) drawAcceptor(s grouplayout.Spot, n query.RingNode, key string) {
-	const row, label = widget.ChipHigh, 74
+	const row, label = part.ValueHeight, 74
 	if p.Plan.Compact {
 		p.drawLatest(s, n, key)
 		return
@@ -166,15 +164,14 @@ func (p *Painter) drawAcceptor(s grouplayout.Spot, n query.RingNode, key string)
 	}
 	if s.Tie != (draw.Point{}) {
 		out := paint.Direction(s.At, s.Tie)
-		p.Pen.List.Polyline(paint.Link(), s.At.Add(out.X*s.Radius, out.Y*s.Radius), s.Tie)
+		p.Pen.Line(part.Tie, part.Quiet, s.At.Add(out.X*s.Radius, out.Y*s.Radius), s.Tie)
 	}
-	p.Pen.List.Rect(box, 8, draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Rule), Width: 1})
-	p.Pen.Take(box)
-	p.Drew(shelf(s.Node, trace.Disk), box)
+	process, _ := p.Process(s.Node)
+	p.Drew(shelf(s.Node, trace.Disk), p.Pen.Card(box, depict.Process(process)))
 	for i, family := range []vocab.Family{vocab.Promised, vocab.Accepted, vocab.Committed} {
 		line := draw.Box(box.Min.X+8, box.Min.Y+3+float32(i)*row, box.Dx()-10, row)
-		p.Drew(cell(s.Node, trace.Disk, family.Key(key)), draw.Box(line.Min.X, line.Min.Y+2, line.Dx()-2, row-4))
-		named := p.Pen.Write(line, paint.Small(draw.Muted), [...]string{"promised", "accepted", p.rowName()}[i])
+		p.DrewIn(cell(s.Node, trace.Disk, family.Key(key)), draw.Box(line.Min.X, line.Min.Y+2, line.Dx()-6, row-4))
+		named := p.Pen.Write(line, part.Label(part.Quiet), [...]string{"promised", "accepted", p.rowName()}[i])
 		hasTwoRows := family == vocab.Committed && p.Request != nil && p.Request.UsersKey != ""
 		if hasTwoRows {
 			line.Min.X += named + 4
@@ -184,10 +181,28 @@ func (p *Painter) drawAcceptor(s grouplayout.Spot, n query.RingNode, key string)
 		if i > 0 {
 			p.AddSlot(canvas.Slot{Node: s.Node, Kind: canvas.AcceptedSlot + canvas.SlotKind(i-1)}, line.Min.Add(22, row/2))
 		}
-		widget.PaxosCell(p.Pen, line, [...]query.PaxosCell{n.Promised, n.Accepted, p.row(n, key)}[i])
+		PaxosCell(p.Pen, line, [...]query.PaxosCell{n.Promised, n.Accepted, p.row(n, key)}[i])
 		if hasTwoRows {
 			p.drawUsersRow(line, n, key)
 		}
+	}
+}
+
+// PaxosCell draws what a replica has promised, accepted or committed, on one line. It draws the value and then the
+// ballot, or a dash if the cell is empty.
+func PaxosCell(p *part.Pen, line draw.Rect, c query.PaxosCell) {
+	if c.Source == trace.NoEvent {
+		p.Write(line, part.Label(part.Quiet), "–")
+		return
+	}
+	text := part.Strong(part.Plain)
+	if value := depict.Proposed(c.Value); c.Value != "" {
+		box := draw.Box(line.Min.X, line.Min.Y+1, min(line.Dx(), value.Width()), line.Dy()-2)
+		p.Value(box, value)
+		line.Min.X, text = box.Max.X+4, part.Label(part.Quiet)
+	}
+	if c.Ballot != 0 {
+		p.Write(line, text, "ballot "+strconv.Itoa(int(c.Ballot)), "")
 	}
 }
 
@@ -201,11 +216,11 @@ func (p *Painter) rowName() string {
 
 // drawUsersRow draws the row of the user's own key after that of the given key, if the line has room for both.
 func (p *Painter) drawUsersRow(line draw.Rect, n query.RingNode, after string) {
-	style, name, row := paint.Small(draw.Muted), "key "+p.Request.UsersKey, p.row(n, p.Request.UsersKey)
-	line.Min.X += max(widget.ValueWidth("00"), widget.ValueWidth(p.row(n, after).Value)) + 8
-	if paint.Measure(style, name)+4+widget.ValueWidth("red") <= line.Dx() {
+	style, name, row := part.Label(part.Quiet), "key "+p.Request.UsersKey, p.row(n, p.Request.UsersKey)
+	line.Min.X += max(depict.Proposed("00").Width(), depict.Proposed(p.row(n, after).Value).Width()) + 8
+	if style.Width(name)+4+depict.Proposed("red").Width() <= line.Dx() {
 		line.Min.X += p.Pen.Write(line, style, name) + 4
-		widget.PaxosCell(p.Pen, line, row)
+		PaxosCell(p.Pen, line, row)
 	}
 }
 
@@ -230,59 +245,58 @@ func (p *Painter) drawLatest(s grouplayout.Spot, n query.RingNode, key string) {
 	} else if latest.Source == trace.NoEvent && n.Promised.Source != trace.NoEvent {
 		words, family, latest = "promised", vocab.Promised, n.Promised
 	}
-	line := draw.Box(s.Panel.Min.X+4, s.Panel.Min.Y, s.Panel.Dx()-4, widget.ChipHigh)
-	p.Drew(cell(s.Node, trace.Disk, family.Key(key)), line)
+	line := draw.Box(s.Panel.Min.X+4, s.Panel.Min.Y, s.Panel.Dx()-4, part.ValueHeight)
+	p.DrewIn(cell(s.Node, trace.Disk, family.Key(key)), line)
 	p.Pen.Take(line)
-	line.Min.X += p.Pen.Write(line, paint.Small(draw.Muted), words) + paint.TagGap
-	widget.PaxosCell(p.Pen, line, latest)
+	line.Min.X += p.Pen.Write(line, part.Label(part.Quiet), words) + paint.WordGap
+	PaxosCell(p.Pen, line, latest)
 }
 
 // DrawVerdict writes a summary inside the ring. It names the key's replicas according to the viewing node, counts
 // the answers to the request that is shown, or says whether two completed quorums share a node.
 func (p *Painter) DrawVerdict() {
 	r := p.ViewedRing()
-	var lines []widget.Chip
+	var lines []part.Value
 	if r.Tokens && r.Natural != nil && p.Omit&query.OmitRing == 0 {
 		var names []string
 		for _, n := range r.Natural {
 			names = append(names, p.name(n))
 		}
-		lines = []widget.Chip{
-			{Text: "For " + p.name(r.Viewer) + ", key " + r.Key + " is on", Ink: draw.Muted},
-			{Text: strings.Join(names, ", "), Ink: draw.Text},
+		lines = []part.Value{
+			{Words: "For " + p.name(r.Viewer) + ", key " + r.Key + " is on", Tone: part.Quiet},
+			{Words: strings.Join(names, ", "), Tone: part.Plain},
 		}
 	}
 	if p.Request.IsShown() && len(p.Nodes) == 0 {
 		agreed, needed, failed := eventtext.Tally(p.Trace(), p.Request)
-		lines = []widget.Chip{{Text: needed, Ink: draw.Muted}, {Text: agreed, Ink: draw.Text}}
+		lines = []part.Value{{Words: needed, Tone: part.Quiet}, {Words: agreed, Tone: part.Plain}}
 		if failed {
-			lines[1].Ink = draw.AlarmGlyph
+			lines[1].Tone = part.Alarm
 		}
 	}
 	twoQuorums := len(r.Quorums) == 2 && r.Quorums[0].Reached() && r.Quorums[1].Reached()
 	if twoQuorums && !p.About(cell(r.Viewer, trace.Memory, vocab.Owners.Key(r.Key))) {
 		switch shared := r.Quorums[0].Shares(r.Quorums[1]); {
 		case len(shared) == 1:
-			lines = []widget.Chip{{Text: p.name(shared[0]) + " is in", Ink: draw.Text}, {Text: "both quorums", Ink: draw.Text}}
+			lines = []part.Value{{Words: p.name(shared[0]) + " is in", Tone: part.Plain}, {Words: "both quorums", Tone: part.Plain}}
 		case len(shared) == 0:
-			lines = []widget.Chip{{Text: "The two quorums", Ink: draw.AlarmGlyph}, {Text: "share no node", Ink: draw.AlarmGlyph}}
+			lines = []part.Value{{Words: "The two quorums", Tone: part.Alarm}, {Words: "share no node", Tone: part.Alarm}}
 		}
 	}
 	boxes := make([]draw.Rect, len(lines))
 	// Try several heights, because on a small ring the nodes may occupy the centre.
 	for _, up := range []float32{1, 2, 3} {
 		for i, l := range lines {
-			span := min(paint.Measure(paint.Strong(0), l.Text)+8, max(1.7*p.Plan.Radii.X, 130))
-			boxes[i] = draw.Box(p.Plan.Middle.X-span/2, p.Plan.Middle.Y+(float32(i)-up)*paint.LineHeight, span, paint.LineHeight)
+			span := min(part.Strong(part.Plain).Width(l.Words)+8, max(1.7*p.Plan.Radii.X, 130))
+			boxes[i] = draw.Box(p.Plan.Middle.X-span/2, p.Plan.Middle.Y+(float32(i)-up)*part.LineHeight, span, part.LineHeight)
 		}
 		if slices.ContainsFunc(boxes, func(box draw.Rect) bool { return !p.Pen.Free(paint.Inset(box, 1)) }) {
 			continue
 		}
 		for i, l := range lines {
-			p.Pen.List.Rect(boxes[i], 4, draw.Style{Fill: draw.Solid(draw.Background)})
-			p.write(boxes[i], paint.Centred(paint.Strong(l.Ink)), l.Text)
-			if lines[0].Ink == draw.Muted {
-				p.Drew(cell(r.Viewer, trace.Memory, vocab.Owners.Key(r.Key)), boxes[i])
+			p.Pen.WriteOver(boxes[i], part.Strong(l.Tone), l.Words)
+			if lines[0].Tone == part.Quiet {
+				p.DrewIn(cell(r.Viewer, trace.Memory, vocab.Owners.Key(r.Key)), boxes[i])
 			}
 		}
 		return

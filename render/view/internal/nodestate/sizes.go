@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // The table of group sizes has a row for each size in this range.
@@ -21,36 +22,34 @@ func (p *Painter) DrawSizes() {
 	pitch := area.Dy() / (largestGroup - smallestGroup + 1)
 	for size := smallestGroup; size <= largestGroup; size++ {
 		row := draw.Box(area.Min.X, area.Min.Y+float32(size-smallestGroup)*pitch+2, area.Dx()-4, pitch-6)
+		card := p.Pen.Card(row, part.Runs)
 		p.drawSize(size, row)
 		if size == len(p.Plan.Members) {
-			p.DrewShape(query.Subject{Kind: query.SizesSubject}, p.Rounded(row, 12))
+			p.Drew(query.Subject{Kind: query.SizesSubject}, card)
 		}
 	}
 }
 
-// drawSize draws a group as a row of circles: those of a majority are filled, and the others are crossed out.
+// drawSize draws a group as a row of circles: those of a majority run, and the others have crashed.
 func (p *Painter) drawSize(size int, row draw.Rect) {
 	majority := size/2 + 1
-	p.Pen.List.Rect(row, 12, draw.Style{Fill: draw.Solid(draw.Panel)})
 	inner := draw.Rect{Min: row.Min.Add(12, 3), Max: row.Max.Add(-10, -5)}
-	p.Pen.Write(draw.Box(inner.Min.X, inner.Min.Y, inner.Dx(), paint.LineHeight), paint.Strong(draw.Text),
+	p.Pen.Write(draw.Box(inner.Min.X, inner.Min.Y, inner.Dx(), part.LineHeight), part.Strong(part.Plain),
 		fmt.Sprintf("%d servers: a majority is %d", size, majority), fmt.Sprintf("%d of %d needed", majority, size))
-	inner.Min.Y += paint.LineHeight + 2
+	inner.Min.Y += part.LineHeight + 2
 	pitch := min(inner.Dy()+8, inner.Dx()*0.56/largestGroup)
 	for i := range size {
 		at, radius := draw.Point{X: inner.Min.X + (float32(i)+0.4)*pitch, Y: paint.Centre(inner).Y}, 0.4*pitch
-		if i < majority {
-			p.Pen.List.Circle(at, radius, draw.Style{Fill: draw.Solid(draw.Muted)})
-			continue
+		node := part.Node{}
+		if i >= majority {
+			node = part.Node{Life: part.Gone, Crashed: true}
 		}
-		p.Pen.List.Circle(at, radius, draw.Style{Stroke: draw.Solid(draw.Hair), Width: 2, Dash: paint.Dashed})
-		p.Pen.Cross(at, radius/3, 2.4, draw.Alarm)
+		p.Pen.Node(at, radius+2, node)
 	}
 	inner.Min.X += largestGroup*pitch + 4
-	style, verdict := paint.Strong(draw.Text), fmt.Sprintf("%d may fail", size-majority)
+	style, verdict := part.Strong(part.Plain), fmt.Sprintf("%d may fail", size-majority)
 	if inner.Dx() > 100 {
-		style.Size = 19
+		style = style.Sized(18)
 	}
 	p.Pen.Write(inner, style, verdict)
-	p.Pen.Take(row)
 }

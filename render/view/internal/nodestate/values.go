@@ -10,9 +10,11 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/grouplayout"
+	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
 // heldValue is a key's value at one node. If waiting is true, the value is in the node's log but has not been applied.
@@ -24,12 +26,14 @@ type heldValue struct {
 }
 
 // tileSize has the dimensions of the tiles in which values are drawn.
-type tileSize struct{ high, text, padding, gap float32 }
+type tileSize struct{ high, text, gap float32 }
 
-var tileSizes = [...]tileSize{{52, 26, 16, 10}, {36, 18, 10, 6}, {24, paint.SizeBubble, 7, 4}}
+var tileSizes = [...]tileSize{{42, 20, 8}, {34, 17, 6}, {24, 14, 4}}
 
 func (z tileSize) width(v heldValue) float32 {
-	return widget.Tile{Value: v.Value, Size: z.text}.Width(z.padding)
+	tile := depict.Stored(v.Value)
+	tile.Size = z.text
+	return tile.Width()
 }
 
 // valuesOf returns a node's applied values. If no log is drawn, it appends the values that are still waiting in the
@@ -97,7 +101,7 @@ func (p *Painter) drawValues() {
 		if p.Plan.Values != grouplayout.ValuesAlone && area.Min.X > s.Panel.Max.X {
 			area = p.headColumn(s.Node, area, values[i])
 		} else if p.Plan.Values != grouplayout.ValuesAlone && len(values[i]) > 0 {
-			area.Min.X += p.write(area, paint.Small(draw.Muted), "holds") + 6
+			area.Min.X += p.write(area, part.Label(part.Quiet), "holds") + 6
 		}
 		p.drawHeld(s.Node, area, values[i], tileSizes[size])
 	}
@@ -122,20 +126,20 @@ func unmarkIfReplaced(own, all []heldValue) {
 // the values.
 func (p *Painter) headColumn(n trace.NodeID, area draw.Rect, values []heldValue) draw.Rect {
 	z := tileSizes[len(tileSizes)-1]
-	p.Pen.List.Rect(draw.Box(area.Min.X-8, area.Min.Y+4, 1, area.Dy()-8), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
-	rows := min(len(values), int((area.Dy()-paint.LineHeight+z.gap)/(z.high+z.gap)))
+	p.Pen.Line(part.Rule, part.Quiet, area.Min.Add(-8, 4), area.Min.Add(-8, area.Dy()-4))
+	rows := min(len(values), int((area.Dy()-part.LineHeight+z.gap)/(z.high+z.gap)))
 	if rows == 0 {
 		return area
 	}
-	high := paint.LineHeight + float32(rows)*(z.high+z.gap) - z.gap
+	high := part.LineHeight + float32(rows)*(z.high+z.gap) - z.gap
 	top := middle(area, high).Min.Y
-	head := draw.Box(area.Min.X, top-2, area.Dx(), paint.LineHeight)
+	head := draw.Box(area.Min.X, top-2, area.Dx(), part.LineHeight)
 	if slices.ContainsFunc(values, func(v heldValue) bool { return v.Outdated }) {
-		p.write(head, paint.Small(draw.Muted), p.name(n)+" still holds", "still holds")
+		p.write(head, part.Label(part.Quiet), p.name(n)+" still holds", "still holds")
 	} else {
-		p.write(head, paint.Small(draw.Muted), p.name(n)+" holds", "holds")
+		p.write(head, part.Label(part.Quiet), p.name(n)+" holds", "holds")
 	}
-	return draw.Box(area.Min.X, top+paint.LineHeight, area.Dx(), high-paint.LineHeight)
+	return draw.Box(area.Min.X, top+part.LineHeight, area.Dx(), high-part.LineHeight)
 }
 
 // tiles wraps the values' tiles into lines, centred vertically in area. It returns the boxes of as many tiles as fit.
@@ -160,7 +164,7 @@ func tiles(area draw.Rect, values []heldValue, z tileSize) (boxes []draw.Rect) {
 
 func (p *Painter) drawHeld(n trace.NodeID, area draw.Rect, values []heldValue, z tileSize) {
 	const counter = 26 // counter is the width reserved for the count of omitted values, such as "+3".
-	line := draw.Box(area.Min.X, middle(area, paint.LineHeight).Min.Y, area.Dx(), paint.LineHeight)
+	line := draw.Box(area.Min.X, middle(area, part.LineHeight).Min.Y, area.Dx(), part.LineHeight)
 	boxes := tiles(area, values, z)
 	// Not all values fit, so keep the most recently changed ones.
 	if len(boxes) < len(values) {
@@ -168,17 +172,16 @@ func (p *Painter) drawHeld(n trace.NodeID, area draw.Rect, values []heldValue, z
 		slices.SortStableFunc(values, func(a, b heldValue) int { return int(b.Source - a.Source) })
 		area.Max.X -= counter
 		boxes = tiles(area, values, z)
-		p.writeRight(line, paint.Small(draw.Muted), "+"+strconv.Itoa(len(values)-len(boxes)))
+		p.writeRight(line, part.Label(part.Quiet), "+"+strconv.Itoa(len(values)-len(boxes)))
 	}
 	next := draw.Point{X: area.Min.X + 2*z.text, Y: paint.Centre(area).Y}
 	for i, box := range boxes {
-		widget.Tile{Value: values[i].Value, Holding: p.holding(n, values[i]), Size: z.text}.Draw(p.Pen, box)
-		p.Drew(shelf(n, trace.Memory), box)
+		subject := cell(n, trace.Memory, vocab.Value.Key(values[i].Key))
 		if values[i].waiting {
-			p.Drew(query.Subject{Kind: query.EntrySubject, Node: n, Index: values[i].index}, box)
-		} else {
-			p.Drew(cell(n, trace.Memory, vocab.Value.Key(values[i].Key)), box)
+			subject = query.Subject{Kind: query.EntrySubject, Node: n, Index: values[i].index}
 		}
+		p.drawValue(box, p.tile(n, values[i], z), subject)
+		p.DrewIn(shelf(n, trace.Memory), box)
 		next = draw.Point{X: min(box.Max.X+z.gap+2*z.text, area.Max.X), Y: paint.Centre(box).Y}
 	}
 	p.AddSlot(canvas.Slot{Node: n, Kind: canvas.ValueSlot}, next)
@@ -186,26 +189,39 @@ func (p *Painter) drawHeld(n trace.NodeID, area draw.Rect, values []heldValue, z
 		box := boxes[last]
 		beside := draw.Rect{Min: draw.Point{X: box.Max.X + 12, Y: box.Min.Y}, Max: draw.Point{X: area.Max.X, Y: box.Max.Y}}
 		if values[last].Outdated {
-			p.write(beside, paint.Strong(draw.AlarmGlyph), "outdated", "")
+			p.write(beside, part.Strong(part.Alarm), "outdated", "")
 		} else if values[last].stored {
-			p.write(beside, paint.Small(draw.Muted), "on its disk, out of reach", "on its disk", "")
+			p.write(beside, part.Label(part.Quiet), "on its disk, out of reach", "on its disk", "")
 		}
 	}
 	if process, _ := p.Process(n); len(values) == 0 && process != trace.Crashed {
-		p.write(line, paint.Small(draw.Muted), "no value yet", "no value")
+		p.write(line, part.Label(part.Quiet), "no value yet", "no value")
 	}
 }
 
-func (p *Painter) holding(n trace.NodeID, v heldValue) widget.Holding {
+// tile returns how a value is drawn. In a picture without terms, each value has a colour of its own.
+func (p *Painter) tile(n trace.NodeID, v heldValue, z tileSize) part.Value {
+	tile := depict.Stored(v.Value)
+	tile.Size = z.text
+	switch isOutdated := v.Outdated && p.Plan.Values == grouplayout.ValuesAlone; {
+	case p.Diagram == query.ValuesDiagram:
+		tile.Tone, tile.Wrong = part.OfValue(v.Text), isOutdated
+	case isOutdated:
+		p.Pen.Marks.Add(legend.OutdatedValue)
+	default: // Beside a log, the alarm's colour would be taken for a conflict.
+		tile.Tone = part.Plain
+	}
 	switch {
 	case p.Disk(n).Pending(v.index):
-		return widget.Unsynced
+		p.Pen.Marks.Add(legend.Unsynced)
+		tile.Icon, tile.State, tile.Tight = part.Disk, part.Absent, true
 	case v.waiting:
-		return widget.Waiting
+		p.Pen.Marks.Add(legend.WaitingValue)
+		tile.State = part.Pending
 	case v.stored:
-		return widget.OnDisk
-	case p.Plan.Values == grouplayout.ValuesAlone:
-		return widget.InEffect
+		tile.Tone = part.Quiet
+	default:
+		p.Pen.Marks.Add(legend.Value)
 	}
-	return widget.BesideLog
+	return tile
 }

@@ -6,28 +6,6 @@ import (
 	"tabletop/render/draw"
 )
 
-func Hexagon(at draw.Point, r float32) []draw.Point {
-	const half = 0.8660254 // half is half the hexagon's width, as a multiple of its radius.
-	return []draw.Point{at.Add(0, -r), at.Add(half*r, -r/2), at.Add(half*r, r/2), at.Add(0, r), at.Add(-half*r, r/2),
-		at.Add(-half*r, -r/2)}
-}
-
-// Pause draws the ‖ sign.
-func (p *Pen) Pause(at draw.Point, color draw.Token) {
-	for _, x := range []float32{-3, 3} {
-		p.List.Rect(draw.Box(at.X+x-1.3, at.Y-4.5, 2.6, 9), 0, draw.Style{Fill: draw.Solid(color)})
-	}
-}
-
-func (p *Pen) Crown(at draw.Point, scale float32, color draw.Token) {
-	shape := []draw.Point{{X: -8, Y: 5}, {X: -8, Y: -4}, {X: -3.6, Y: -0.4}, {Y: -6}, {X: 3.6, Y: -0.4}, {X: 8, Y: -4},
-		{X: 8, Y: 5}}
-	for i, q := range shape {
-		shape[i] = at.Add(q.X*scale, q.Y*scale)
-	}
-	p.List.Polygon(draw.Style{Fill: draw.Solid(color)}, shape...)
-}
-
 // Direction returns the unit vector from a to b.
 func Direction(a, b draw.Point) draw.Point {
 	d := Distance(a, b)
@@ -58,6 +36,14 @@ func Midpoint(a, b draw.Point) draw.Point { return draw.Point{X: (a.X + b.X) / 2
 
 // Between returns the point at the fraction part of the distance from a to b.
 func Between(a, b draw.Point, part float32) draw.Point { return a.Add((b.X-a.X)*part, (b.Y-a.Y)*part) }
+
+// Meets reports whether two segments cross. Segments that only touch do not.
+func (s Segment) Meets(o Segment) bool {
+	side := func(of Segment, p draw.Point) float32 {
+		return (of.To.X-of.From.X)*(p.Y-of.From.Y) - (of.To.Y-of.From.Y)*(p.X-of.From.X)
+	}
+	return side(s, o.From)*side(s, o.To) < 0 && side(o, s.From)*side(o, s.To) < 0
+}
 
 func (s Segment) Distance(p draw.Point) float32 {
 	d := Direction(s.From, s.To)

@@ -1,6 +1,7 @@
 package paint
 
 import (
+	"strconv"
 	"strings"
 
 	"tabletop/engine/trace"
@@ -25,20 +26,11 @@ func Clip(text string, most int) string {
 	return text
 }
 
-// Fitting shortens the first of the words with an ellipsis until the line's width is at most room. It returns nil if
-// that is not possible.
-func Fitting(words []Word, room float32) []Word {
-	if len(words) == 0 || LineWidth(words) <= room {
-		return words
-	}
-	for most := len([]rune(words[0].Text)) - 1; most > 1 && words[0].Glyph == NoGlyph; most-- {
-		words[0].Text = Clip(words[0].Text, most)
-		if LineWidth(words) <= room {
-			return words
-		}
-	}
-	return nil
-}
+// TermWords returns the label of a raft term, such as "term 1". The label is not abbreviated, because "t1" may be a
+// server's name.
+func TermWords(term uint64) string { return "term " + strconv.FormatUint(term, 10) }
+
+func Quoted(text string) string { return "“" + text + "”" }
 
 // Elapsed formats a duration that changes during playback. It rounds to tenths of a second, or to milliseconds below
 // one second, because digits that flicker cannot be read.

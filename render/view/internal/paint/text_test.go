@@ -6,7 +6,6 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"tabletop/engine/trace"
-	"tabletop/render/draw"
 )
 
 func TestClipCountsRunesAndTheEllipsis(t *testing.T) {
@@ -19,12 +18,4 @@ func TestElapsedRounds(t *testing.T) {
 	for micros, want := range map[trace.Time]string{1_499: "1 ms", 1_500: "2 ms", 1_049_999: "1 s", 1_050_000: "1.1 s"} {
 		assert.Equal(t, want, Elapsed(micros))
 	}
-}
-
-func TestFitAndWrap(t *testing.T) {
-	style := Small(draw.Text)
-	width := Measure(style, "one two")
-	assert.Equal(t, "one two", Fit(style, width, "one two three", "one two", "one"))
-	assert.Equal(t, "one", Fit(style, 1, "one two", "one"), "the last wording is used even if it is too wide")
-	assert.Equal(t, []string{"one two", "incomprehensible", "one"}, Wrap(style, "one two incomprehensible one", width))
 }

@@ -1,4 +1,4 @@
-// Package payload chooses and draws the label of a message in flight, such as a log entry, a vote or a value.
+// Package payload chooses the label of a message in flight, such as a log entry, a vote or a value.
 package payload
 
 import (
@@ -10,19 +10,18 @@ import (
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
-// Payload is the label of a message, measured and ready to be drawn.
+// Payload is the label of a message. Its tone is Plain unless it carries data that has a colour.
 type Payload struct {
-	Size draw.Point
+	part.Message
 	// Slot is the part of the receiver's drawn state, such as a position in its log, into which the label moves when
 	// the message arrives. It is zero if the message changes nothing that is drawn.
 	Slot canvas.Slot
-	// Draw draws the label into box, with line as the colour of its frame.
-	Draw func(b *canvas.Board, box draw.Rect, line draw.Token) canvas.Shape
 }
 
 // Content is what a message's label shows. That is a log entry, a written value, or text that may be followed by a
@@ -35,10 +34,25 @@ type Content struct {
 	slot    canvas.Slot
 }
 
-const (
-	payloadHigh, payloadPadding = 24, 9
-	promiseWithValue            = "promise; I accepted"
-)
+// Payload returns the label for the content. Words wider than room are wrapped.
+func (c Content) Payload(room float32) Payload {
+	label := part.Message{Lines: part.Words(c.Words, room)}
+	switch {
+	case c.Entry != nil:
+		entry := depict.Entry(*c.Entry)
+		entry.Words = paint.Clip(entry.Words, 24)
+		label = part.Message{Lines: []part.Value{entry}, Tone: entry.Tone}
+	case c.written != nil:
+		label = part.Message{Lines: part.Words(paint.Clip(c.written.String(), depict.LongestValue), room)}
+		label.Tone = part.OfValue(c.written.Text)
+	case c.value != "":
+		value := depict.Proposed(c.value)
+		label = part.Message{Lines: part.Words(c.Words+" "+value.Words, room), Tone: value.Tone}
+	}
+	return Payload{Message: label, Slot: c.slot}
+}
+
+const promiseWithValue = "promise; I accepted"
 
 // message has everything needed to choose the label of one message.
 type message struct {

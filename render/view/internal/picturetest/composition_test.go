@@ -14,6 +14,7 @@ import (
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/colors"
 	"tabletop/internal/shortrun"
 	"tabletop/render/draw"
 	"tabletop/render/draw/drawtest"
@@ -41,11 +42,13 @@ func isPlate(op draw.Op) bool {
 	return op.Kind != draw.TextOp && op.Style.Fill.Token == draw.Background && op.Style.Stroke.Opacity == 0
 }
 
+func isShadow(op draw.Op) bool { return op.Style.Fill.Token == colors.Shadow }
+
 // extent returns the bounding box of everything visible in the picture.
 func (p *picture) extent() draw.Rect {
 	var corners []draw.Point
 	for _, op := range p.Ops {
-		if box := p.bounds(op); !isPlate(op) && op.Kind != draw.ClipOp && op.Kind != draw.UnclipOp {
+		if box := p.bounds(op); !isPlate(op) && !isShadow(op) && op.Kind != draw.ClipOp && op.Kind != draw.UnclipOp {
 			corners = append(corners, box.Min, box.Max)
 		}
 	}
@@ -53,7 +56,7 @@ func (p *picture) extent() draw.Rect {
 }
 
 func (p *picture) inTheMargin() []string {
-	margin, seen := 0.03*p.Size.Y-1, p.extent()
+	margin, seen := min(0.03*p.Size.Y, 0.02*p.Size.X)-1, p.extent()
 	if seen.Min.X < margin || seen.Min.Y < margin || seen.Max.X > p.Size.X-margin || seen.Max.Y > p.Size.Y-margin {
 		return []string{fmt.Sprintf("%v reaches into the margin of %v", seen, p.Size)}
 	}
@@ -105,7 +108,7 @@ func (p *picture) crossed() (all []string) {
 			}
 			near := box.Min.X <= ink.Max.X && box.Max.X >= ink.Min.X && box.Min.Y <= ink.Max.Y && box.Max.Y >= ink.Min.Y
 			strikes := op.Kind == draw.PolylineOp && op.Style.Stroke.Token == draw.AlarmGlyph && box.Dy() == 0
-			if near && !strikes && !isPlate(op) && slices.ContainsFunc(p.edge(op), ink.Contains) {
+			if near && !strikes && !isPlate(op) && !isShadow(op) && slices.ContainsFunc(p.edge(op), ink.Contains) {
 				all = append(all, fmt.Sprintf("%q is crossed by a shape at %v", text.String, box))
 				break
 			}

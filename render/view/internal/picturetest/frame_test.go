@@ -11,8 +11,8 @@ import (
 
 // These are the sizes of the page's stage in a window of 1280×720, on an upright phone, and on a phone held sideways.
 var (
-	desktop = draw.Point{X: 1280, Y: 468}
-	upright = draw.Point{X: 390, Y: 470}
+	desktop = draw.Point{X: 1280, Y: 530}
+	upright = draw.Point{X: 390, Y: 466}
 	across  = draw.Point{X: 554, Y: 390}
 )
 

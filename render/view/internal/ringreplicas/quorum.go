@@ -8,9 +8,10 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
 // quorum is a set of replicas, large enough to decide, that have promised a ballot or accepted its value.
@@ -31,7 +32,7 @@ func (r *Picture) quorums() (all []quorum) {
 		if !q.Reached() {
 			continue
 		}
-		distance := float32(5)
+		distance := float32(6)
 		if len(all) > 0 && len(q.Shares(all[0].Quorum)) > 0 {
 			distance = 10
 		}
@@ -58,20 +59,19 @@ func (r *Picture) runsOf(nodes []trace.NodeID, distance float32) (runs []draw.Re
 // its outlines.
 func (r *Picture) outlineQuorums(quorums []quorum) {
 	for _, q := range quorums {
-		style := widget.QuorumStyle(q.Quorum)
+		tone := depict.QuorumTone(q.Quorum)
 		r.pen.Marks.Add(legend.Quorum)
 		for i, run := range q.runs {
-			r.pen.List.Rect(run, cardRadius+5, style)
+			r.pen.LoopAroundCards(run, tone)
 			r.pen.Take(run)
-			r.Board.DrewBold(query.Subject{Kind: query.QuorumsSubject}, run)
+			r.Board.Drew(query.Subject{Kind: query.QuorumsSubject}, part.Shape{Box: run, Loud: true})
 			if i == 0 {
 				continue
 			}
 			const inwards, rise = 24, 5
 			from := draw.Point{X: q.runs[i-1].Max.X - inwards, Y: run.Min.Y}
 			to := run.Min.Add(inwards, 0)
-			line := draw.Style{Stroke: style.Stroke, Width: style.Width}
-			r.pen.List.Polyline(line, from, from.Add(0, -rise), to.Add(0, -rise), to)
+			r.pen.Line(part.Wire, tone, from, from.Add(0, -rise), to.Add(0, -rise), to)
 		}
 	}
 }
@@ -102,26 +102,26 @@ func ownPart(span draw.Rect, other quorum, leftIfEqual bool) draw.Rect {
 }
 
 func (r *Picture) labelQuorum(q quorum, span draw.Rect) {
-	style := paint.Strong(draw.Text)
+	style := part.Strong(depict.QuorumTone(q.Quorum))
 	did, chip := fmt.Sprintf("promised ballot %d", q.Ballot), float32(0)
 	if q.Value != "" {
-		did, chip = "accepted", widget.ValueWidth(q.Value)+5
+		did, chip = "accepted", depict.Proposed(q.Value).Width()+5
 	}
 	// After the commit the cards no longer show an accepted value, so the label must not say "accepted".
 	if q.Value != "" && !r.Plan.Rings && r.isCommitted(q) {
 		did = "committed"
 	}
 	count := fmt.Sprintf("%d of %d ", len(q.Nodes), len(q.Asked))
-	words := paint.Fit(style, span.Dx()-chip-8, "quorum: "+count+did, count+did, did)
-	width := paint.Ceil(paint.Measure(style, words)) + chip + 8
-	top := r.Plan.Spots[0].Box.Min.Y - widget.ChipHigh - 18
-	box := draw.Box(r.pen.Within(paint.Centre(span).X-width/2, width), top, width, widget.ChipHigh)
-	r.pen.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
+	words := style.Fit(span.Dx()-chip-8, "quorum: "+count+did, count+did, did)
+	width := paint.Ceil(style.Width(words)) + chip + 8
+	top := r.Plan.Spots[0].Box.Min.Y - part.ValueHeight - 18
+	box := draw.Box(r.pen.Within(paint.Centre(span).X-width/2, width), top, width, part.ValueHeight)
+	r.pen.Clear(box)
 	r.pen.Take(box)
-	r.Board.DrewBold(query.Subject{Kind: query.QuorumsSubject}, box)
+	r.Board.Drew(query.Subject{Kind: query.QuorumsSubject}, part.Shape{Box: box, Loud: true})
 	r.pen.Write(draw.Box(box.Min.X+4, top, width, box.Dy()), style, words)
 	if q.Value != "" {
-		widget.Value(r.pen, draw.Box(box.Max.X-chip+1, top, chip-5, box.Dy()), q.Value)
+		r.pen.Value(draw.Box(box.Max.X-chip+1, top, chip-5, box.Dy()), depict.Proposed(q.Value).AsSubject())
 	}
 }
 

@@ -9,9 +9,10 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
 // These are the dimensions of a node's name tag on a ring.
@@ -40,21 +41,18 @@ func (r *Picture) drawRing(viewer trace.NodeID, box draw.Rect) {
 	const forWords = 170
 	f := r.Frame
 	ring := f.State.Ring(viewer, r.ring.Key, f.Now())
-	style := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: paint.StrokeChip}
-	widget.Memory(r.pen, box, style, ring.Natural == nil)
+	memory := r.pen.Shelf(box, depict.Memory(ring.Natural == nil), part.IconAtLeft)
 	r.pen.Take(box)
-	memory := query.Subject{Kind: query.ShelfSubject, Node: viewer, Shelf: trace.Memory}
-	r.Board.DrewShape(memory, r.Board.Rounded(box, widget.MemoryRadius))
-
+	r.Board.Drew(query.Subject{Kind: query.ShelfSubject, Node: viewer, Shelf: trace.Memory}, memory)
 	inside := paint.Inset(box, 6)
 	title := eventtext.Name(f.Trace(), viewer) + "'s ring"
 	if inside.Dx() >= 2*forWords {
-		words := draw.Box(inside.Min.X+8, inside.Min.Y+4, forWords-8, inside.Dy()-4)
+		words := draw.Box(inside.Min.X+22, inside.Min.Y-2, forWords-18, inside.Dy())
 		r.describeRing(ring, title, words)
 		inside.Min.X += forWords
 	} else {
-		r.pen.Write(draw.Box(inside.Min.X, inside.Min.Y-2, inside.Dx(), paint.LineHeight), paint.Centred(large(draw.Text)), title)
-		inside.Min.Y += paint.LineHeight
+		r.pen.Write(draw.Box(inside.Min.X, inside.Min.Y-2, inside.Dx(), part.LineHeight), part.Name(part.Soft).Centred(), title)
+		inside.Min.Y += part.LineHeight
 	}
 	if ring.Natural != nil {
 		r.drawCircle(ring, inside)
@@ -62,11 +60,11 @@ func (r *Picture) drawRing(viewer trace.NodeID, box draw.Rect) {
 }
 
 func (r *Picture) describeRing(ring query.Ring, title string, area draw.Rect) {
-	r.pen.Write(draw.Box(area.Min.X, area.Min.Y, area.Dx(), paint.LineHeight), large(draw.Text), title)
+	r.pen.Write(draw.Box(area.Min.X, area.Min.Y, area.Dx(), part.LineHeight), part.Name(part.Soft), title)
 	if ring.Natural == nil {
 		return
 	}
-	area.Min.Y += paint.LineHeight + 2
+	area.Min.Y += part.LineHeight + 2
 	var agreeing []trace.NodeID
 	for _, id := range r.Plan.Members {
 		if id != ring.Viewer && slices.Equal(r.Frame.State.Ring(id, ring.Key, r.Frame.Now()).Natural, ring.Natural) {
@@ -77,9 +75,9 @@ func (r *Picture) describeRing(ring query.Ring, title string, area draw.Rect) {
 	if len(agreeing) > 0 {
 		agreement = "Same ring at " + r.names(agreeing) + "."
 	}
-	area.Min.Y = r.pen.Paragraph(area, paint.Strong(draw.Text), agreement) + paint.LineHeight
-	area.Min.Y = r.pen.Paragraph(area, paint.Small(draw.Muted), "The row's replicas:")
-	r.pen.Paragraph(area, paint.Strong(draw.Text), r.names(ring.Natural))
+	area.Min.Y = r.pen.Paragraph(area, part.Label(part.Plain), agreement) + part.LineHeight
+	area.Min.Y = r.pen.Paragraph(area, part.Label(part.Quiet), "The row's replicas:")
+	r.pen.Paragraph(area, part.Strong(part.Plain), r.names(ring.Natural))
 }
 
 func (r *Picture) names(nodes []trace.NodeID) string {
@@ -106,15 +104,15 @@ func (r *Picture) drawCircle(ring query.Ring, area draw.Rect) {
 	}
 
 	last := slices.IndexFunc(nodes, func(n query.RingNode) bool { return n.Node == ring.Natural[len(ring.Natural)-1] })
-	r.pen.List.Circle(centre, radius, draw.Style{Stroke: draw.Solid(draw.Hair), Width: paint.StrokeChip})
-	r.pen.List.Arc(centre, radius, 0, turnOf(last), draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeArc})
+	r.pen.Circle(part.Wire, part.Quiet, centre, radius, 1)
+	r.pen.Circle(part.Bold, part.Soft, centre, radius, turnOf(last))
 	for i := range last {
 		between := (turnOf(i) + turnOf(i+1)) / 2
-		r.pen.ArrowHead(at(between+0.015), paint.Direction(at(between-0.015), at(between+0.015)), 11, draw.Text)
+		r.pen.Head(at(between+0.015), paint.Direction(at(between-0.015), at(between+0.015)), part.Soft)
 	}
-	r.pen.List.Circle(at(0), 5, draw.Style{Fill: draw.Solid(draw.Text)})
-	name := paint.Around(at(0).Add(0, -15), area.Dx(), paint.LineHeight)
-	r.pen.Write(name, paint.Centred(paint.Small(draw.Text)), r.rowName()+"'s row", "the row")
+	r.pen.Dot(at(0), part.Soft, false)
+	name := paint.Around(at(0).Add(0, -15), area.Dx(), part.LineHeight)
+	r.pen.Write(name, part.Label(part.Plain).Centred(), r.rowName()+"'s row", "the row")
 	for i, n := range nodes {
 		if n.Seen != "" && n.Seen != vocab.StatusLeft {
 			r.drawOnCircle(n.Node, at(turnOf(i)), slices.Contains(ring.Natural, n.Node))
@@ -123,12 +121,9 @@ func (r *Picture) drawCircle(ring query.Ring, area draw.Rect) {
 }
 
 func (r *Picture) drawOnCircle(id trace.NodeID, at draw.Point, isReplica bool) {
-	style := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: paint.StrokeChip}
-	ink := draw.Text
+	tag := part.Fact(eventtext.Name(r.Frame.Trace(), id), part.Plain)
 	if isReplica {
-		style, ink = draw.Style{Fill: draw.Solid(draw.Text)}, draw.Background
+		tag.Tone, tag.State = part.Soft, part.Loud
 	}
-	box := paint.Around(at, nameWide, nameHigh)
-	r.pen.List.Rect(box, nameHigh/2, style)
-	r.pen.Write(box, paint.Centred(paint.Strong(ink)), eventtext.Name(r.Frame.Trace(), id))
+	r.pen.Tag(paint.Around(at, nameWide, nameHigh), tag)
 }

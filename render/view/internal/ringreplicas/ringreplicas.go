@@ -12,12 +12,13 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/clientcard"
 	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/highlight"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/payload"
-	"tabletop/render/view/internal/ringclient"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/subject"
 	"tabletop/render/view/internal/traffic"
@@ -31,7 +32,7 @@ type Picture struct {
 	Routes *route.Routes
 	Board  *canvas.Board
 
-	pen *paint.Pen
+	pen *part.Pen
 	// ring supplies each replica's stored state. That state is the same in every node's view of the ring, so it does
 	// not matter whose view this is.
 	ring query.Ring
@@ -48,21 +49,20 @@ func (r *Picture) Paint() {
 	quorums := r.quorums()
 	r.outlineQuorums(quorums)
 	messages.DrawFaultyWays()
-	messages.DrawWays()
 	for _, n := range r.ring.Nodes {
 		r.drawCard(n)
 	}
 	for i := range f.Clients {
-		client := &f.Clients[i]
-		ringclient.Draw(r.Board, client, r.Plan.Spot(client.ID), r.ring.Key)
-		coordinator := ringclient.WaitsFor(client)
-		if f.OnStage(coordinator) {
-			messages.DrawArrow(r.Plan.Ways().Way(client.ID, coordinator, false), draw.Muted)
+		client, spot := &f.Clients[i], r.Plan.Spot(f.Clients[i].ID)
+		clientcard.Draw(r.Board, client, clientcard.Place{Box: spot.Box, Room: spot.Status}, clientcard.AboutKey(client, r.ring.Key))
+		if coordinator := clientcard.WaitsFor(client); f.OnStage(coordinator) {
+			messages.PlanArrow(r.Plan.Paths().Way(client.ID, coordinator, false), part.Quiet)
 		}
 	}
+	messages.PlanArrows()
 	r.drawLegend()
 	r.labelQuorums(quorums)
-	messages.DrawCuts(messages.DrawCross)
+	messages.DrawCuts()
 	messages.DrawMessages()
 }
 
@@ -95,17 +95,11 @@ func (r *Picture) drawLegend() {
 		return
 	}
 	heading := r.Plan.Legend
-	heading.Max.Y = heading.Min.Y + paint.LineHeight
-	r.pen.WriteAndTake(heading, paint.Centred(large(draw.Text)), "The row for "+r.rowName())
+	heading.Max.Y = heading.Min.Y + part.LineHeight
+	r.pen.WriteAndTake(heading, part.Name(part.Plain).Centred(), "The row for "+r.rowName())
 }
 
 func (r *Picture) rowName() string { return r.Frame.Focus.Names.Row(r.ring.Key) }
-
-func large(ink draw.Token) draw.TextStyle {
-	style := paint.Strong(ink)
-	style.Size = paint.SizePill
-	return style
-}
 
 // payload returns the label of a message. A proposal's label includes its ballot, since that decides whether a replica
 // accepts it.

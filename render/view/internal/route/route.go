@@ -1,19 +1,17 @@
-// Package route computes where a frame's messages and the marks of its faulty links are drawn. A layout supplies the
-// paths between its nodes as a [Map], and this package positions each message along its path.
+// Package route computes where a frame's messages and the marks of its faulty links are drawn. A layout describes its
+// nodes to a [Router], which finds the paths between them. [Routes] then positions each message along its path.
 package route
 
 import (
 	"slices"
 
-	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Map is implemented by each layout, and supplies the paths between the layout's nodes.
+// Map is implemented by each layout. It has the layout's router, and says where faulty links are marked.
 type Map interface {
-	// Way returns the path from the edge of one node to that of another. A reply may run beside its request.
-	Way(from, to trace.NodeID, reply bool) Way
+	Paths() *Router
 	// Shortcut returns a special path for a message that stays inside one part of the picture, such as a tablet's
 	// column. It reports false for all other messages. If it reports true with a nil path, the message is not drawn.
 	Shortcut(m *viewmodel.Message) (Way, bool)
@@ -46,6 +44,8 @@ type Cut struct {
 type Routes struct {
 	Trips []Trip
 	Cuts  []Cut
+	// Router has found the paths.
+	Router *Router
 
 	ways    []Way
 	lengths []float32
@@ -61,6 +61,7 @@ func (r *Routes) Count() int { return len(r.ways) }
 func (r *Routes) Place(f *viewmodel.Frame, m Map) {
 	places := len(f.Nodes) + len(f.Clients)
 	*r = Routes{Trips: r.Trips[:0], Cuts: r.Cuts[:0], ways: r.ways[:0], lengths: r.lengths[:0], known: r.known[:0]}
+	r.Router = m.Paths()
 	r.known = slices.Grow(r.known, 2*places*places)[:2*places*places]
 	clear(r.known)
 	for _, fault := range f.Faults {
@@ -71,6 +72,50 @@ func (r *Routes) Place(f *viewmodel.Frame, m Map) {
 	for i := range f.Messages {
 		r.placeTrip(f, m, &f.Messages[i])
 	}
+	if f.AtStop() && !f.AllMessages {
+		r.untangle()
+	}
+}
+
+// HasArrow reports whether the trip's path is drawn.
+func (t *Trip) HasArrow() bool { return !t.Faint && !t.Shortcut }
+
+// othersThan returns the drawn paths of all other pairs of nodes.
+func (r *Routes) othersThan(trip *Trip) (others []Way) {
+	for i := range r.Trips {
+		if other := &r.Trips[i]; other.HasArrow() && other.Route != trip.Route {
+			others = append(others, other.Way)
+		}
+	}
+	return others
+}
+
+// untangle leads each message that crosses another one around it, where there is a way. That is done only at a stop, since
+// a path that gave way to every passing message would jump.
+func (r *Routes) untangle() {
+	for i := range slices.Backward(r.Trips) {
+		trip := &r.Trips[i]
+		others := r.othersThan(trip)
+		if !trip.HasArrow() || trip.Blocked || !slices.ContainsFunc(others, trip.Way.Crosses) {
+			continue
+		}
+		r.divert(trip, r.Router.Avoiding(trip.Event.Node, trip.Event.Peer, trip.IsReply(), others))
+	}
+}
+
+// Aim lets a trip begin at the value that it comes from, and end at the one that it changes. Either box may be empty.
+func (r *Routes) Aim(trip *Trip, source, target draw.Rect) {
+	if trip.HasArrow() && !trip.Blocked {
+		r.divert(trip, r.Router.Aimed(trip.Event.Node, trip.Event.Peer, trip.IsReply(), source, target))
+	}
+}
+
+// divert gives a trip another path, unless that is nil or crosses other messages.
+func (r *Routes) divert(trip *Trip, way Way) {
+	if way != nil && !slices.ContainsFunc(r.othersThan(trip), way.Crosses) {
+		trip.Way = way
+		trip.At, _ = way.At(way.Length() * max(0.1, min(trip.Done, 0.9)))
+	}
 }
 
 func (r *Routes) placeCut(m Map, fault viewmodel.Fault) {
@@ -78,7 +123,7 @@ func (r *Routes) placeCut(m Map, fault viewmodel.Fault) {
 	if !marked {
 		return
 	}
-	cut := Cut{Fault: fault, Way: m.Way(fault.A, fault.B, false)}
+	cut := Cut{Fault: fault, Way: m.Paths().Way(fault.A, fault.B, false)}
 	cut.At, cut.Toward = cut.Way.At(cut.Way.Length() * part)
 	r.Cuts = append(r.Cuts, cut)
 }
@@ -126,7 +171,7 @@ func (r *Routes) routeOf(f *viewmodel.Frame, m Map, message *viewmodel.Message) 
 		pair++
 	}
 	if r.known[pair] == 0 {
-		r.known[pair] = int32(r.add(m.Way(message.Event.Node, message.Event.Peer, message.IsReply())) + 1)
+		r.known[pair] = int32(r.add(m.Paths().Way(message.Event.Node, message.Event.Peer, message.IsReply())) + 1)
 	}
 	return int(r.known[pair] - 1)
 }

@@ -15,8 +15,9 @@ import (
 // straightMap puts node n at x = 100n, and marks a fault a quarter of the way from its first node.
 type straightMap struct{ walled bool }
 
-func (straightMap) Way(from, to trace.NodeID, _ bool) Way {
-	return Way{{X: 100 * float32(from)}, {X: 100 * float32(to)}}
+func (straightMap) Paths() *Router {
+	point := func(n trace.NodeID) End { return End{Node: n, Box: draw.Ring(draw.Point{X: 100 * float32(n)}, 0)} }
+	return &Router{Ends: []End{point(1), point(2), point(3)}}
 }
 
 func (straightMap) Shortcut(*viewmodel.Message) (Way, bool) { return nil, false }

@@ -55,15 +55,47 @@ func (w Way) UpTo(length float32) Way {
 	return prefix
 }
 
-// Reversed reverses the path in place, and returns it.
+// From returns the rest of the path, after the given length.
+func (w Way) From(length float32) Way { return w.Reversed().UpTo(w.Length() - length).Reversed() }
+
+// Crosses reports whether two paths cross.
+func (w Way) Crosses(other Way) bool {
+	if !paint.Overlap(draw.Bounds(w).Grow(1), draw.Bounds(other).Grow(1)) {
+		return false
+	}
+	for i := 1; i < len(w); i++ {
+		for k := 1; k < len(other); k++ {
+			if (paint.Segment{From: w[i-1], To: w[i]}).Meets(paint.Segment{From: other[k-1], To: other[k]}) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// Nearest returns the distance along the path at which it comes nearest to a point.
+func (w Way) Nearest(at draw.Point) (along float32) {
+	least, passed := float32(math.MaxFloat32), float32(0)
+	for i := 1; i < len(w); i++ {
+		length, d := paint.Distance(w[i-1], w[i]), paint.Direction(w[i-1], w[i])
+		if distance := (paint.Segment{From: w[i-1], To: w[i]}).Distance(at); distance < least {
+			least, along = distance, passed+max(0, min((at.X-w[i-1].X)*d.X+(at.Y-w[i-1].Y)*d.Y, length))
+		}
+		passed += length
+	}
+	return along
+}
+
+// Reversed returns the path in the other direction.
 func (w Way) Reversed() Way {
+	w = slices.Clone(w)
 	slices.Reverse(w)
 	return w
 }
 
 // Curve returns a cubic Bézier curve from a to d.
 func Curve(a, b, c, d draw.Point) Way {
-	const segments = 20
+	const segments = 32
 	w := make(Way, segments+1)
 	for i := range w {
 		t := float32(i) / segments
@@ -74,14 +106,21 @@ func Curve(a, b, c, d draw.Point) Way {
 }
 
 // Rounded returns a path through the points, with its corners rounded.
-func Rounded(points ...draw.Point) Way {
-	const radius, segments = 14, 5
+func Rounded(points ...draw.Point) Way { return RoundedBy(30, points...) }
+
+// RoundedBy is like Rounded, with a limit for the radius of the corners.
+func RoundedBy(radius float32, points ...draw.Point) Way {
+	const segments = 10
 	points = slices.Compact(points)
 	w := Way{points[0]}
 	for i := 1; i+1 < len(points); i++ {
 		corner := points[i]
 		towards := func(other draw.Point) draw.Point {
-			return paint.Between(corner, other, min(0.45, radius/paint.Distance(corner, other)))
+			most := float32(0.5)
+			if other == points[0] || other == points[len(points)-1] { // The path meets its nodes in a straight line.
+				most = max(0.3, 1-headRoom/paint.Distance(corner, other))
+			}
+			return paint.Between(corner, other, min(most, radius/paint.Distance(corner, other)))
 		}
 		from, to := towards(points[i-1]), towards(points[i+1])
 		for k := range segments + 1 {
@@ -89,5 +128,5 @@ func Rounded(points ...draw.Point) Way {
 			w = append(w, paint.Between(paint.Between(from, corner, t), paint.Between(corner, to, t), t))
 		}
 	}
-	return append(w, points[len(points)-1])
+	return slices.Compact(append(w, points[len(points)-1]))
 }

@@ -13,6 +13,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // Diagram describes a sequence diagram to draw. If Race names no competing events, only the slider (Handle) and the
@@ -89,7 +90,9 @@ type Track struct {
 // can be dragged, or the zero Track if the diagram has no slider.
 func (d *Diagram) Draw(list *draw.List, area draw.Rect, leastText float32) Track {
 	content := read(d)
-	p := painter{Diagram: d, content: content, layout: newLayout(d, content, area, leastText), list: list}
+	p := painter{Diagram: d, content: content, layout: newLayout(d, content, area, leastText), pen: part.NewPen(list, area)}
+	p.pen.MatchText(p.size)
+	p.pen.Hall = leastText > 0
 	p.paint()
 	return p.track
 }

@@ -7,14 +7,15 @@ import (
 
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // note is a label that is waiting to be placed near a point.
 type note struct {
-	text  string
-	font  draw.Font
-	color draw.Token
-	near  draw.Point
+	text   string
+	tone   part.Tone
+	strong bool
+	near   draw.Point
 	// toward is the side of the point on which the text reads best. Each coordinate is -1, 0 or 1.
 	toward draw.Point
 	// required is true if the diagram cannot be understood without the label. Other labels are dropped where space is
@@ -90,38 +91,34 @@ type block struct {
 	size  draw.Point
 }
 
-func (p *painter) style(font draw.Font, color draw.Token) draw.TextStyle {
-	return draw.TextStyle{Font: font, Size: p.size, Color: draw.Solid(color)}
+func (l *layout) label(tone part.Tone) part.Text  { return part.Label(tone).Sized(l.size) }
+func (l *layout) strong(tone part.Tone) part.Text { return part.Strong(tone).Sized(l.size) }
+func (l *layout) title() part.Text                { return part.Name(part.Plain).Sized(l.size) }
+
+func (l *layout) textOf(n note) part.Text {
+	if n.strong {
+		return l.strong(n.tone)
+	}
+	return l.label(n.tone)
 }
 
 // wrapped breaks a text into lines of at most a width, and shortens a word that is wider.
-func (p *painter) wrapped(text string, font draw.Font, width float32) block {
+func (p *painter) wrapped(text string, style part.Text, width float32) block {
 	const mostLetters = 120
-	style := p.style(font, draw.Text)
-	b := block{lines: paint.Wrap(style, paint.Clip(text, mostLetters), width)}
+	b := block{lines: style.Wrap(paint.Clip(text, mostLetters), width)}
 	for i, line := range b.lines {
-		b.lines[i] = p.shortened(line, font, max(width, p.area.Dx()/3))
-		b.size.X = max(b.size.X, paint.Measure(style, b.lines[i]))
+		b.lines[i] = style.Shorten(line, max(width, p.area.Dx()/3))
 	}
-	b.size.Y = float32(len(b.lines)) * lineHeight * p.size
+	b.size = draw.Point{X: style.Widest(b.lines), Y: float32(len(b.lines)) * lineHeight * p.size}
 	return b
 }
 
-func (p *painter) shortened(text string, font draw.Font, width float32) string {
-	words := paint.Fitting([]paint.Word{{Text: text, Font: font, Size: p.size}}, width)
-	if len(words) == 0 {
-		return ""
-	}
-	return words[0].Text
-}
-
 // write draws a block of text in a box, and reserves the box against other labels.
-func (p *painter) write(b block, box draw.Rect, style draw.TextStyle) {
-	x := map[draw.Align]float32{draw.Left: box.Min.X, draw.Center: paint.Centre(box).X, draw.Right: box.Max.X}[style.Align]
+func (p *painter) write(b block, box draw.Rect, style part.Text) {
 	height := lineHeight * p.size
 	top := paint.Centre(box).Y - b.size.Y/2
 	for i, line := range b.lines {
-		p.list.Text(draw.Point{X: paint.Round(x), Y: paint.Baseline(top+float32(i)*height, height, p.size)}, line, style)
+		p.pen.Write(draw.Box(box.Min.X, top+float32(i)*height, box.Dx(), height), style, line)
 	}
 	p.take(box)
 }
@@ -142,7 +139,7 @@ func (p *painter) place(n note, within draw.Rect) {
 	}
 	lines := 0
 	for _, width := range []float32{30, 16, 11, 8, 5.5} {
-		b := p.wrapped(n.text, n.font, width*p.size)
+		b := p.wrapped(n.text, p.textOf(n), width*p.size)
 		if len(b.lines) == lines {
 			continue
 		}
@@ -196,24 +193,23 @@ func beside(offset, extent float32) float32 {
 }
 
 func (p *painter) writeNote(n note, b block, box draw.Rect) {
-	style := p.style(n.font, n.color)
+	style := p.textOf(n)
 	switch {
 	case box.Max.X <= n.near.X:
-		style.Align = draw.Right
+		style = style.Aligned(draw.Right)
 	case box.Min.X < n.near.X:
-		style.Align = draw.Center
+		style = style.Aligned(draw.Center)
 	}
 	nearest := draw.Point{X: max(box.Min.X, min(box.Max.X, n.near.X)), Y: max(box.Min.Y, min(box.Max.Y, n.near.Y))}
 	distance := paint.Distance(nearest, n.near)
 	if n.tied {
-		p.list.Polyline(p.stroke(n.color, 0.09), nearest, n.near)
-		p.list.Circle(n.near, p.size/6, draw.Style{Fill: draw.Solid(n.color)})
+		p.pen.Pointer(n.tone, n.near, nearest)
 	} else if distance > 2.2*p.size { // Connect a distant label to its point with a thin line.
 		end := paint.Between(n.near, nearest, 0.7*p.size/distance)
-		p.list.Polyline(draw.Style{Stroke: draw.Fade(n.color, 0.5), Width: 1}, nearest, end)
+		p.pen.Line(part.Wire, part.Quiet, nearest, end)
 	}
 	if crossings(p.rules, box)+crossings(p.obstacles.arrows, box) > 0 {
-		p.list.Rect(box, 0, draw.Style{Fill: draw.Fade(draw.Background, 0.9)})
+		p.pen.Clear(box)
 	}
 	p.write(b, box, style)
 }

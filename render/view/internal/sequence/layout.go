@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // layout positions the lanes and the times. Its coordinates are "along" the time axis and "across" the lanes, so that
@@ -96,9 +97,9 @@ func (l *layout) margin() float32 {
 
 // belowHeader returns the y coordinate at which the header's text ends.
 func (l *layout) belowHeader(d *Diagram, c content) float32 {
-	top, style := l.area.Min.Y, draw.TextStyle{Font: draw.SansMedium, Size: l.size}
+	top, style := l.area.Min.Y, l.label(part.Quiet)
 	for _, line := range header(d, c, l.down) {
-		top += lineHeight * l.size * float32(len(paint.Wrap(style, line, l.area.Dx()-2*l.margin())))
+		top += lineHeight * l.size * float32(len(style.Wrap(line, l.area.Dx()-2*l.margin())))
 	}
 	return top
 }
@@ -108,7 +109,7 @@ func (l *layout) arrangeRight(d *Diagram, c content) {
 	headWidth := 3 * em
 	for _, lane := range c.lanes {
 		name, detail := lane.names(d.Race)
-		headWidth = max(headWidth, paint.Width(draw.SansBold, em, name), paint.Width(draw.SansMedium, em, detail))
+		headWidth = max(headWidth, l.title().Width(name), l.label(part.Quiet).Width(detail))
 	}
 	headWidth = min(headWidth, inner.Dx()/4)
 	if !d.hasRacers() {
@@ -147,7 +148,7 @@ func (l *layout) arrangeDown(d *Diagram, c content) {
 	l.ticks = inner.Min.X + 3.5*em // The time labels are right-aligned at this coordinate.
 	top := l.belowHeader(d, c)
 	if len(c.lanes) > mostLanesBesideLabel || d.mostOutcomes() > 1 {
-		lines := paint.Wrap(draw.TextStyle{Font: draw.SansSemi, Size: em}, d.Race.Danger, inner.Dx()-keyIndent*em)
+		lines := l.strong(part.Alarm).Wrap(d.Race.Danger, inner.Dx()-keyIndent*em)
 		l.keyArea = draw.Box(inner.Min.X, top+em/4, inner.Dx(), lineHeight*em*float32(min(2, len(lines))))
 		top = l.keyArea.Max.Y - em/4
 	}

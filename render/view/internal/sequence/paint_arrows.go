@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // placedArrow is an arrow with the coordinates of its tail and head along the time axis.
@@ -64,13 +65,13 @@ func (p *painter) edge(l, facing lane, at trace.Time) float32 {
 }
 
 func (p *painter) paintArrow(c placedArrow) {
-	color, width := draw.Muted, float32(0.13)
+	color := part.Quiet
 	switch {
 	case c.wrong:
-		color, width = draw.AlarmGlyph, 0.19
+		color = part.Alarm
 	case c.connects:
 	case c.role == ofRacer, c.role == toClient:
-		color, width = draw.Text, 0.17
+		color = part.Accent
 	}
 	from, to := p.edge(c.from, c.to, c.leaves), p.edge(c.to, c.from, c.arrived)
 	back := float32(1) // back is the sign of the direction from the head to the tail.
@@ -79,15 +80,12 @@ func (p *painter) paintArrow(c placedArrow) {
 	}
 	to += back * p.clearanceAtHead(c)
 	tail, head := p.point(c.tail, from), p.point(c.head, to)
-	direction, headSize := paint.Direction(tail, head), 0.62*p.size
-	pen := paint.Pen{List: p.list}
 	if c.lost {
-		p.list.Polyline(p.stroke(color, width), tail, head)
-		pen.Cross(head, 0.4*p.size, 0.2*p.size, draw.AlarmGlyph)
+		p.pen.Line(part.Path, color, tail, head)
+		p.pen.Badge(part.Cross, head, p.size/2, part.Alarm)
 		p.take(paint.Around(head, p.size, p.size))
 	} else {
-		p.list.Polyline(p.stroke(color, width), tail, head.Add(-direction.X*headSize/2, -direction.Y*headSize/2))
-		pen.ArrowHead(head, direction, headSize, color)
+		p.pen.Arrow(part.Path, color, tail, head)
 	}
 	p.obstacles.arrows = append(p.obstacles.arrows, paint.Segment{From: tail, To: head})
 	p.paintWaits(c, color, to+back*p.size/4)
@@ -113,16 +111,16 @@ func (p *painter) clearanceAtHead(c placedArrow) float32 {
 
 // paintWaits draws dotted lines for the time during which a message is held back, waits to be read, or waits for its
 // answer.
-func (p *painter) paintWaits(c placedArrow, color draw.Token, across float32) {
+func (p *painter) paintWaits(c placedArrow, color part.Tone, across float32) {
 	wait := func(from, to, across float32, text string) {
 		if to-from < p.size {
 			return
 		}
 		a, b := p.point(from, across), p.point(to, across)
-		p.list.Polyline(p.dotted(color, 0.16), a, b)
+		p.pen.Line(part.Ahead, color, a, b)
 		p.obstacles.arrows = append(p.obstacles.arrows, paint.Segment{From: a, To: b})
 		if to-from > 4*p.size {
-			label := note{text: text, font: draw.SansMedium, color: draw.Muted, near: paint.Midpoint(a, b), close: true}
+			label := note{text: text, tone: part.Quiet, near: paint.Midpoint(a, b), close: true}
 			p.notes = append(p.notes, label)
 		}
 	}
@@ -149,15 +147,15 @@ func (p *painter) paintWaits(c placedArrow, color draw.Token, across float32) {
 
 // labelArrow puts an arrow's text near the end that is away from the lanes of the two competing events, where there is
 // more room.
-func (p *painter) labelArrow(c placedArrow, color draw.Token, tail, head draw.Point) {
+func (p *painter) labelArrow(c placedArrow, color part.Tone, tail, head draw.Point) {
 	length := max(1, paint.Distance(tail, head))
-	part := min(0.5, 2.2*p.size/length)
+	along := min(0.5, 2.2*p.size/length)
 	if slices.Contains(p.content.racerLanes[:], c.from) {
-		part = 1 - part
+		along = 1 - along
 	}
-	n := note{text: c.text, font: draw.SansMedium, color: color, near: paint.Between(tail, head, part), toward: p.point(1, 0)}
+	n := note{text: c.text, tone: color, strong: color != part.Quiet, near: paint.Between(tail, head, along), toward: p.point(1, 0)}
 	if c.lost {
-		n.text, n.color, n.near = c.text+", lost", draw.AlarmGlyph, head
+		n.text, n.tone, n.near = c.text+", lost", part.Alarm, head
 	}
 	isUnderOpposite := func(a arrow) bool {
 		return a.from == c.to && a.to == c.from && paint.Abs(p.along(a.leaves)-c.tail) < p.size/2

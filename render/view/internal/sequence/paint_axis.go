@@ -4,6 +4,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // header returns the lines of text above the diagram. If time runs down they also name the event at time 0, because
@@ -21,8 +22,8 @@ func header(d *Diagram, c content, down bool) (lines []string) {
 func (p *painter) paintHeader() {
 	at := p.area.Min.Add(p.margin(), p.size/4)
 	for _, line := range header(p.Diagram, p.content, p.down) {
-		text := p.wrapped(line, draw.SansMedium, p.area.Dx()-2*p.margin())
-		p.write(text, draw.Box(at.X, at.Y, text.size.X, text.size.Y), p.style(draw.SansMedium, draw.Muted))
+		text := p.wrapped(line, p.label(part.Quiet), p.area.Dx()-2*p.margin())
+		p.write(text, draw.Box(at.X, at.Y, text.size.X, text.size.Y), p.label(part.Quiet))
 		at.Y += text.size.Y
 	}
 }
@@ -56,7 +57,7 @@ func (p *painter) paintGap() {
 	}
 	for _, across := range p.across {
 		for _, along := range []float32{p.last + 0.5*p.size, p.last + 0.9*p.size} {
-			p.line(p.stroke(draw.Hair, 0.1), p.point(along+p.size/6, across-p.size/2), p.point(along-p.size/6, across+p.size/2))
+			p.line(part.Wire, part.Quiet, p.point(along+p.size/6, across-p.size/2), p.point(along-p.size/6, across+p.size/2))
 		}
 	}
 	if !p.hidesTimes {
@@ -65,7 +66,7 @@ func (p *painter) paintGap() {
 }
 
 func (p *painter) paintTick(at trace.Time, text string) {
-	b := p.wrapped(p.shortened(text, draw.SansMedium, p.area.Dx()/2), draw.SansMedium, p.area.Dx())
+	b := p.wrapped(p.label(part.Quiet).Shorten(text, p.area.Dx()/2), p.label(part.Quiet), p.area.Dx())
 	middle := p.point(p.along(at), p.ticks)
 	box := paint.Around(middle, b.size.X, b.size.Y)
 	if p.down {
@@ -81,9 +82,9 @@ func (p *painter) paintTick(at trace.Time, text string) {
 		return
 	}
 	if !p.down {
-		p.list.Polyline(p.stroke(draw.Hair, 0.08), middle.Add(0, -1.1*p.size), middle.Add(0, -0.75*p.size))
+		p.pen.Line(part.Rule, part.Quiet, middle.Add(0, -1.1*p.size), middle.Add(0, -0.75*p.size))
 	}
-	p.write(b, box, p.style(draw.SansMedium, draw.Muted))
+	p.write(b, box, p.label(part.Quiet))
 }
 
 // tickStep returns the distance between the axis's labels. It is the smallest 1, 2 or 5 times a power of ten that fits

@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 func (p *painter) boxOf(b bar) draw.Rect {
@@ -26,21 +27,21 @@ func (p *painter) paintBar(b bar) {
 	if box.Empty() {
 		return
 	}
-	style := draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Hair), Width: max(1.5, p.size/10)}
 	switch b.kind {
 	case dangerBar:
-		p.list.Rect(box, p.size/3, draw.Style{Fill: draw.Solid(draw.Background)})
-		style.Fill, style.Stroke = draw.Fade(draw.Alarm, 0.16), draw.Solid(draw.Alarm)
+		p.pen.Bar(box, part.Alarm, part.Held)
 	case pausedBar:
-		style.Hatch = draw.Solid(draw.Rule)
+		p.pen.Bar(box, part.Plain, part.Frozen)
 	case crashedBar:
-		style.Dash = paint.Dashed
+		p.pen.Cover(box)
+		p.pen.Bar(box, part.Plain, part.Absent)
+	default:
+		p.pen.Bar(box, part.Plain, part.Held)
 	}
-	p.list.Rect(box, min(p.size/3, box.Dx()/2, box.Dy()/2), style)
 	if b.open { // Erase the outline at the end, to show that the interval continues.
 		end := p.endOf(b)
 		cover := p.box(end-p.size/3, end+2, p.acrossOf(b.lane), p.barSize()+4)
-		p.list.Rect(cover, 0, draw.Style{Fill: draw.Solid(draw.Background)})
+		p.pen.Cover(cover)
 	}
 	p.take(box)
 }
@@ -52,9 +53,9 @@ func (p *painter) labelBar(b bar) {
 	if box.Empty() {
 		return
 	}
-	n := note{text: b.text, font: draw.SansMedium, color: draw.Muted, near: paint.Centre(box)}
+	n := note{text: b.text, tone: part.Quiet, near: paint.Centre(box)}
 	if b.kind == dangerBar {
-		n.font, n.color, n.required = draw.SansSemi, draw.AlarmGlyph, true
+		n.strong, n.tone, n.required = true, part.Alarm, true
 	}
 	if b.kind == dangerBar && p.writeKey(n) {
 		return
@@ -63,7 +64,7 @@ func (p *painter) labelBar(b bar) {
 		return
 	}
 	n.required = n.required || b.from == shortlyBefore // Without its label, the lease would seem to hold.
-	text := p.wrapped(b.text, n.font, p.area.Dx())
+	text := p.wrapped(b.text, p.textOf(n), p.area.Dx())
 	inset := 0.7 * p.size
 	first, last := box.Min.X+inset, box.Max.X-inset-text.size.X
 	at := func(left float32) draw.Rect { return draw.Box(left, n.near.Y-text.size.Y/2, text.size.X, text.size.Y) }
@@ -88,9 +89,9 @@ func (p *painter) labelBar(b bar) {
 		return
 	}
 	if b.kind == pausedBar { // Clear the hatching behind the letters.
-		p.list.Rect(paint.Inset(at(best), -1), 2, draw.Style{Fill: draw.Solid(draw.Panel)})
+		p.pen.Well(paint.Inset(at(best), -1), part.Plain, part.Held)
 	}
-	p.write(text, at(best), p.style(n.font, n.color))
+	p.write(text, at(best), p.textOf(n))
 }
 
 // writeKey writes the label of the dangerous interval above the lanes, behind a sample of its bar. It reports false if
@@ -99,12 +100,12 @@ func (p *painter) writeKey(n note) bool {
 	area := p.keyArea
 	sample := draw.Box(area.Min.X, area.Min.Y+1, p.barSize(), p.size)
 	area.Min.X += keyIndent * p.size
-	text := p.wrapped(n.text, n.font, area.Dx())
+	text := p.wrapped(n.text, p.textOf(n), area.Dx())
 	if p.keyArea.Empty() || text.size.Y > area.Dy()+1 {
 		return false
 	}
-	p.list.Rect(sample, p.size/3, draw.Style{Fill: draw.Fade(draw.Alarm, 0.16), Stroke: draw.Solid(draw.Alarm), Width: 1.5})
-	p.write(text, area, p.style(n.font, n.color))
+	p.pen.Bar(sample, part.Alarm, part.Held)
+	p.write(text, area, p.textOf(n))
 	p.keyArea = draw.Rect{}
 	return true
 }

@@ -4,6 +4,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // alongOfValue returns the coordinate along the time axis for a value of the slider. The plots' points use the same
@@ -17,7 +18,7 @@ func (p *painter) alongOfValue(value trace.Time) float32 {
 func (l *layout) gripSize(h *Handle) draw.Point {
 	width := float32(0)
 	for _, at := range h.Positions {
-		width = max(width, paint.Width(draw.SansBold, l.size, exact(at)))
+		width = max(width, l.title().Width(exact(at)))
 	}
 	if l.down {
 		return draw.Point{X: width + 0.8*l.size, Y: 2.7 * l.size}
@@ -36,22 +37,14 @@ func (p *painter) paintHandle() {
 	size := p.grip
 	grip := paint.Around(at, size.X, size.Y)
 	if p.content.grip == handleRow {
-		p.line(p.stroke(draw.Rule, 0.16), p.point(p.zero, across), p.point(last, across))
-		p.list.Polyline(p.stroke(draw.Text, 0.25), p.point(p.zero, across), at)
-		label := note{text: h.Label + " …", font: draw.SansSemi, color: draw.Text, required: true}
+		p.line(part.Link, part.Quiet, p.point(p.zero, across), p.point(last, across))
+		p.pen.Line(part.Bold, part.Accent, p.point(p.zero, across), at)
+		label := note{text: h.Label + " …", strong: true, tone: part.Accent, required: true}
 		label.near, label.toward = p.point(p.zero, across), p.point(1, -1)
 		p.notes = append(p.notes, label)
 		p.rules = append(p.rules, paint.Segment{From: p.point(p.zero, across), To: at})
 	}
-	style := draw.Style{Fill: draw.Solid(draw.Text), Stroke: draw.Solid(draw.Background), Width: 2}
-	p.list.Rect(grip, min(size.X, size.Y)/2.2, style)
-	p.list.Text(at.Add(0, 0.36*p.size), exact(h.Value), paint.Centred(p.style(draw.SansBold, draw.Background)))
-	pen := paint.Pen{List: p.list}
-	for _, side := range []float32{-1, 1} {
-		toward := p.point(side, 0)
-		tip := at.Add(toward.X*(size.X/2-0.4*p.size), toward.Y*(size.Y/2-0.25*p.size))
-		pen.ArrowHead(tip, toward, 0.5*p.size, draw.Background)
-	}
+	p.pen.Handle(grip, p.title(), exact(h.Value), p.point(1, 0))
 	p.take(grip)
 	p.onBars = append(p.onBars, grip)
 

@@ -3,8 +3,8 @@ package sequence
 import (
 	"slices"
 
-	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // sideOf returns the side of its lane, -1 or 1, on which one of the two competing events is marked. The argument is the
@@ -31,7 +31,7 @@ func (p *painter) markAcross(m mark) float32 {
 	return across
 }
 
-// paintOrder draws a dashed line from the risky event, Racers[0], to the lane of the event that it races with. The line
+// paintOrder draws a dotted line from the risky event, Racers[0], to the lane of the event that it races with. The line
 // shows whether the risky event happens inside the dangerous interval, which is a bar on that lane.
 func (p *painter) paintOrder() {
 	racerLanes := p.content.racerLanes
@@ -40,31 +40,29 @@ func (p *painter) paintOrder() {
 	}
 	for _, m := range p.content.marks {
 		if m.racer == 0 && !m.absent {
-			style := draw.Style{Stroke: draw.Fade(draw.Text, 0.55), Width: 1.5, Dash: paint.Dashed}
 			along := p.along(m.at)
-			p.line(style, p.point(along, p.markAcross(m)), p.point(along, p.acrossOf(racerLanes[1])-p.barSize()/2))
+			p.line(part.Tie, part.Quiet, p.point(along, p.markAcross(m)), p.point(along, p.acrossOf(racerLanes[1])-p.barSize()/2))
 		}
 	}
 }
 
 func (p *painter) paintMark(m mark) {
 	at := p.point(p.along(m.at), p.markAcross(m))
-	n := note{text: m.text, font: draw.SansMedium, color: draw.Muted, near: at, toward: p.point(1, -1)}
+	n := note{text: m.text, tone: part.Quiet, near: at, toward: p.point(1, -1)}
 	switch {
 	case m.racer == noRacer:
 		n.toward = p.point(1, 1)
-		p.list.Circle(at, p.size/4, draw.Style{Fill: draw.Solid(draw.Muted)})
+		p.pen.Point(at, part.Quiet, false)
 		p.take(paint.Around(at, p.size/2, p.size/2))
 	case m.absent:
 		n.required, n.toward = true, p.point(-1, sideOf(m.racer))
 	default:
-		n.font, n.color, n.required, n.toward = draw.SansBold, draw.Text, true, p.point(1, sideOf(m.racer))
+		n.strong, n.tone, n.required, n.toward = true, part.Plain, true, p.point(1, sideOf(m.racer))
 		if p.down { // A label may have to stand nearer to the other event than to its own.
 			n.text = m.order + ": " + n.text
 		}
 		radius := markRadius * p.size
-		p.list.Circle(at, radius, draw.Style{Fill: draw.Solid(draw.Text), Stroke: draw.Solid(draw.Background), Width: 1.5})
-		p.list.Text(at.Add(0, 0.36*p.size), m.order, paint.Centred(p.style(draw.SansBold, draw.Background)))
+		p.pen.Number(m.order, at, radius, part.Accent)
 		p.take(paint.Around(at, 2*radius, 2*radius))
 		p.onBars = append(p.onBars, paint.Around(at, 2*radius, 1.6*radius))
 	}

@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // mostOutcomesShown limits the outcomes drawn to two: a request's answer, and the answer to its retry.
@@ -18,8 +19,8 @@ func (p *painter) paintOutcomes() {
 	if len(all) == 0 {
 		return
 	}
-	area, padding := p.outcomeArea, 0.8*p.size
-	widthOf := func(o outcome) float32 { return paint.Width(draw.SansBold, p.size, p.outcomeText(o)) }
+	area, padding, style := p.outcomeArea, 0.8*p.size, p.strong(part.Plain)
+	widthOf := func(o outcome) float32 { return style.Width(p.outcomeText(o)) }
 	total := float32(0)
 	for _, o := range all {
 		total += widthOf(o)
@@ -32,9 +33,9 @@ func (p *painter) paintOutcomes() {
 		if p.down {
 			width = area.Dx() - 2*padding
 		}
-		text := p.wrapped(p.outcomeText(o), draw.SansBold, width)
+		text := p.wrapped(p.outcomeText(o), style, width)
 		if len(text.lines) > 2 {
-			text = p.wrapped(p.shortened(p.outcomeText(o), draw.SansBold, 1.6*width), draw.SansBold, width)
+			text = p.wrapped(style.Shorten(p.outcomeText(o), 1.6*width), style, width)
 		}
 		size := draw.Point{X: text.size.X + 2*padding, Y: max(2*p.size, text.size.Y+0.35*p.size)}
 		middle := draw.Point{X: paint.Centre(area).X, Y: area.Min.Y + (float32(i)+0.5)*outcomePitch*p.size}
@@ -62,12 +63,12 @@ func (p *painter) outcomeText(o outcome) string {
 }
 
 func (p *painter) paintOutcome(o outcome, text block, box draw.Rect) {
-	color, ink := good, draw.Text
-	switch {
-	case o.Bad:
-		color, ink = draw.Alarm, draw.AlarmGlyph
-	case o.Fails:
-		color = draw.Hair
+	tone, state := part.Plain, part.Held
+	if o.Bad {
+		tone = part.Alarm
+	}
+	if o.ofOtherRun {
+		state = part.Pending
 	}
 	along := p.along(o.at)
 	for _, c := range p.drawn { // paintArrows may have shifted the answer's arrow, so use where it was drawn.
@@ -77,12 +78,8 @@ func (p *painter) paintOutcome(o outcome, text block, box draw.Rect) {
 	}
 	isAboveItsTime := o.at <= p.axisLength && box.Min.X < along && along < box.Max.X
 	if o.toClient && !p.down && isAboveItsTime {
-		p.line(p.stroke(color, 0.1), p.point(along, box.Max.Y), p.point(along, p.acrossOf(o.lane)))
+		p.line(part.Wire, max(tone, part.Quiet), p.point(along, box.Max.Y), p.point(along, p.acrossOf(o.lane)))
 	}
-	style := draw.Style{Fill: draw.Fade(color, 0.14), Stroke: draw.Solid(color), Width: max(2, p.size/9)}
-	if o.ofOtherRun {
-		style.Fill, style.Dash = draw.Color{}, paint.Dashed
-	}
-	p.list.Rect(box, p.size, style)
-	p.write(text, box, paint.Centred(p.style(draw.SansBold, ink)))
+	p.pen.Bar(box, tone, state)
+	p.write(text, box, p.strong(tone).Centred())
 }

@@ -5,16 +5,17 @@ import (
 
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
-func colorOf(kind SeriesKind) draw.Token {
+func colorOf(kind SeriesKind) part.Tone {
 	switch kind {
 	case Harm:
-		return draw.AlarmGlyph
+		return part.Alarm
 	case Changed:
-		return good
+		return part.Accent
 	}
-	return draw.Text
+	return part.Plain
 }
 
 // paintPlots draws each plot beside the lanes, and shades the part of it at the slider's current value.
@@ -27,11 +28,11 @@ func (p *painter) paintPlots() {
 	for i, plot := range p.Plots {
 		b := p.plots[i]
 		p.paintLegend(plot, b)
-		p.line(p.stroke(draw.Hair, 0.08), p.point(first, b.low), p.point(last, b.low))
-		p.list.Polyline(p.stroke(draw.Rule, 0.05), p.point(first, b.high), p.point(last, b.high))
+		p.line(part.Wire, part.Quiet, p.point(first, b.low), p.point(last, b.low))
+		p.pen.Line(part.Rule, part.Quiet, p.point(first, b.high), p.point(last, b.high))
 		here := p.alongOfValue(p.Handle.Value)
 		shade := p.box(here-p.size/3, here+p.size/3, (b.low+b.high)/2, paint.Abs(b.high-b.low))
-		p.list.Rect(shade, 2, draw.Style{Fill: draw.Fade(draw.Text, 0.16)})
+		p.pen.Shade(shade, part.Accent)
 		var figures []note
 		for _, series := range plot.Series {
 			figures = append(p.paintSeries(series, b), figures...)
@@ -53,42 +54,27 @@ func (p *painter) paintSeries(s Series, b band) (figures []note) {
 	for i, point := range s.Points {
 		at := p.point(p.alongOfValue(point.Value), b.low+(b.high-b.low)*point.Height)
 		if i > 0 && s.Kind != Measured && !point.AfterGap {
-			p.line(p.stroke(color, 0.13), before, at)
+			p.line(part.Bold, color, before, at)
 		}
 		p.paintSymbol(s.Kind, at)
 		p.take(paint.Around(at, p.size/2, p.size/2))
 		before = at
 		repeats := i > 0 && point.Text == s.Points[i-1].Text
 		if !repeats {
-			figures = append(figures, note{text: point.Text, font: draw.SansMedium, color: inkOf(s.Kind), near: at})
+			figures = append(figures, note{text: point.Text, tone: color, near: at})
 		}
 	}
 	return figures
 }
 
-// inkOf returns the text colour for a series. Unlike colorOf it never returns green, which has too little contrast for
-// text.
-func inkOf(kind SeriesKind) draw.Token {
-	if kind == Harm {
-		return draw.AlarmGlyph
-	}
-	return draw.Text
-}
-
 func (p *painter) paintSymbol(kind SeriesKind, at draw.Point) {
-	if kind != Measured {
-		p.list.Circle(at, 0.22*p.size, draw.Style{Fill: draw.Solid(colorOf(kind))})
-		return
-	}
-	r := 0.38 * p.size
-	style := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Text), Width: 2}
-	p.list.Polygon(style, at.Add(0, -r), at.Add(r, 0), at.Add(0, r), at.Add(-r, 0))
+	p.pen.Point(at, colorOf(kind), kind == Measured)
 }
 
 // placeFigure writes a point's label directly beside the point, or not at all. Further away, the label would seem to
 // belong to another point.
 func (p *painter) placeFigure(n note, within draw.Rect) {
-	b := p.wrapped(n.text, n.font, p.area.Dx())
+	b := p.wrapped(n.text, p.textOf(n), p.area.Dx())
 	if !p.down {
 		n.toward.Y = -1
 	}
@@ -107,24 +93,24 @@ func (p *painter) paintLegend(plot Plot, b band) {
 		area = p.legendArea
 	}
 	at := area.Min
-	entry := func(text string, font draw.Font, color draw.Token, indent float32) (symbol draw.Point, written bool) {
+	entry := func(text string, style part.Text, indent float32) (symbol draw.Point, written bool) {
 		hasNextRow := at.Y+2*height <= area.Max.Y+1
-		if at.X+indent+paint.Width(font, p.size, text) > area.Max.X && hasNextRow {
+		if at.X+indent+style.Width(text) > area.Max.X && hasNextRow {
 			at = draw.Point{X: area.Min.X, Y: at.Y + height}
 		}
-		text = p.shortened(text, font, area.Max.X-at.X-indent)
+		text = style.Shorten(text, area.Max.X-at.X-indent)
 		if strings.TrimSpace(text) == "" {
 			return symbol, false
 		}
-		line := p.wrapped(text, font, p.area.Dx())
-		p.write(line, draw.Box(at.X+indent, at.Y, line.size.X, height), p.style(font, color))
+		line := p.wrapped(text, style, p.area.Dx())
+		p.write(line, draw.Box(at.X+indent, at.Y, line.size.X, height), style)
 		symbol = at.Add(indent/2, height/2)
 		at.X += indent + line.size.X + p.size
 		return symbol, true
 	}
-	entry(plot.Title, draw.SansBold, draw.Text, 0)
+	entry(plot.Title, p.strong(part.Plain), 0)
 	for _, series := range plot.Series {
-		if symbol, written := entry(series.Name, draw.SansMedium, draw.Muted, 1.2*p.size); written {
+		if symbol, written := entry(series.Name, p.label(part.Quiet), 1.2*p.size); written {
 			p.paintSymbol(series.Kind, symbol)
 		}
 	}

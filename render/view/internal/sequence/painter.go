@@ -5,6 +5,7 @@ import (
 
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // painter draws a diagram. It draws the shapes first and collects their labels, and places the labels last, when it
@@ -14,7 +15,7 @@ type painter struct {
 	content content
 	layout
 	obstacles
-	list  *draw.List
+	pen   *part.Pen
 	notes []note
 	track Track
 	drawn []placedArrow // the arrows drawn so far
@@ -22,9 +23,6 @@ type painter struct {
 	// a bar, and the bar's text must avoid them.
 	onBars []draw.Rect
 }
-
-// good is the green that marks a good outcome.
-var good = draw.Term(2)
 
 func (p *painter) paint() {
 	p.paintHeader()
@@ -57,26 +55,16 @@ func (p *painter) paint() {
 
 func (p *painter) acrossOf(l lane) float32 { return p.across[slices.Index(p.content.lanes, l)] }
 
-func (p *painter) stroke(color draw.Token, width float32) draw.Style {
-	return draw.Style{Stroke: draw.Solid(color), Width: max(1, width*p.size), Round: true}
-}
-
-func (p *painter) dotted(color draw.Token, width float32) draw.Style {
-	style := p.stroke(color, width)
-	style.Dash = draw.Dash{On: style.Width / 2, Off: 2.2 * style.Width}
-	return style
-}
-
 // line draws a line, and records it so that labels avoid it if they can.
-func (p *painter) line(style draw.Style, from, to draw.Point) {
-	p.list.Polyline(style, from, to)
+func (p *painter) line(kind part.Line, tone part.Tone, from, to draw.Point) {
+	p.pen.Line(kind, tone, from, to)
 	p.rules = append(p.rules, paint.Segment{From: from, To: to})
 }
 
 func (p *painter) paintLanes() {
 	for i, l := range p.content.lanes {
 		if l.part == wholeNode {
-			p.line(p.stroke(draw.Rule, 0.16), p.point(p.start, p.across[i]), p.point(p.end, p.across[i]))
+			p.line(part.Link, part.Quiet, p.point(p.start, p.across[i]), p.point(p.end, p.across[i]))
 		}
 		p.paintHead(i)
 	}
@@ -95,19 +83,19 @@ func (p *painter) paintHead(i int) {
 	if p.down && slices.ContainsFunc(p.content.bars, isExpiredLease) {
 		detail = "ran out"
 	}
-	title := block{lines: []string{p.shortened(name, draw.SansBold, width)}, size: draw.Point{Y: lineHeight * p.size}}
-	below := p.wrapped(detail, draw.SansMedium, width)
+	title := block{lines: []string{p.title().Shorten(name, width)}, size: draw.Point{Y: lineHeight * p.size}}
+	below := p.wrapped(detail, p.label(part.Quiet), width)
 	middle := p.point(p.heads, p.across[i])
 	top := middle.Y - (title.size.Y+below.size.Y)/2
 	if p.down {
 		top = middle.Y - 1.5*title.size.Y
 	}
-	title.size.X = paint.Width(draw.SansBold, p.size, title.lines[0])
+	title.size.X = p.title().Width(title.lines[0])
 	titleBox := draw.Box(middle.X-title.size.X/2, top, title.size.X, title.size.Y)
-	p.write(title, titleBox, paint.Centred(p.style(draw.SansBold, draw.Text)))
+	p.write(title, titleBox, p.title().Centred())
 	if detail != "" {
 		box := draw.Box(middle.X-below.size.X/2, top+title.size.Y, below.size.X, below.size.Y)
-		p.write(below, box, paint.Centred(p.style(draw.SansMedium, draw.Muted)))
+		p.write(below, box, p.label(part.Quiet).Centred())
 	}
 }
 

@@ -15,14 +15,14 @@ type lane struct {
 	// thread is the name of the lane's thread. It is set only if the two competing events happen on different threads
 	// of this node.
 	thread string
-	part   part
+	part   laneKind
 }
 
-// part says what aspect of a node a lane shows. All parts but wholeNode are drawn as extra lanes.
-type part uint8
+// laneKind says what aspect of a node a lane shows. All parts but wholeNode are drawn as extra lanes.
+type laneKind uint8
 
 const (
-	wholeNode part = iota
+	wholeNode laneKind = iota
 	leaseByOwnClock
 	leaseByTrueTime
 	tabletsOfNode

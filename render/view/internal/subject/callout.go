@@ -8,65 +8,51 @@ import (
 
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
-const calloutLine = 14
-
-// Callout draws words in a filled box at the free position nearest to the box at. A line joins the two boxes unless it
+// Callout draws words in a remark at the free position nearest to the box at. A line joins the two boxes unless it
 // would cross other text. If within is not empty, the callout stays inside it where possible, wrapping its text if
 // needed.
-func Callout(p *paint.Pen, at, within draw.Rect, words string) {
+func Callout(p *part.Pen, at, within draw.Rect, words string) {
 	callout(p, paint.Inset(at, -4), within, words)
 }
 
 // CalloutAt is like Callout, but attaches the callout to a point instead of a box.
-func CalloutAt(p *paint.Pen, end draw.Point, within draw.Rect, words string) {
+func CalloutAt(p *part.Pen, end draw.Point, within draw.Rect, words string) {
 	callout(p, draw.Rect{Min: end, Max: end}, within, words)
 }
 
-func callout(p *paint.Pen, at, within draw.Rect, words string) {
-	style, lines := paint.Centred(paint.Strong(draw.Background)), []string{words}
-	size := calloutSize(p, lines)
+func callout(p *part.Pen, at, within draw.Rect, words string) {
+	remark := part.NewRemark(words, part.Accent, p.Area.Dx())
+	size := remark.Size()
 	box := draw.Box(at.Max.X-size.X-16, paint.Round(paint.Centre(at).Y-size.Y/2), size.X, size.Y)
 	// The callout goes outside the subject, unless the subject is wide and has free space inside.
 	if at.Dx() < 3*size.X || !p.Free(box) {
 		box = beside(p, at, within, size)
-		if !within.Empty() && !encloses(within, box) {
-			wrapped := paint.Wrap(style, words, min(size.X*0.6, within.Dx()-26))
-			narrow := beside(p, at, within, calloutSize(p, wrapped))
-			if len(wrapped) <= 3 && encloses(within, narrow) && p.Free(narrow) {
-				box, lines = narrow, wrapped
+		if !p.Free(box) || !within.Empty() && !encloses(within, box) {
+			wrapped := part.NewRemark(words, part.Accent, min(size.X*0.68, cmp.Or(within.Dx(), size.X)-12))
+			narrow := beside(p, at, within, wrapped.Size())
+			if len(wrapped.Lines) <= 3 && (encloses(within, narrow) || !p.Free(box)) && p.Free(narrow) {
+				box, remark = narrow, wrapped
 			}
 		}
 		if from, to := paint.Nearest(box, paint.Centre(at)), paint.Nearest(at, paint.Centre(box)); clearBetween(p, from, to) {
-			p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeChip}, from, to)
+			p.Line(part.Wire, part.Accent, from, to)
 		}
 	}
-	p.List.Rect(box, 5, draw.Style{Fill: draw.Solid(draw.Text)})
-	for i, line := range lines {
-		p.Write(draw.Box(box.Min.X+4, box.Min.Y+4+float32(i)*calloutLine, box.Dx()-8, calloutLine), style, line)
-	}
-	p.Take(box)
-}
-
-func calloutSize(p *paint.Pen, lines []string) draw.Point {
-	var widest float32
-	for _, line := range lines {
-		widest = max(widest, paint.Measure(paint.Strong(0), line))
-	}
-	return draw.Point{X: min(p.Area.Dx(), paint.Ceil(widest)+12), Y: float32(len(lines))*calloutLine + 8}
+	p.Remark(box, remark)
 }
 
 func encloses(area, box draw.Rect) bool { return area.Contains(box.Min) && area.Contains(box.Max) }
 
 // Beside returns the free box of the given size that is nearest to the box at. Positions that a line crosses count as
 // further away. If no position is free, it returns a box directly above at.
-func Beside(p *paint.Pen, at draw.Rect, size draw.Point) draw.Rect {
+func Beside(p *part.Pen, at draw.Rect, size draw.Point) draw.Rect {
 	return beside(p, at, draw.Rect{}, size)
 }
 
-func beside(p *paint.Pen, at, within draw.Rect, size draw.Point) draw.Rect {
+func beside(p *part.Pen, at, within draw.Rect, size draw.Point) draw.Rect {
 	const step, onLine, outside = 6, 40, 200
 	middle := paint.Centre(at)
 	best, least := draw.Box(p.Within(middle.X-size.X/2, size.X), max(p.Area.Min.Y, at.Min.Y-size.Y), size.X, size.Y), float32(1e6)
@@ -110,7 +96,7 @@ func beside(p *paint.Pen, at, within draw.Rect, size draw.Point) draw.Rect {
 }
 
 // clearBetween reports whether the straight line between two points avoids all occupied areas.
-func clearBetween(p *paint.Pen, from, to draw.Point) bool {
+func clearBetween(p *part.Pen, from, to draw.Point) bool {
 	const step = 5
 	length := paint.Distance(from, to)
 	for along := float32(step); along < length-step; along += step {
@@ -123,12 +109,12 @@ func clearBetween(p *paint.Pen, from, to draw.Point) bool {
 
 // DrawChips draws chips, which are short framed texts, as close to the box near as there is free space. It returns
 // their bounding box. It tries them in a row, then in a column, and then again with their short wordings.
-func DrawChips(p *paint.Pen, near draw.Rect, chips []widget.Chip) draw.Rect {
+func DrawChips(p *part.Pen, near draw.Rect, chips []part.Value) draw.Rect {
 	const gap, border = 3, 4
-	row, column := draw.Point{X: -gap, Y: widget.ChipHigh}, draw.Point{Y: -gap}
+	row, column := draw.Point{X: -gap, Y: part.ValueHeight}, draw.Point{Y: -gap}
 	for _, chip := range chips {
 		row.X += chip.Width() + gap
-		column = draw.Point{X: max(column.X, chip.Width()), Y: column.Y + widget.ChipHigh + gap}
+		column = draw.Point{X: max(column.X, chip.Width()), Y: column.Y + part.ValueHeight + gap}
 	}
 	box := Beside(p, near, row.Add(2*border, 2*border))
 	inRow := p.Free(box)
@@ -137,19 +123,19 @@ func DrawChips(p *paint.Pen, near draw.Rect, chips []widget.Chip) draw.Rect {
 	}
 	if !p.Free(box) && chips[0].Short != "" {
 		for i := range chips {
-			chips[i].Text, chips[i].Short = chips[i].Short, ""
+			chips[i].Words, chips[i].Short = chips[i].Short, ""
 		}
 		return DrawChips(p, near, chips)
 	}
 	box = paint.Inset(box, border)
-	p.List.Rect(box, 5, draw.Style{Fill: draw.Solid(draw.Background)})
+	p.Clear(box)
 	at := box.Min
 	for _, chip := range chips {
-		chip.Draw(p, draw.Box(at.X, at.Y, chip.Width(), widget.ChipHigh))
+		p.Value(draw.Box(at.X, at.Y, chip.Width(), part.ValueHeight), chip)
 		if inRow {
 			at.X += chip.Width() + gap
 		} else {
-			at.Y += widget.ChipHigh + gap
+			at.Y += part.ValueHeight + gap
 		}
 	}
 	return box

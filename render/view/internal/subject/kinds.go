@@ -3,8 +3,7 @@ package subject
 import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/render/draw"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
 // kind says how to describe and draw one kind of thing that a stop can point at, such as a node or a message.
@@ -12,7 +11,7 @@ type kind struct {
 	place string // place is a template for the phrase that names the subject's location.
 	// chips returns short framed texts that stand in for the subject when the picture does not draw the subject itself.
 	// If chips is nil, a label at the subject's node describes the subject instead.
-	chips func(query.State, trace.GroupID, query.Subject) []widget.Chip
+	chips func(query.State, trace.GroupID, query.Subject) []part.Value
 }
 
 var kinds = map[query.SubjectKind]kind{
@@ -43,7 +42,7 @@ var kinds = map[query.SubjectKind]kind{
 }
 
 // Chips returns the chips that represent a subject, or nil if this kind of subject has none.
-func Chips(state query.State, group trace.GroupID, s query.Subject) []widget.Chip {
+func Chips(state query.State, group trace.GroupID, s query.Subject) []part.Value {
 	if kinds[s.Kind].chips == nil {
 		return nil
 	}
@@ -52,15 +51,15 @@ func Chips(state query.State, group trace.GroupID, s query.Subject) []widget.Chi
 
 // leaderGap returns chips for the latest period without a leader: who led before it, how long it lasted, and who was
 // elected.
-func leaderGap(state query.State, group trace.GroupID, _ query.Subject) []widget.Chip {
+func leaderGap(state query.State, group trace.GroupID, _ query.Subject) []part.Value {
 	gap, found := state.LastGap(group)
 	if !found {
 		return nil
 	}
 	t := state.Trace()
-	return []widget.Chip{
-		widget.Filled(name(t, t.Events[gap.Before].Node) + " led"),
-		widget.Dashed("no leader: "+trace.Duration(t.TimeOf(gap.Elected)-t.TimeOf(gap.Ended)), draw.Alarm, draw.AlarmGlyph),
-		widget.Filled(name(t, t.Events[gap.Elected].Node) + " leads"),
+	return []part.Value{
+		part.Kept(name(t, t.Events[gap.Before].Node) + " led"),
+		part.Missing("no leader: "+trace.Duration(t.TimeOf(gap.Elected)-t.TimeOf(gap.Ended)), part.Alarm),
+		part.Kept(name(t, t.Events[gap.Elected].Node) + " leads"),
 	}
 }

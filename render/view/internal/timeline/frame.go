@@ -8,14 +8,15 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/lanes"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
 // The sizes of a timeline, in pixels before it is magnified.
 const (
 	usualHeight   = 140 // A taller timeline is magnified, so that it can be read on a projector.
-	actionsHeight = 22
-	clockHeight   = 22
+	sheetMargin   = 2
+	actionsHeight = 25
+	clockHeight   = 20
 	clockWidth    = 88
 	mostPitch     = 24
 	leastPitch    = 12
@@ -28,7 +29,7 @@ const (
 // frame is one picture of a timeline. It is drawn at the origin, and then magnified and moved into its area.
 type frame struct {
 	*Timeline
-	pen           paint.Pen
+	pen           *part.Pen
 	magnification float32
 	size          draw.Point
 	top           float32   // the vertical offset of the timeline within its area
@@ -37,24 +38,24 @@ type frame struct {
 	axis          lanes.Axis
 	stretches     []stretch
 	at            trace.Time // the time that the cluster's picture shows
-	mark          func(vocab.TabletName) widget.Tablet
+	mark          func(vocab.TabletName) part.Replica
 }
 
 func (t *Timeline) frameIn(area draw.Rect) *frame {
-	f := &frame{Timeline: t, magnification: max(1, area.Dy()/usualHeight), textSize: 15}
+	f := &frame{Timeline: t, magnification: max(1, area.Dy()/usualHeight), textSize: 14}
 	if t.fillsStage {
 		needed := actionsHeight + clockHeight + 2 + mostPitch*float32(max(1, len(t.rows)))
 		f.magnification = max(1, min(area.Dy()/needed, area.Dx()/leastStageWidth))
 	}
 	f.size = draw.Point{X: area.Dx() / f.magnification, Y: area.Dy() / f.magnification}
-	var names, margin float32 = 136, clockWidth / 2
+	var names, margin float32 = 136, clockWidth/2 + 6
 	if f.size.X <= paint.PhoneWidth {
-		names, margin, f.textSize = 88, 16, paint.SizeSmall
+		names, margin, f.textSize = 94, 16, part.LabelSize
 	}
 	if t.compares() && f.size.X > paint.PhoneWidth {
-		names = max(names, paint.Measure(f.text(draw.Text), t.rows[1].name)+2*paint.Edge+16)
+		names = max(names, f.text(part.Plain).Width(t.rows[1].name)+2*paint.Edge+16)
 	}
-	f.plot = draw.Box(names, actionsHeight, f.size.X-names-margin, f.size.Y-actionsHeight-clockHeight-2)
+	f.plot = draw.Box(names, actionsHeight, f.size.X-names-margin, f.size.Y-actionsHeight-clockHeight-5)
 	spare := f.plot.Dy() - (mostPitch*float32(len(t.rows)) + 2*mostPitch)
 	// Remove the spare height, so that the action labels above the rows and the clock below stay close to them.
 	if t.fillsStage && spare > 0 {
@@ -72,10 +73,15 @@ func (t *Timeline) TimeAt(area draw.Rect, x float32) trace.Time {
 
 // Draw draws the timeline into an area, with its clock at the time at. The function mark returns the colour that a
 // tablet has in the cluster's picture.
-func (t *Timeline) Draw(list *draw.List, area draw.Rect, at trace.Time, mark func(vocab.TabletName) widget.Tablet) {
-	f, first := t.frameIn(area), len(list.Ops)
+func (t *Timeline) Draw(on *part.Pen, area draw.Rect, at trace.Time, mark func(vocab.TabletName) part.Replica) {
+	f := t.frameIn(area)
 	f.mark, f.at = mark, at
-	f.pen.Reset(list, draw.Rect{Max: f.size})
+	on.Magnified(area.Min.Add(0, f.top), f.magnification, f.size, f.draw)
+}
+
+func (f *frame) draw(pen *part.Pen) {
+	f.pen = pen
+	f.pen.Sheet(draw.Box(sheetMargin, 0, f.size.X-2*sheetMargin, f.size.Y-1), part.Runs)
 	f.pen.Take(f.clockBox())
 	f.drawShortened()
 	f.drawActions()
@@ -86,14 +92,12 @@ func (t *Timeline) Draw(list *draw.List, area draw.Rect, at trace.Time, mark fun
 		// Draw wrong answers last. The run stops at a wrong answer, so the clock's line would otherwise hide it.
 		f.drawWrongAnswers(r.row, r.band)
 	}
-	list.Scale(first, f.magnification)
-	list.Shift(first, area.Min.Add(0, f.top))
 }
 
 func (f *frame) x(at trace.Time) float32 { return float32(f.axis.X(at)) }
 
-func (f *frame) text(color draw.Token) draw.TextStyle {
-	return draw.TextStyle{Font: draw.SansSemi, Size: f.textSize, Align: draw.Center, Color: draw.Solid(color)}
+func (f *frame) text(color part.Tone) part.Text {
+	return part.Strong(color).Sized(f.textSize).Centred()
 }
 
 func (f *frame) isShortened(at trace.Time) bool {
@@ -102,20 +106,20 @@ func (f *frame) isShortened(at trace.Time) bool {
 
 // drawShortened shades each stretch of time that is compressed on the axis, and writes its real duration below it.
 func (f *frame) drawShortened() {
-	style, shade := paint.Centred(paint.Small(draw.Muted)), draw.Style{Fill: draw.Solid(draw.Panel)}
+	style := part.Label(part.Quiet).Centred()
 	shortened := slices.DeleteFunc(slices.Clone(f.stretches), func(s stretch) bool { return s.displayed == s.length() })
 	for _, s := range shortened {
-		f.pen.List.Rect(draw.Box(f.x(s.from), f.plot.Min.Y, f.x(s.to)-f.x(s.from), f.plot.Dy()+clockHeight), 4, shade)
+		f.pen.Well(draw.Box(f.x(s.from), f.plot.Min.Y, f.x(s.to)-f.x(s.from), f.plot.Dy()+clockHeight), part.Quiet, part.Held)
 	}
 	for _, s := range slices.Backward(shortened) {
 		from, to := f.x(s.from), f.x(s.to)
 		length := trace.Duration(s.length() / second * second)
-		words := paint.Fit(style, to-from, "← "+length+" →", length+" condensed")
+		words := style.Fit(to-from, "← "+length+" →", length+" condensed")
 		middle := draw.Point{X: (from + to) / 2, Y: f.plot.Max.Y + clockHeight/2}
-		box := paint.Around(middle, paint.Measure(style, words)+6, clockHeight)
+		box := paint.Around(middle, style.Width(words)+6, clockHeight)
 		if f.pen.Free(box) {
 			// Shade the label's background too, because the label may be wider than the shaded period.
-			f.pen.List.Rect(box, 4, shade)
+			f.pen.Clear(box)
 			f.pen.WriteAndTake(box, style, words)
 		}
 	}
@@ -125,36 +129,36 @@ func (f *frame) drawShortened() {
 // shift to the left, and are dropped if that would take them too far from their lines. If a label covers the lines of
 // older actions, it names those actions too.
 func (f *frame) drawActions() {
-	const gap, mostShift, labelHeight = 12, 16, 16
-	style, line := f.text(draw.Text), draw.Style{Stroke: draw.Solid(draw.Muted), Width: 1.5}
+	const gap, mostShift, labelHeight = 6, 16, part.TagHeight
+	style := part.Strong(part.Plain)
 	freeUntil := f.size.X - paint.Edge
 	labelled := len(f.run.Actions) // the index of the oldest action that has been considered for a label
 	for i, action := range slices.Backward(f.run.Actions) {
 		x := f.x(action.At)
 		top := draw.Point{X: x, Y: f.plot.Min.Y}
-		f.pen.List.Polyline(line, top, draw.Point{X: x, Y: f.plot.Max.Y})
+		f.pen.Line(part.Wire, part.Quiet, top, draw.Point{X: x, Y: f.plot.Max.Y})
 		if i >= labelled {
 			continue
 		}
 		labelled = i
 		label := func() string {
-			return paint.Fit(style, freeUntil-2*paint.Edge, wordsOfActions(f.run.Actions[labelled:i+1])...)
+			return style.Fit(freeUntil-4*paint.Edge, wordsOfActions(f.run.Actions[labelled:i+1])...)
 		}
-		for labelled > 0 && x-f.x(f.run.Actions[labelled-1].At) < paint.Measure(style, label())/2 {
+		for labelled > 0 && x-f.x(f.run.Actions[labelled-1].At) < style.Width(label())/2 {
 			labelled--
 		}
 		// A label that covers only a part of a series of crashes would leave no room to name the others.
 		for labelled > 0 && f.areOneSeries(f.run.Actions[labelled-1], f.run.Actions[labelled]) {
 			labelled--
 		}
-		words := label()
-		width := paint.Measure(style, words) + 1
+		tag := part.Fact(label(), part.Plain)
+		width := tag.Width()
 		right := min(max(x+width/2, width+paint.Edge+1), freeUntil)
 		if x-right > mostShift || right-width < paint.Edge {
 			continue
 		}
-		f.pen.Write(draw.Box(right-width, 0, width, labelHeight), style, words)
-		f.pen.List.Polyline(line, top, draw.Point{X: min(x, right-gap/2), Y: labelHeight + 1})
+		f.pen.Tag(draw.Box(right-width, 3, width, labelHeight), tag)
+		f.pen.Line(part.Wire, part.Quiet, top, draw.Point{X: min(x, right-gap), Y: labelHeight + 3})
 		freeUntil = right - width - gap
 	}
 }
@@ -165,26 +169,19 @@ func (f *frame) areOneSeries(earlier, later Action) bool {
 }
 
 func (f *frame) clockBox() draw.Rect {
-	return draw.Box(min(f.x(f.at)-clockWidth/2, f.size.X-clockWidth-2), f.plot.Max.Y, clockWidth, clockHeight)
+	return draw.Box(min(f.x(f.at)-clockWidth/2, f.size.X-clockWidth-6), f.plot.Max.Y, clockWidth, clockHeight)
 }
 
 // drawClock draws the draggable clock at the time that the picture shows, and fades the part of the timeline after that
 // time.
 func (f *frame) drawClock() {
-	list, x, solid := f.pen.List, f.x(f.at), draw.Style{Fill: draw.Solid(draw.Text)}
+	x, along := f.x(f.at), draw.Point{X: 1}
 	if f.x(f.present.At)-x >= 1 {
-		list.Rect(draw.Box(x, f.plot.Min.Y, f.size.X-x, f.plot.Dy()), 0, draw.Style{Fill: draw.Fade(draw.Background, 0.65)})
+		f.pen.Veil(draw.Box(x, f.plot.Min.Y, f.plot.Max.X+tickWidth-x, f.plot.Dy()))
 	}
-	list.Rect(draw.Box(x-1, f.plot.Min.Y-2, 3, f.plot.Dy()+4), 1, solid)
-	box := f.clockBox()
-	list.Rect(box, clockHeight/2, solid)
-	digits := draw.TextStyle{Font: draw.MonoBold, Size: 14, Align: draw.Center, Color: draw.Solid(draw.Background)}
-	f.pen.Write(box, digits, clock(f.at))
 	if f.inLesson {
-		return
+		along = draw.Point{}
 	}
-	for _, side := range []float32{-1, 1} {
-		tip := paint.Centre(box).Add(side*(clockWidth/2-5), 0)
-		list.Polygon(draw.Style{Fill: draw.Solid(draw.Background)}, tip, tip.Add(-side*6, -4), tip.Add(-side*6, 4))
-	}
+	f.pen.Cursor(x, f.plot.Min.Y-2, f.plot.Max.Y+2)
+	f.pen.Handle(f.clockBox(), part.Digits(part.Plain), clock(f.at), along)
 }

@@ -8,6 +8,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // This file compares outages as bars. Unlike the timeline it shortens nothing, so the lengths can be compared by eye.
@@ -36,8 +37,7 @@ func (t *Timeline) DrawOutages(b *canvas.Board, area draw.Rect) {
 	outages := t.compared(b.Subjects)
 	pitch := min(mostPitch, (area.Dy()-titleHeight)/float32(max(1, len(outages))))
 	area = paint.Around(paint.Centre(area), min(area.Dx()-4, widest), titleHeight+pitch*float32(len(outages)))
-	title := draw.TextStyle{Font: draw.SansSemi, Size: paint.SizePill, Color: draw.Solid(draw.Text)}
-	b.Pen.Write(draw.Box(area.Min.X, area.Min.Y, area.Dx(), titleHeight-gap), title, outagesTitle)
+	b.Pen.Write(draw.Box(area.Min.X, area.Min.Y, area.Dx(), titleHeight-gap), part.Name(part.Plain), outagesTitle)
 	longest := trace.Time(1)
 	for _, o := range outages {
 		longest = max(longest, o.length, o.Measured.Longest)
@@ -45,39 +45,34 @@ func (t *Timeline) DrawOutages(b *canvas.Board, area draw.Rect) {
 	for i, o := range outages {
 		box := draw.Box(area.Min.X, area.Min.Y+titleHeight+float32(i)*pitch, area.Dx(), pitch-gap)
 		drawCompared(b.Pen, box, o, longest)
-		b.DrewShape(o.Subject, canvas.Shape{Box: box, Outline: func(bold draw.Style) {
-			// Use a thin outline instead of the usual bold highlight. The stop points at every bar, so none should
-			// stand out.
-			bold.Stroke, bold.Width = draw.Solid(draw.Hair), paint.StrokeLink
-			b.Pen.List.Rect(box, 8, bold)
-		}})
+		// The stop points at every bar, so none gets a halo.
+		b.Drew(o.Subject, part.Shape{Box: box, Loud: true})
 	}
 	b.Pen.Take(area)
 }
 
-func drawCompared(p *paint.Pen, box draw.Rect, o comparedOutage, longest trace.Time) {
+func drawCompared(p *part.Pen, box draw.Rect, o comparedOutage, longest trace.Time) {
 	const narrow, figures = 520, 52
-	p.List.Rect(box, 8, draw.Style{Fill: draw.Solid(draw.Panel)})
+	p.Card(box, part.Runs)
 	inside := draw.Rect{Min: box.Min.Add(10, 5), Max: box.Max.Add(-6, -5)}
 	line := inside.Dy() / 3
-	title := draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeBubble, Color: draw.Solid(draw.Text)}
-	p.Write(draw.Box(inside.Min.X, inside.Min.Y, inside.Dx(), line), title, o.Words)
+	p.Write(draw.Box(inside.Min.X, inside.Min.Y, inside.Dx(), line), part.Strong(part.Plain), o.Words)
 	source, names := "measured on a real cluster", float32(182)
 	if inside.Dx() < narrow {
 		source, names = "real cluster", 84
 	}
 	left := inside.Min.X + names
-	bar := func(row float32, name string, length trace.Time, style draw.Style, words string) {
+	bar := func(row float32, name string, length trace.Time, tone part.Tone, words string) {
 		top := inside.Min.Y + row*line
-		p.Write(draw.Box(inside.Min.X, top, names, line), paint.Small(draw.Muted), name)
+		p.Write(draw.Box(inside.Min.X, top, names, line), part.Label(part.Quiet), name)
 		width := max(2, (inside.Max.X-left-figures)*float32(length)/float32(longest))
-		p.List.Rect(draw.Box(left, top+3, width, line-6), 1, style)
+		p.Bar(draw.Box(left, top+line/5, width, 0.6*line), tone, part.Loud)
 		afterBar := draw.Rect{Min: draw.Point{X: left + width + 6, Y: top}, Max: draw.Point{X: inside.Max.X, Y: top + line}}
-		p.Write(afterBar, paint.Strong(draw.Text), words)
+		p.Write(afterBar, part.Strong(part.Plain), words)
 	}
-	bar(1, "this run", o.length, draw.Style{Fill: draw.Solid(draw.Alarm)}, seconds(o.length))
+	bar(1, "this run", o.length, part.Alarm, seconds(o.length))
 	if o.Measured.Longest > 0 {
-		bar(2, source, o.Measured.Longest, draw.Style{Fill: draw.Solid(draw.Muted)}, measuredWords(o.Measured))
+		bar(2, source, o.Measured.Longest, part.Quiet, measuredWords(o.Measured))
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/lanes"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // tickWidth is the least width of a request's bar.
@@ -39,9 +40,7 @@ func (f *frame) arrangeRows() (placed []placedRow) {
 
 func (f *frame) drawRows(rows []placedRow) {
 	if len(rows) == 0 {
-		style := f.text(draw.Muted)
-		style.Font = draw.Sans
-		f.pen.Write(f.plot, style, "Each request of a client will appear here.", "Requests will appear here.")
+		f.pen.Write(f.plot, part.Label(part.Quiet).Sized(f.textSize).Centred(), "Each request of a client will appear here.", "Requests will appear here.")
 		return
 	}
 	for _, r := range rows {
@@ -50,11 +49,11 @@ func (f *frame) drawRows(rows []placedRow) {
 		f.drawTroubles(r.row, r.band)
 	}
 	if f.compares() {
-		f.pen.Write(draw.Box(2*paint.Edge, f.plot.Min.Y-6, f.size.X/2, 18), paint.Small(draw.Muted), f.title)
+		f.pen.Write(draw.Box(2*paint.Edge, f.plot.Min.Y-6, f.size.X/2, 18), part.Label(part.Quiet), f.title)
 	}
 	if hidden := len(f.rows) - len(rows); hidden > 0 {
 		box := draw.Box(paint.Edge, f.plot.Max.Y, f.plot.Min.X-paint.Edge, clockHeight)
-		f.pen.Write(box, paint.Small(draw.Muted), fmt.Sprintf("and %d more", hidden))
+		f.pen.Write(box, part.Label(part.Quiet), fmt.Sprintf("and %d more", hidden))
 	}
 }
 
@@ -74,28 +73,37 @@ func (f *frame) drawName(r row, band draw.Rect) {
 	right := band.Min.X - 10
 	if r.Tablet != 0 {
 		side := band.Dy() - 2
-		fill, ink := f.mark(vocab.TabletName{Table: r.Table, Number: r.Tablet}).Colors()
 		square := draw.Box(right-max(side, 18), band.Min.Y+1, max(side, 18), side)
-		f.pen.List.Rect(square, 4, draw.Style{Fill: draw.Solid(fill)})
-		f.pen.Write(square, f.text(ink), strconv.Itoa(r.Tablet))
+		mark := f.markOf(r)
+		mark.Blank = true
+		f.pen.Replica(square, mark)
+		f.pen.Write(square, f.text(mark.Tone()), strconv.Itoa(r.Tablet))
 		right = square.Min.X - 5
 	}
-	style := draw.TextStyle{Font: draw.SansMedium, Size: f.textSize, Align: draw.Right, Color: draw.Solid(draw.Muted)}
-	name := f.nameOf(r)
+	text, name := part.Label(part.Quiet), f.nameOf(r)
 	if f.compares() {
-		style.Font, style.Color = draw.SansSemi, draw.Solid(draw.Text)
-		name = paint.Fit(style, right, name, "changed")
+		text = part.Strong(part.Plain)
+		name = text.Sized(f.textSize).Fit(right, name, "changed")
 	}
-	f.pen.List.Text(draw.Point{X: right, Y: paint.Baseline(band.Min.Y, band.Dy(), style.Size)}, name, style)
+	f.pen.Write(draw.Box(paint.Edge-2, band.Min.Y, right-paint.Edge+2, band.Dy()), text.Sized(f.textSize).Aligned(draw.Right), name)
+}
+
+// markOf returns the tablet that a row's requests go to. It has no number for a row that is about no tablet.
+func (f *frame) markOf(r row) part.Replica {
+	if r.Tablet == 0 {
+		return part.Replica{}
+	}
+	return f.mark(vocab.TabletName{Table: r.Table, Number: r.Tablet})
 }
 
 // drawSuccesses draws a tick for each request that succeeded without delay. Ticks that touch become one bar. Requests
 // that would fall under an earlier tick are skipped, so the work depends on the width and not on the length of the run.
 func (f *frame) drawSuccesses(r row, band draw.Rect) {
 	var bar draw.Rect
+	tone := f.markOf(r).Tone()
 	flush := func() {
 		if !bar.Empty() {
-			f.pen.List.Rect(bar, 1.5, draw.Style{Fill: draw.Fade(draw.Muted, 0.6)})
+			f.pen.Bar(bar, tone, part.Loud)
 		}
 	}
 	for i := 0; i < len(r.requests); {
@@ -124,24 +132,23 @@ func (f *frame) troubleBar(trouble service.Outage, band draw.Rect) draw.Rect {
 	return lanes.RequestBar(f.x(trouble.From), f.x(trouble.To), paint.Centre(band).Y, max(leastPitch, band.Dy()-3), tickWidth)
 }
 
-// drawTroubles draws a bar for each period in which a row's requests were slow or failed. The bar is filled if any
-// request failed, and hollow otherwise.
+// drawTroubles draws a bar for each period in which a row's requests were slow or failed. The bar is solid if any
+// request failed, and a tint otherwise.
 func (f *frame) drawTroubles(r row, band draw.Rect) {
 	for i, trouble := range r.troubles {
 		bar := f.troubleBar(trouble, band)
-		fill, ink := draw.Background, draw.AlarmGlyph
+		state := part.Held
 		if trouble.Failed > 0 {
-			fill, ink = ink, fill
+			state = part.Loud
 		}
-		f.pen.List.Rect(bar, 3, draw.Style{Fill: draw.Solid(fill), Stroke: draw.Solid(draw.AlarmGlyph), Width: 1.5})
-		style := f.text(ink)
-		style.Size = max(12, style.Size-1)
+		f.pen.Bar(bar, part.Alarm, state)
+		style := f.troubleText().On(part.Alarm, state)
 		if x, isBroken := f.breakIn(trouble); isBroken {
 			f.drawBreak(bar, x, style, trouble)
 			continue
 		}
-		words := paint.Fit(style, bar.Dx()-4, troubleWords(trouble)...)
-		if paint.Measure(style, words) <= bar.Dx()-4 {
+		words := style.Fit(bar.Dx()-4, troubleWords(trouble)...)
+		if style.Width(words) <= bar.Dx()-4 {
 			f.pen.Write(bar, style, words)
 			continue
 		}
@@ -159,6 +166,8 @@ func (f *frame) drawTroubles(r row, band draw.Rect) {
 	}
 }
 
+func (f *frame) troubleText() part.Text { return f.text(part.Alarm).Sized(max(12, f.textSize-1)) }
+
 // breakIn returns the middle of a compressed stretch of the axis that lies within a trouble, if there is one.
 func (f *frame) breakIn(trouble service.Outage) (x float32, found bool) {
 	for _, s := range f.stretches {
@@ -171,18 +180,13 @@ func (f *frame) breakIn(trouble service.Outage) (x float32, found bool) {
 
 // drawBreak cuts a trouble's bar in two, to show that it is not to scale. It writes the failures on the first piece, and
 // the duration on the second.
-func (f *frame) drawBreak(bar draw.Rect, x float32, style draw.TextStyle, trouble service.Outage) {
+func (f *frame) drawBreak(bar draw.Rect, x float32, style part.Text, trouble service.Outage) {
 	const slant, half = 3, 4
 	failed := fmt.Sprintf("%d failed", trouble.Failed)
-	if needed := bar.Min.X + paint.Measure(style, failed) + 2*(slant+half); needed < bar.Max.X-slant-half {
+	if needed := bar.Min.X + style.Width(failed) + 2*(slant+half); needed < bar.Max.X-slant-half {
 		x = max(x, needed)
 	}
-	top, bottom := draw.Point{X: x + slant, Y: bar.Min.Y - 2}, draw.Point{X: x - slant, Y: bar.Max.Y + 2}
-	f.pen.List.Polygon(draw.Style{Fill: draw.Solid(draw.Background)},
-		top.Add(-half, 0), top.Add(half, 0), bottom.Add(half, 0), bottom.Add(-half, 0))
-	for _, side := range []float32{-half, half} {
-		f.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: 1.5}, top.Add(side, 0), bottom.Add(side, 0))
-	}
+	f.pen.Gap(draw.Point{X: x, Y: paint.Centre(bar).Y}, bar.Dy()+4)
 	before, after := bar, bar
 	before.Max.X, after.Min.X = x-slant-half, x+slant+half
 	if trouble.Failed > 0 {
@@ -210,8 +214,7 @@ func (f *frame) drawWrongAnswers(r row, band draw.Rect) {
 		if !written && len(r.wrong) == 1 {
 			f.writeIfFits(after, draw.Left, "wrong answer")
 		}
-		f.pen.List.Circle(at, radius, draw.Style{Fill: draw.Solid(draw.AlarmGlyph), Stroke: draw.Solid(draw.Text), Width: 2})
-		f.pen.Write(disc, f.text(draw.Background), "!")
+		f.pen.Number("!", at, radius, part.Alarm)
 		lastX = at.X
 	}
 }
@@ -219,9 +222,8 @@ func (f *frame) drawWrongAnswers(r row, band draw.Rect) {
 // writeIfFits writes a label at one end of a part of a row, covering the ticks there. It reports whether the label
 // fitted.
 func (f *frame) writeIfFits(free draw.Rect, end draw.Align, words string) bool {
-	style := f.text(draw.AlarmGlyph)
-	style.Size = max(12, style.Size-1)
-	spare := free.Dx() - paint.Measure(style, words) - 8
+	style := f.troubleText()
+	spare := free.Dx() - style.Width(words) - 8
 	switch {
 	case spare < 0:
 		return false
@@ -230,7 +232,7 @@ func (f *frame) writeIfFits(free draw.Rect, end draw.Align, words string) bool {
 	default:
 		free.Min.X += spare
 	}
-	f.pen.List.Rect(free, 0, draw.Style{Fill: draw.Solid(draw.Background)})
+	f.pen.Cover(free)
 	f.pen.Write(free, style, words)
 	return true
 }

@@ -16,7 +16,7 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/internal/shortrun"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 	"tabletop/scenes"
 )
 
@@ -68,7 +68,7 @@ func (s *sandbox) try(text string, thenWait trace.Time) {
 
 func (s *sandbox) picture(area draw.Rect) *draw.List {
 	var list draw.List
-	s.Draw(&list, area, s.cluster.Now(), func(t vocab.TabletName) widget.Tablet { return widget.Tablet{Number: t.Number} })
+	s.Draw(part.NewPen(&list, draw.Rect{}), area, s.cluster.Now(), func(t vocab.TabletName) part.Replica { return part.Replica{Number: t.Number} })
 	return &list
 }
 

@@ -9,59 +9,50 @@ import (
 	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/subject"
 )
 
-// DrawCuts draws a symbol on each faulty link. The function blocked draws the symbol for a link that is blocked in both
-// directions. Call DrawCuts before placing labels, because its symbols have fixed positions.
-func (t *Painter) DrawCuts(blocked func(route.Cut)) {
-	p := t.Board.Pen
+// DrawFaultyWays draws the line of each faulty link, dashed if it lets nothing through. Call it before drawing the nodes.
+func (t *Painter) DrawFaultyWays() {
 	for _, cut := range t.Routes.Cuts {
-		switch line := (draw.Style{Stroke: draw.Solid(draw.Text), Width: 2, Round: true}); {
-		case cut.OneWay():
-			drawOneWayCut(p, cut)
-		case cut.Blocks():
-			blocked(cut)
-		case cut.Effect == fault.Delays:
-			p.List.Circle(cut.At, 9, draw.Style{Fill: draw.Solid(draw.Background), Stroke: line.Stroke, Width: 2})
-			p.List.Polyline(line, cut.At.Add(0, -5), cut.At, cut.At.Add(4, 2))
-		default:
-			p.Marks.Add(legend.FaultyLink)
-			p.List.Circle(cut.At, 11, draw.Style{Fill: draw.Solid(draw.Background)})
-			p.Cross(cut.At, 5.5, 2.6, draw.Text)
+		if cut.Blocks() && !cut.OneWay() {
+			t.Board.Pen.Line(part.Broken, part.Alarm, cut.Way...)
+		} else {
+			t.Board.Pen.Line(part.Link, part.Quiet, cut.Way...)
 		}
-		box := paint.Around(cut.At, 22, 22)
-		link := query.Subject{Kind: query.LinkSubject, Node: cut.A, Peer: cut.B}
-		// Reserve extra space for the corner brackets that highlight the link.
-		if t.Board.About(link) {
-			box = paint.Inset(box, -3)
-		}
-		p.Take(box)
-		t.Board.DrewShape(link, t.Board.Cornered(box))
 	}
 }
 
-// DrawBreak breaks the line of a single link that lets nothing through, and puts a cross into the gap.
-func (t *Painter) DrawBreak(cut route.Cut) {
+// DrawCuts draws a symbol on each faulty link. Call it before placing labels, because its symbols have fixed positions.
+func (t *Painter) DrawCuts() {
+	const radius = 9
 	p := t.Board.Pen
-	p.Marks.Add(legend.FaultyLink)
-	p.List.Circle(cut.At, 9, draw.Style{Fill: draw.Solid(draw.Background)})
-	p.Cross(cut.At, 5, 2.6, draw.AlarmGlyph)
-}
-
-// drawOneWayCut draws an arrow that runs into a bar, in the direction that is cut.
-func drawOneWayCut(p *paint.Pen, cut route.Cut) {
-	along := func(distance float32) draw.Point { return cut.At.Add(distance*cut.Toward.X, distance*cut.Toward.Y) }
-	p.Marks.Add(legend.OneWayCut)
-	p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Alarm), Width: paint.StrokeArc}, along(-16), along(-4))
-	p.ArrowHead(along(4), cut.Toward, arrowHead+1, draw.Alarm)
-	p.Barrier(along(7), cut.Toward)
+	for _, cut := range t.Routes.Cuts {
+		switch {
+		case cut.OneWay():
+			along := func(distance float32) draw.Point { return cut.At.Add(distance*cut.Toward.X, distance*cut.Toward.Y) }
+			p.Marks.Add(legend.OneWayCut)
+			p.Arrow(part.Bold, part.Alarm, along(-16), along(4))
+			p.Barrier(along(7), cut.Toward)
+		case cut.Blocks():
+			p.Marks.Add(legend.FaultyLink)
+			p.Badge(part.Cross, cut.At, radius, part.Alarm)
+		case cut.Effect == fault.Delays:
+			p.Badge(part.Clock, cut.At, radius, part.Quiet)
+		default:
+			p.Marks.Add(legend.FaultyLink)
+			p.Badge(part.Cross, cut.At, radius, part.Quiet)
+		}
+		p.Take(draw.Ring(cut.At, radius+3))
+		t.Board.DrewIn(query.Subject{Kind: query.LinkSubject, Node: cut.A, Peer: cut.B}, draw.Ring(cut.At, radius+1))
+	}
 }
 
 // labelCuts says what is wrong with each link, where there is room.
 func (t *Painter) labelCuts() {
-	p, style := t.Board.Pen, paint.Centred(paint.Small(draw.Text))
+	p, style := t.Board.Pen, part.Label(part.Plain).Centred()
 	if len(t.Routes.Cuts) > 0 {
 		t.reserveWriters()
 	}
@@ -70,9 +61,8 @@ func (t *Painter) labelCuts() {
 		if words == "" {
 			continue
 		}
-		if box, found := t.placeBeside(cut, paint.Measure(style, words)+4); found {
-			p.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
-			p.WriteAndTake(box, style, words)
+		if box, found := t.placeBeside(cut, style.Width(words)+4); found {
+			p.WriteOver(box, style, words)
 		}
 	}
 }
@@ -80,7 +70,7 @@ func (t *Painter) labelCuts() {
 func (t *Painter) reserveWriters() {
 	for _, way := range t.Writers {
 		for _, at := range way {
-			t.Board.Pen.Take(paint.Around(at, paint.StrokeArc, paint.StrokeArc))
+			t.Board.Pen.Take(paint.Around(at, 3, 3))
 		}
 	}
 }
@@ -93,6 +83,9 @@ func (t *Painter) cutWords(cut route.Cut) string {
 	case len(t.Writers) > 0 && !cut.AroundNode:
 		return a + " – " + b + " " + cmp.Or(eventtext.FaultLabel(cut.Fault), "cut")
 	}
+	if cut.Blocks() && !cut.AroundNode {
+		return cmp.Or(eventtext.FaultLabel(cut.Fault), "cut")
+	}
 	return eventtext.FaultLabel(cut.Fault)
 }
 
@@ -101,7 +94,7 @@ func (t *Painter) cutWords(cut route.Cut) string {
 func (t *Painter) placeBeside(cut route.Cut, width float32) (draw.Rect, bool) {
 	p := t.Board.Pen
 	for _, aside := range []draw.Point{{Y: -24}, {Y: 24}, {X: width/2 + 16}, {X: -width/2 - 16}} {
-		box := paint.Around(cut.At.Add(aside.X, aside.Y), width, paint.LineHeight)
+		box := paint.Around(cut.At.Add(aside.X, aside.Y), width, part.LineHeight)
 		if p.Free(box) {
 			return box, true
 		}
@@ -109,6 +102,6 @@ func (t *Painter) placeBeside(cut route.Cut, width float32) (draw.Rect, bool) {
 	if len(t.Writers) == 0 && !cut.OneWay() {
 		return draw.Rect{}, false
 	}
-	box := subject.Beside(p, paint.Around(cut.At, 16, 16), draw.Point{X: width, Y: paint.LineHeight})
+	box := subject.Beside(p, paint.Around(cut.At, 16, 16), draw.Point{X: width, Y: part.LineHeight})
 	return box, p.Free(box)
 }

@@ -5,6 +5,7 @@ import (
 
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/subject"
 )
@@ -15,34 +16,34 @@ type Label struct {
 	Size draw.Point
 }
 
-// along returns the centre of the label after it has travelled the fraction part of its path. It shortens the path at
+// along returns the centre of the label after it has travelled the fraction done of its path. It shortens the path at
 // both ends, so that the label does not cover the nodes.
-func (l Label) along(part float32) draw.Point {
+func (l Label) along(done float32) draw.Point {
 	length := l.Way.Length()
 	clearAt := func(end float32) float32 {
 		_, d := l.Way.At(end)
 		half := min(l.Size.X/2/max(paint.Abs(d.X), 0.01), l.Size.Y/2/max(paint.Abs(d.Y), 0.01))
-		return min(length/2, arrowHead+4+half)
+		return min(length/2, part.HeadLength+4+half)
 	}
 	first, last := clearAt(0), length-clearAt(length)
-	at, _ := l.Way.At(first + (last-first)*part)
+	at, _ := l.Way.At(first + (last-first)*done)
 	return at
 }
 
-func (l Label) around(p *paint.Pen, at draw.Point) draw.Rect {
+func (l Label) around(p *part.Pen, at draw.Point) draw.Rect {
 	top := max(p.Area.Min.Y, min(at.Y-l.Size.Y/2, p.Area.Max.Y-l.Size.Y))
 	return draw.Box(p.Within(at.X-l.Size.X/2, l.Size.X), paint.Round(top), l.Size.X, l.Size.Y)
 }
 
-// Moving returns the box of a label that has travelled the fraction part of its path.
-func (t *Painter) Moving(l Label, part float32) draw.Rect {
-	return l.around(t.Board.Pen, l.along(part))
+// Moving returns the box of a label that has travelled the fraction done of its path.
+func (t *Painter) Moving(l Label, done float32) draw.Rect {
+	return l.around(t.Board.Pen, l.along(done))
 }
 
-// Settle finds a free box for the label of a message at rest. The argument part is the preferred position along the
+// Settle finds a free box for the label of a message at rest. The argument done is the preferred position along the
 // message's path, from 0 to 1. Settle avoids other messages' paths, where the label would seem to belong to them. If
 // needed is true, it always returns a box.
-func (t *Painter) Settle(l Label, part float32, needed bool) (box draw.Rect, found bool) {
+func (t *Painter) Settle(l Label, done float32, needed bool) (box draw.Rect, found bool) {
 	const onOtherWay = 40
 	p, least := t.Board.Pen, float32(1e6)
 	// All but the last two offsets keep the label on its path. Those two move it clear of the path, as a last resort.
@@ -56,7 +57,7 @@ func (t *Painter) Settle(l Label, part float32, needed bool) (box draw.Rect, fou
 			if cost >= least {
 				continue
 			}
-			tried := l.around(p, l.along(max(0, min(part+shift, 1))).Add(aside.X, aside.Y))
+			tried := l.around(p, l.along(max(0, min(done+shift, 1))).Add(aside.X, aside.Y))
 			if !p.Free(paint.Inset(tried, -1)) {
 				continue
 			}
@@ -69,7 +70,7 @@ func (t *Painter) Settle(l Label, part float32, needed bool) (box draw.Rect, fou
 		}
 	}
 	if !found && needed {
-		at := l.along(part)
+		at := l.along(done)
 		return subject.Beside(p, draw.Rect{Min: at, Max: at}, l.Size), true
 	}
 	return box, found

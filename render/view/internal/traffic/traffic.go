@@ -6,9 +6,11 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/payload"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/viewmodel"
@@ -19,12 +21,11 @@ const (
 	mostLabels = 12
 	// intoSlot is the fraction of a message's travel time after which its label leaves the path. The label then moves
 	// to its slot: the place in the receiver's log or memory that the message will fill.
-	intoSlot  = 0.72
-	dotRadius = 6
-	arrowHead = 10
+	intoSlot = 0.72
 )
 
-// Painter paints the messages and faulty links of one frame.
+// Painter paints the messages and faulty links of one frame. Call PlanArrows once the nodes are drawn, and DrawMessages
+// last.
 type Painter struct {
 	// Writers are the paths of the arrows from a client that keeps writing to the servers that get its writes. If there
 	// are any, the label of a faulty link names the link's nodes and avoids these paths.
@@ -35,58 +36,29 @@ type Painter struct {
 	Routes *route.Routes
 	// Payload returns the label of a message.
 	Payload func(*viewmodel.Message) payload.Payload
-
 	// KeepClear has the boxes that labels must not cover, because they show state that a message is about to change.
 	KeepClear []draw.Rect
 
-	ways []route.Way // ways has the paths drawn so far in this frame.
+	ways   []route.Way // ways has the paths of this frame's arrows.
+	arrows []arrow
+	layer  part.Layer // layer is where the arrows go: above the nodes, and below all later words.
 }
 
-func ink(m *viewmodel.Message) draw.Token {
-	if m.Form == viewmodel.Refusal || m.Failed {
-		return draw.Alarm
+// tone returns the colour of a message. A label that carries data may have that data's colour instead.
+func tone(m *viewmodel.Message) part.Tone {
+	switch {
+	case m.Form == viewmodel.Refusal || m.Failed:
+		return part.Alarm
+	case m.Faint:
+		return part.Quiet
+	case m.Form == viewmodel.Report:
+		return part.Soft
 	}
-	return draw.Muted
+	return part.Accent
 }
 
-// DrawWays draws the path of each message as an arrow. Call it before drawing the nodes, so that the nodes are on top.
-func (t *Painter) DrawWays() {
-	f, p := t.Frame, t.Board.Pen
-	drawn := make([]bool, t.Routes.Count())
-	for i := range t.Routes.Trips {
-		trip := &t.Routes.Trips[i]
-		minor := trip.Wordless && f.AllMessages && !f.Features(trip.Send)
-		onlyDot := trip.Faint || trip.Shortcut || minor
-		if onlyDot || drawn[trip.Route] && !f.IsSubject(trip.Send) {
-			continue
-		}
-		drawn[trip.Route] = true
-		if !f.Still(trip.Message) || !f.Lost(trip.Message) || trip.Blocked {
-			t.DrawArrow(trip.Way, ink(trip.Message))
-			continue
-		}
-		p.List.Polyline(draw.Style{Stroke: draw.Solid(ink(trip.Message)), Width: paint.StrokeLink}, trip.Way...)
-		at, _ := trip.Way.At(max(0, trip.Way.Length()-20))
-		p.List.Circle(at, 11, draw.Style{Fill: draw.Solid(draw.Background)})
-		p.Cross(at, 7, 3, draw.AlarmGlyph)
-		p.Take(paint.Around(at, 18, 18))
-	}
-}
-
-// DrawArrow draws a path with an arrowhead at its end, and reserves the arrowhead's space.
-func (t *Painter) DrawArrow(way route.Way, ink draw.Token) {
-	p, length := t.Board.Pen, way.Length()
-	neck, _ := way.At(max(0, length-arrowHead))
-	tip := way[len(way)-1]
-	p.List.Polyline(draw.Style{Stroke: draw.Solid(ink), Width: paint.StrokeLink}, way.UpTo(max(1, length-arrowHead/2))...)
-	p.ArrowHead(tip, paint.Direction(neck, tip), arrowHead, ink)
-	p.Take(paint.Around(paint.Midpoint(neck, tip), arrowHead-2, arrowHead-2))
-	t.ways = append(t.ways, way)
-	p.Avoid(way...)
-}
-
-// DrawMessages draws each message as a label or a dot. A stationary label avoids other text, while a moving label
-// passes over it.
+// DrawMessages draws each message as a label or a dot on its arrow. A stationary label avoids other text, while a moving
+// label passes over it.
 func (t *Painter) DrawMessages() {
 	f, p := t.Frame, t.Board.Pen
 	var labelled []*route.Trip
@@ -94,38 +66,59 @@ func (t *Painter) DrawMessages() {
 		trip := &t.Routes.Trips[i]
 		switch {
 		case trip.Faint && trip.Form != viewmodel.Answer:
-			p.List.Circle(trip.At, 4, draw.Style{Fill: draw.Fade(ink(trip.Message), 0.5)})
+			p.Dot(trip.At, tone(trip.Message), true)
 		case trip.Faint, trip.Wordless && trip.Arrived:
-		case trip.Wordless && f.Crowded:
-			p.List.Circle(trip.At, dotRadius/2, draw.Style{Fill: draw.Solid(ink(trip.Message))})
 		case trip.Wordless:
-			t.drawDot(trip)
+			p.Dot(trip.At, tone(trip.Message), f.Crowded)
 		default:
 			labelled = append(labelled, trip)
 		}
 	}
 	slices.SortStableFunc(labelled, func(a, b *route.Trip) int {
-		return cmp.Or(t.layer(a.Message)-t.layer(b.Message), rank(a.Message, f.Selected)-rank(b.Message, f.Selected))
+		return cmp.Or(t.layerOf(a.Message)-t.layerOf(b.Message), rank(a.Message, f.Selected)-rank(b.Message, f.Selected))
 	})
-	room := mostLabels
+	room, order := mostLabels, t.readingOrder(labelled)
 	for _, trip := range labelled {
-		if room > 0 && t.drawPayload(trip) {
+		if room > 0 && t.drawLabel(trip, slices.Index(order, trip)+1) {
 			room--
 		} else if !trip.Arrived && (!f.Still(trip.Message) || p.Free(paint.Around(trip.At, 2, 2))) {
-			t.drawDot(trip)
+			p.Dot(trip.At, tone(trip.Message), false)
 		}
 	}
+	p.Into(t.layer, t.drawArrows)
 	t.labelCuts()
 }
 
-func (t *Painter) drawDot(trip *route.Trip) {
-	style := draw.Style{Fill: draw.Solid(ink(trip.Message)), Stroke: draw.Solid(draw.Background), Width: paint.StrokeChip}
-	t.Board.Pen.List.Circle(trip.At, dotRadius, style)
+// readingOrder returns the messages of the node whose inbox the stop points at, in the order in which that node reads or
+// sends them. It returns nil unless there are several, since only then does their order matter.
+func (t *Painter) readingOrder(trips []*route.Trip) (order []*route.Trip) {
+	subjects := t.Frame.Subjects()
+	i := slices.IndexFunc(subjects, func(s query.Subject) bool { return s.Kind == query.InboxSubject })
+	if i < 0 {
+		return nil
+	}
+	node := subjects[i].Node
+	for _, trip := range trips {
+		if trip.Event.Node == node || trip.Event.Peer == node {
+			order = append(order, trip)
+		}
+	}
+	handled := func(trip *route.Trip) trace.EventID {
+		if trip.Event.Node == node {
+			return trip.Send
+		}
+		return t.Frame.ReadAt(trip.Message)
+	}
+	slices.SortStableFunc(order, func(a, b *route.Trip) int { return cmp.Compare(handled(a), handled(b)) })
+	if len(order) < 2 {
+		return nil
+	}
+	return order
 }
 
-// layer returns a message's position in the drawing order. Messages at rest that the stop points at, or that the viewer
+// layerOf returns a message's position in the drawing order. Messages at rest that the stop points at, or that the viewer
 // has picked, come first, so that they get the best positions. Moving messages come last, on top of the others.
-func (t *Painter) layer(m *viewmodel.Message) int {
+func (t *Painter) layerOf(m *viewmodel.Message) int {
 	switch {
 	case !t.Frame.Still(m):
 		return 2
@@ -150,11 +143,48 @@ func rank(m *viewmodel.Message, selected trace.NodeID) int {
 	return 3
 }
 
-// drawPayload draws the label of a message, and reports whether there was space for it.
-func (t *Painter) drawPayload(trip *route.Trip) bool {
+// drawLabel draws the label of a message, and reports whether there was space for it.
+func (t *Painter) drawLabel(trip *route.Trip, number int) bool {
 	f, p := t.Frame, t.Board.Pen
 	carried := t.Payload(trip.Message)
-	label := Label{Way: trip.Way, Size: carried.Size}
+	if tone(trip.Message) == part.Alarm || carried.Tone == part.Plain {
+		carried.Tone = tone(trip.Message)
+	}
+	carried.Number, carried.Travels = number, t.travels(trip)
+	if trip.Count > 0 {
+		carried.Note = "sent " + trace.Counted(trip.Count, "time")
+	}
+	isLost := f.Lost(trip.Message) || trip.Blocked
+	endsAtNode := f.Playback != nil && t.endsAtCrashedNode(trip) // Lost halfway, it would suggest a fault of the network.
+	if isLost && !endsAtNode && !f.Still(trip.Message) && trip.Done > 0.5 && !f.IsSubject(trip.Send) {
+		trip.At = Label{Way: trip.Way, Size: carried.Size()}.along(lostAt(trip))
+		p.Badge(part.Cross, trip.At, 5+5*trip.Done, part.Alarm)
+		p.Write(draw.Box(trip.At.X+14, trip.At.Y-part.LineHeight/2, 40, part.LineHeight), part.Strong(part.Alarm), "lost")
+		return true
+	}
+	box, found := t.place(trip, carried, isLost && !endsAtNode)
+	if !found || t.coversState(box) && !t.Board.About(trip.Subject()) {
+		return false
+	}
+	shape := p.Message(box, carried.Message)
+	trip.At = paint.Centre(shape.Box)
+	t.follow(trip, carried.Tone)
+	// Record where the label is even while it moves, so that it can be highlighted. A message may still be moving when
+	// playback reaches the stop that points at it.
+	t.Board.Drew(trip.Subject(), shape)
+	return true
+}
+
+// travels reports whether a message has yet to be read.
+func (t *Painter) travels(trip *route.Trip) bool {
+	isInFlight := func(f trace.Flight) bool { return f.Send == trip.Send }
+	return !t.Frame.Still(trip.Message) || slices.ContainsFunc(t.Frame.State.Flights(), isInFlight)
+}
+
+// place returns the box of a message's label. It reports false if a label at rest finds no room.
+func (t *Painter) place(trip *route.Trip, carried payload.Payload, endsShort bool) (draw.Rect, bool) {
+	f, p := t.Frame, t.Board.Pen
+	label := Label{Way: trip.Way, Size: carried.Size()}
 	slot, fills := t.Board.Place(carried.Slot)
 	// In a step, the value travels on by itself once the message is read.
 	fills = fills && f.Playback == nil && !t.coversState(paint.Around(slot, 1, 1))
@@ -166,57 +196,32 @@ func (t *Painter) drawPayload(trip *route.Trip) bool {
 	// A tablet report's label is larger than its place in the master's memory, so it would hide other contents if it
 	// rested there.
 	hidesMemory := isReport && (f.SinglesOut(trip.Send) || f.Unscripted())
-	var box draw.Rect
 	switch {
 	case fills && trip.Arrived && !f.AtStop() && !hidesMemory:
 		// The message has arrived, and waits in its slot to be read.
-		box = label.around(p, slot)
+		return label.around(p, slot), true
 	case f.Still(trip.Message):
-		var found bool
-		box, found = t.Settle(label, trip.Done, t.Board.About(trip.Subject()))
-		if !found {
-			return false
-		}
+		box, found := t.Settle(label, t.restsAt(trip), t.Board.About(trip.Subject()))
 		p.Take(box)
-	case f.Playback != nil && t.endsAtCrashedNode(trip):
-		// Lost halfway, it would suggest a fault of the network.
-		box = label.around(p, label.along(trip.Done))
-	case (f.Lost(trip.Message) || trip.Blocked) && trip.Done > 0.5 && !f.IsSubject(trip.Send):
-		trip.At = label.along(lostAt(trip))
-		p.List.Circle(trip.At, 13, draw.Style{Fill: draw.Solid(draw.Background)})
-		p.Cross(trip.At, 4+8*trip.Done, 3, draw.AlarmGlyph)
-		p.Line(trip.At.X+16, trip.At.Y-paint.LineHeight/2, []paint.Word{paint.Say(draw.SansSemi, draw.AlarmGlyph, "lost")})
-		return true
-	case f.Lost(trip.Message) || trip.Blocked:
-		box = label.around(p, label.along(lostAt(trip)))
+		return box, found
+	case endsShort:
+		return label.around(p, label.along(lostAt(trip))), true
 	case fills && trip.Done > intoSlot:
-		box = label.around(p, paint.Between(label.along(1), slot, (trip.Done-intoSlot)/(1-intoSlot)))
+		return label.around(p, paint.Between(label.along(1), slot, (trip.Done-intoSlot)/(1-intoSlot))), true
 	case fills:
-		box = label.around(p, label.along(trip.Done/intoSlot))
-	default:
-		box = label.around(p, label.along(trip.Done))
+		return label.around(p, label.along(trip.Done/intoSlot)), true
 	}
-	if t.coversState(box) && !t.Board.About(trip.Subject()) {
-		return false
-	}
-	trip.At = paint.Centre(box)
-	shape := carried.Draw(t.Board, box, ink(trip.Message))
-	// Record where the label is even while it moves, so that it can be highlighted. A message may still be moving when
-	// playback reaches the stop that points at it.
-	t.Board.DrewShape(trip.Subject(), shape)
-	if trip.Count > 0 {
-		t.drawCount(box, trip.Count)
-	}
-	return true
+	return label.around(p, label.along(trip.Done)), true
 }
 
-// drawCount writes below a message's label how often the message has been sent.
-func (t *Painter) drawCount(label draw.Rect, count int) {
-	p, style, words := t.Board.Pen, paint.Centred(paint.Strong(draw.Background)), "sent "+trace.Counted(count, "time")
-	at := draw.Point{X: paint.Centre(label).X, Y: label.Max.Y + paint.LineHeight/2}
-	box := Label{Size: draw.Point{X: paint.Measure(style, words) + 12, Y: paint.LineHeight}}.around(p, at)
-	p.List.Rect(box, 5, draw.Style{Fill: draw.Solid(draw.Text)})
-	p.Write(box, style, words)
+// restsAt returns the part of its path at which a label at rest would best stand. At a stop it keeps away from both ends,
+// so that the arrow can be seen on either side of it.
+func (t *Painter) restsAt(trip *route.Trip) float32 {
+	const fromEnds = 0.35
+	if t.Frame.AtStop() {
+		return fromEnds + (1-2*fromEnds)*trip.Done
+	}
+	return trip.Done
 }
 
 func (t *Painter) endsAtCrashedNode(trip *route.Trip) bool {

@@ -1,34 +1,40 @@
 package traffic
 
 import (
+	"strconv"
+
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
-	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// UnreadWidth is the width of a stack of unread messages.
-const UnreadWidth = 22
+// InboxWidth is the width of a node's inbox, if it has its full size.
+var InboxWidth = part.InboxSize.X
 
-// DrawUnread draws a stack of the messages that wait for a node after its pause. The point left is the middle of the
-// stack's left edge. It returns the stack's box, or an empty box if there is no backlog or no space.
-func (t *Painter) DrawUnread(n *viewmodel.Node, left draw.Point, height float32) draw.Rect {
-	const thickness, pitch = 4, 6
-	if !n.HasBacklog() {
+// DrawUnread draws the inbox with the messages that wait for a node after its pause. The point left is the middle of its
+// left edge. It returns the inbox's box, or an empty box if there is no backlog or no space.
+func (t *Painter) DrawUnread(n *viewmodel.Node, left draw.Point, mostHeight float32) draw.Rect {
+	p, height := t.Board.Pen, min(mostHeight, part.InboxSize.Y)
+	box := draw.Box(left.X, left.Y-height/2, InboxWidth*height/part.InboxSize.Y, height)
+	if !n.HasBacklog() || !p.Free(box) {
 		return draw.Rect{}
 	}
-	p, sends := t.Board.Pen, n.Unread[:min(len(n.Unread), max(1, int(height/pitch)))]
-	whole := float32(len(sends)-1)*pitch + thickness
-	stack := draw.Box(left.X, left.Y-whole/2, UnreadWidth, whole)
-	if !p.Free(stack) {
-		return draw.Rect{}
+	p.Inbox(box, len(n.Unread))
+	t.Board.Unread = append(t.Board.Unread, canvas.Unread{Send: n.Unread[0], Box: box})
+	return box
+}
+
+// UnreadWords says how many messages wait for a node.
+func UnreadWords(n *viewmodel.Node) string { return strconv.Itoa(len(n.Unread)) + " unread" }
+
+// CountUnread writes beside an inbox how many messages it has, if there is room.
+func (t *Painter) CountUnread(n *viewmodel.Node, inbox draw.Rect) {
+	text, words := part.Label(part.Plain), UnreadWords(n)
+	width := text.Width(words) + 6
+	box := paint.Around(paint.Centre(inbox).Add((inbox.Dx()+width+4)/2, 0), width, part.LineHeight)
+	if t.Board.Pen.Free(box) {
+		t.Board.Pen.WriteOver(box, text, words)
 	}
-	p.Marks.Add(legend.Unread)
-	p.Take(stack)
-	for i, send := range sends {
-		box := draw.Box(left.X, stack.Min.Y+float32(i)*pitch, UnreadWidth, thickness)
-		p.List.Rect(box, 1, draw.Style{Fill: draw.Solid(draw.Muted)})
-		t.Board.Unread = append(t.Board.Unread, canvas.Unread{Send: send, Box: box})
-	}
-	return stack
 }

@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // Transfer is a value that travels to where it is kept.
@@ -86,11 +87,11 @@ func Over(before *Picture, motion Motion) *Transition {
 }
 
 // DrawOver is like Draw, for a list that has the later picture already. It takes the values out of their places.
-func (t *Transition) DrawOver(l *draw.List, part float32) {
+func (t *Transition) DrawOver(l *draw.List, done float32) {
 	later := Picture{List: *l}
 	later.Erase(t.Values())
 	*l = later.List
-	t.Draw(l, part)
+	t.Draw(l, done)
 }
 
 // remove adds a range of the earlier picture's shapes, which the later picture lacks.
@@ -113,33 +114,33 @@ func (t *Transition) remove(first, end int) {
 // A value that travels becomes visible until lifted, and is in its place from landed on.
 const lifted, landed = 0.15, 0.75
 
-// Draw adds a frame to a list. Part goes from 0 for the earlier picture to 1 for the later one.
-func (t *Transition) Draw(l *draw.List, part float32) {
-	faded := part
+// Draw adds a frame to a list. Done goes from 0 for the earlier picture to 1 for the later one.
+func (t *Transition) Draw(l *draw.List, done float32) {
+	faded := done
 	if len(t.Transfers) > 0 {
-		faded = within(part, landed, 1)
+		faded = within(done, landed, 1)
 	}
 	for i := range t.layers {
-		t.layers[i].draw(l, draw.Point{}, t.layers[i].opacity(part, faded))
+		t.layers[i].draw(l, draw.Point{}, t.layers[i].opacity(done, faded))
 	}
 	const fall = 14
 	for _, s := range t.Lost {
-		s.draw(l, draw.Point{Y: fall * t.before.Scale * part}, 1-within(part, 0.2, 0.8))
+		s.draw(l, draw.Point{Y: fall * t.before.Scale * done}, 1-within(done, 0.2, 0.8))
 	}
 	for _, x := range t.Transfers {
-		t.drawTransfer(l, x, part)
+		t.drawTransfer(l, x, done)
 	}
 }
 
 // opacity lets an old text go before the new one comes, since two texts in one place cannot be read. A new shape comes
 // before the old one goes, so that the background never shows through.
-func (s *layer) opacity(part, faded float32) float32 {
+func (s *layer) opacity(done, faded float32) float32 {
 	firstHalf, secondHalf := within(faded, 0, 0.6), within(faded, 0.4, 1)
 	switch isText := s.op.Kind == draw.TextOp; {
 	case s.fate == stays || s.isClip():
 		return 1
 	case s.fate == isUnpacked:
-		return 1 - within(part, 0, lifted)
+		return 1 - within(done, 0, lifted)
 	case s.fate == appears && isText:
 		return secondHalf
 	case s.fate == appears:
@@ -150,34 +151,31 @@ func (s *layer) opacity(part, faded float32) float32 {
 	return 1 - secondHalf
 }
 
-// drawTransfer draws a travelling value in a bold frame, with a line back to where it comes from.
-func (t *Transition) drawTransfer(l *draw.List, x Transfer, part float32) {
+// drawTransfer draws a travelling value with a halo, with a line back to where it comes from.
+func (t *Transition) drawTransfer(l *draw.List, x Transfer, done float32) {
 	source, target, scale := t.before.Where(x.From), x.Value.bounds(), t.before.Scale
-	if source.Empty() || part >= 1 {
+	if source.Empty() || done >= 1 {
 		return
 	}
 	from, to := paint.Centre(source), paint.Centre(target)
 	if x.From.Kind == query.NodeSubject { // From its middle, the value would seem to come out of what is drawn there.
 		from = paint.Nearest(source, to)
 	}
-	at := paint.Between(from, to, Eased(within(part, 0, landed)))
-	opacity := within(part, 0, lifted)
-	emphasis := opacity - within(part, landed, 1)
-	ink := draw.Fade(draw.Text, emphasis)
+	at := paint.Between(from, to, Eased(within(done, 0, landed)))
+	opacity := within(done, 0, lifted)
+	emphasis := opacity - within(done, landed, 1)
+	var back []draw.Point
 	if !source.Contains(at) && x.From.Kind != query.MessageSubject { // A message's arrow shows the way already.
-		edge := paint.Nearest(source, at)
-		l.Polyline(draw.Style{Stroke: ink, Width: paint.StrokeChip * scale}, edge, at)
-		l.Circle(edge, 3*scale, draw.Style{Fill: ink})
+		back = []draw.Point{paint.Nearest(source, at), at}
 	}
-	frame := draw.Style{Fill: draw.Fade(draw.Background, emphasis), Stroke: ink, Width: 2 * scale}
-	l.Rect(paint.Around(at, target.Dx(), target.Dy()).Grow(2*scale), 5*scale, frame)
+	part.Lift(l, paint.Around(at, target.Dx(), target.Dy()), back, scale, emphasis)
 	for _, s := range x.Value {
 		s.draw(l, draw.Point{X: at.X - to.X, Y: at.Y - to.Y}, opacity)
 	}
 }
 
-// within returns how far part has come between two of its values, from 0 to 1.
-func within(part, begin, end float32) float32 { return max(0, min((part-begin)/(end-begin), 1)) }
+// within returns how far done has come between two of its values, from 0 to 1.
+func within(done, begin, end float32) float32 { return max(0, min((done-begin)/(end-begin), 1)) }
 
 // Eased makes a movement from 0 to 1 begin and end slowly.
-func Eased(part float32) float32 { return part * part * (3 - 2*part) }
+func Eased(done float32) float32 { return done * done * (3 - 2*done) }

@@ -34,6 +34,7 @@ type History struct {
 
 	// Altered says that a client alters a table anywhere in the trace, other than in a workload.
 	Altered bool
+	created []string // created lists the tables that clients create, other than in a workload.
 }
 
 // Follow indexes the events that were added since the last call. It starts over if the trace is not a continuation of
@@ -73,7 +74,15 @@ func (h *History) readEvents(count int) {
 			verb := label.OperationOf(t, id).Verb
 			h.Altered = verb == label.Alter || verb == label.Rename
 		}
+		if table, creates := label.OperationOf(t, id).CreatedTable(); creates && e.Kind == trace.Invoke {
+			h.created = append(h.created, table)
+		}
 	}
+}
+
+// Follows reports whether a table is the one that the run is about, which is the last of several to be created.
+func (h *History) Follows(table string) bool {
+	return len(h.created) > 1 && h.created[len(h.created)-1] == table && h.created[0] != table
 }
 
 // RebuildsMemory reports whether a message is a tablet server's registration or its full report.

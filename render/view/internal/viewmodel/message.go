@@ -69,6 +69,19 @@ func (f *Frame) Lost(m *Message) bool {
 	return end != trace.NoEvent && f.Trace().Events[end].Kind == trace.Drop
 }
 
+// ReadAt returns the event at which a message's receiver reads it. If the trace has none, the result lies behind its end.
+func (f *Frame) ReadAt(m *Message) trace.EventID {
+	const reach = 4096 // reach limits how many events one frame searches.
+	t := f.Trace()
+	from := max(m.Send, t.Arrival(m.Send))
+	for id := from; int(id) < min(len(t.Events), int(from)+reach); id++ {
+		if e := &t.Events[id]; e.Kind == trace.Receive && e.Cause == m.Send {
+			return id
+		}
+	}
+	return trace.EventID(len(t.Events))
+}
+
 // Still reports whether a message is drawn at rest. That is so before it leaves, after it arrives, and while playback
 // is paused. Playback counts as paused if no message is being animated and the time shown is exactly that of the
 // current event. With AllMessages set, the time does not matter.

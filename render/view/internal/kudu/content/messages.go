@@ -144,7 +144,7 @@ func (c Client) request() (e explanation) {
 	read := &t.Events[c.Return-1]
 	endedByAnswer := read.Kind == trace.Receive && read.Node == c.ID
 	if len(e.sends) == 0 && !e.failed && endedByAnswer {
-		return explanation{sends: []trace.EventID{read.Cause}, wordless: true, failed: c.Wrong()}
+		return explanation{sends: []trace.EventID{read.Cause}, wordless: !c.Wrong(), failed: c.Wrong()}
 	}
 	return e
 }

@@ -39,6 +39,7 @@ func (l *Layout) Glide(from *Layout, part float32) *Layout {
 		return draw.Rect{Min: paint.Between(a.Min, b.Min, part), Max: paint.Between(a.Max, b.Max, part)}
 	}
 	moved := *l
+	moved.router = nil
 	moved.Masters = slices.Clone(l.Masters)
 	for i := range moved.Masters {
 		m, was := &moved.Masters[i], from.Master(l.Masters[i].Node)
@@ -83,17 +84,17 @@ func share(r Request, length, folded, least float32) []float32 {
 
 // closeUpRows lays out the masters from top to bottom, or returns nil if the area has no close-up.
 func closeUpRows(r Request, area draw.Rect) (all []Master) {
-	const folded, highest = 36, 420
+	const folded, highest = 38, 420
 	least := float32(72)
 	area = paint.Around(paint.Centre(area), area.Dx(), min(area.Dy(), highest))
-	top, heading := area.Min.Y, float32(HeadingHeight)
+	top := area.Min.Y
 	if r.DisksOnly {
-		heading, least = 0, 58
+		least = 58
 	}
 	for i, height := range share(r, area.Dy(), folded, least) {
 		box := between(area.Min.X, top, area.Max.X, top+height)
 		if slices.Contains(r.CloseUp, r.Masters[i]) {
-			all = append(all, largeRow(box, heading, r.DisksOnly))
+			all = append(all, largeRow(box, r.DisksOnly))
 		} else {
 			all = append(all, foldedRow(box))
 		}
@@ -102,7 +103,7 @@ func closeUpRows(r Request, area draw.Rect) (all []Master) {
 	return all
 }
 
-func largeRow(box draw.Rect, heading float32, disksOnly bool) Master {
+func largeRow(box draw.Rect, disksOnly bool) Master {
 	const narrow, high = 340, 150
 	m := Master{Box: box, Size: CloseUp}
 	shelves := paint.Inset(box, padding)
@@ -111,33 +112,38 @@ func largeRow(box draw.Rect, heading float32, disksOnly bool) Master {
 	} else {
 		shelves.Min.X = m.figureAtLeft()
 	}
-	shelves.Min.Y += heading
-	m.divide(shelves, disksOnly)
+	m.divide(shelves, diskShare(disksOnly))
 	return m
 }
 
-// divide puts the disk and the memory side by side. The memory is wider, because it has more to say.
-func (m *Master) divide(shelves draw.Rect, disksOnly bool) {
+// diskShare returns the disk's part of the shelves in a close-up. The memory is wider, because it has more to say.
+func diskShare(disksOnly bool) float32 {
 	if disksOnly {
-		m.Disk = shelves
-		return
+		return 1
 	}
-	diskEnd := shelves.Min.X + 0.44*(shelves.Dx()-gap-2*pins)
-	m.Disk = between(shelves.Min.X, shelves.Min.Y, diskEnd, shelves.Max.Y)
-	m.Memory = between(diskEnd+gap+pins, shelves.Min.Y, shelves.Max.X-pins, shelves.Max.Y)
+	return 0.44
+}
+
+// divide puts the disk and the memory side by side. Share is the disk's part of the width.
+func (m *Master) divide(shelves draw.Rect, share float32) {
+	m.Disk = between(shelves.Min.X, shelves.Min.Y, shelves.Min.X+share*(shelves.Dx()-padding), shelves.Max.Y)
+	m.Memory = between(m.Disk.Max.X+padding, shelves.Min.Y, shelves.Max.X, shelves.Max.Y)
+	if share == 1 {
+		m.Disk, m.Memory = shelves, draw.Rect{}
+	}
 }
 
 // foldedRow puts a master's symbol and disk in the columns that they have in a close-up, and its status in place of the
 // memory.
 func foldedRow(box draw.Rect) Master {
 	const anyHeight = 100
-	columns := largeRow(draw.Box(box.Min.X, box.Min.Y, box.Dx(), anyHeight), 0, false)
+	columns := largeRow(draw.Box(box.Min.X, box.Min.Y, box.Dx(), anyHeight), false)
 	return Master{
 		Size:   Folded,
 		Box:    box,
 		At:     draw.Point{X: columns.At.X, Y: paint.Centre(box).Y},
 		Radius: box.Dy()/2 - 2,
-		Disk:   between(columns.Disk.Min.X, box.Min.Y+2, columns.Disk.Max.X, box.Max.Y-2),
+		Disk:   between(columns.Disk.Min.X, box.Min.Y+padding, columns.Disk.Max.X, box.Max.Y-padding),
 		Status: between(columns.Memory.Min.X, box.Min.Y+padding, box.Max.X-padding, box.Max.Y-padding),
 		Align:  draw.Left,
 	}
@@ -156,15 +162,12 @@ func closeUpColumns(r Request, area draw.Rect) (all []Master) {
 			m.Size, m.Disk, m.Memory = Folded, draw.Rect{}, draw.Rect{}
 		case width >= wide || r.DisksOnly:
 			shelves := paint.Inset(box, padding)
-			shelves.Min.Y, m.Memory = m.figureAbove(), draw.Rect{}
-			if !r.DisksOnly {
-				shelves.Min.Y += ShelfHeading
-			}
-			m.divide(shelves, r.DisksOnly)
-		case box.Dy() < high: // The memory's sections need the room of the two headings.
+			shelves.Min.Y = m.figureAbove()
+			m.divide(shelves, diskShare(r.DisksOnly))
+		case box.Dy() < high: // The memory has more sections than the disk.
 			m.Disk.Min.Y = m.figureAbove()
 			m.Disk.Max.Y = paint.Round(m.Disk.Min.Y + 0.42*(m.Memory.Max.Y-m.Disk.Min.Y))
-			m.Memory.Min.Y = m.Disk.Max.Y + padding
+			m.Memory.Min.Y = m.Disk.Max.Y + 3
 		}
 		all = append(all, m)
 		left += width + gap

@@ -14,6 +14,8 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
+	"tabletop/render/view/internal/route"
 )
 
 // MostClients is the largest number of clients that are drawn individually.
@@ -23,10 +25,9 @@ const MostClients = 2
 type Request struct {
 	Area             draw.Rect
 	Masters, Clients []trace.NodeID
-	Servers, Tablets int     // the numbers of tablet servers and tablets to leave space for
-	Crowd            int     // the total number of clients if only some are drawn, and otherwise 0
-	Footnote         bool    // Footnote reserves a line of text below the picture.
-	ClientName       float32 // the width of the longest name of a client
+	Servers, Tablets int  // the numbers of tablet servers and tablets to leave space for
+	Crowd            int  // the total number of clients if only some are drawn, and otherwise 0
+	Footnote         bool // Footnote reserves a line of text below the picture.
 	// Writing is true if a client runs a write workload. The clients are then placed in the free space, which leaves
 	// space for the arrows of their writes.
 	Writing bool
@@ -44,7 +45,7 @@ type Layout struct {
 	// Upright is true if the masters are side by side at the top, as on a phone. Otherwise they are stacked at the left.
 	Upright bool
 	// Writing is true in the layouts for a write workload. The clients then stand between the masters and the tablet
-	// servers, and are drawn without their memories.
+	// servers, and do not list the tablets' locations.
 	Writing bool
 	Masters []Master
 	Clients []Client
@@ -59,6 +60,9 @@ type Layout struct {
 	Foot    draw.Rect
 	Crowd   int // copied from Request.Crowd
 	LeftOut int // the number of masters that did not fit
+
+	area   draw.Rect
+	router *route.Router
 }
 
 // Master holds the positions of a master's parts.
@@ -76,25 +80,13 @@ type Master struct {
 	BallotLabel draw.Rect
 }
 
-// Client holds the positions of a client's parts.
+// Client holds the position of a client's card.
 type Client struct {
-	Node              trace.NodeID
-	Box, Name, Memory draw.Rect
-	// Outcome is the area for the state or result of the client's request. The text is aligned to the side nearest Box.
-	Outcome draw.Rect
-	// Status is the area for the progress of the client's workload. It is set only if Layout.Writing is true.
-	Status draw.Rect
-}
+	Node trace.NodeID
+	Box  draw.Rect
+	Room draw.Rect // Room is all that the card may grow to with the client's answers.
 
-// WithoutMemory returns the parts of a client that shows only its name. The edges at which paths end stay in place.
-func (c *Client) WithoutMemory() Client {
-	const aroundName = 44
-	bare := Client{Node: c.Node, Box: c.Box, Outcome: c.Outcome}
-	if nameIsBeside := c.Name.Max.X < c.Memory.Min.X; nameIsBeside {
-		bare.Box.Max.X = c.Name.Max.X + aroundName
-	}
-	bare.Name = paint.Inset(bare.Box, padding)
-	return bare
+	side, also route.Side // These are the sides of Box at which messages meet it. See route.End.
 }
 
 // Server is the row of a tablet server.
@@ -105,15 +97,14 @@ type Server struct {
 }
 
 const (
-	// HeadingHeight is the height of the headings "masters", "disk" and "memory" above the first master.
+	// HeadingHeight is the height of the heading above a column of masters without disks.
 	HeadingHeight = 18
 	// StatusLine is the height of a line in a master's status.
-	StatusLine = 14
+	StatusLine = part.TagHeight + 2
 
 	footHeight      = 20
-	gap             = 7
-	padding         = 4
-	pins            = 5 // the width of the pins on each side of the chip that depicts a memory
+	gap             = 9
+	padding         = 6
 	clientHeight    = 52
 	leastMasterSize = 44
 	matrixHeadings  = 62 // the total height of the text above and below the servers' rows
@@ -140,6 +131,7 @@ func New(r Request) *Layout {
 		r.Area.Max.Y -= footHeight
 		l.Foot = draw.Box(r.Area.Min.X, r.Area.Max.Y+2, r.Area.Dx(), footHeight-2)
 	}
+	l.area = r.Area
 	arranged := l.arrangeView(r)
 	if arranged {
 		return l
@@ -169,12 +161,12 @@ func Least(stage draw.Point, masters, servers, tablets int) draw.Point {
 	if proportion < 1.1 {
 		return draw.Point{X: 362, Y: 440}
 	}
-	least := draw.Point{X: max(530, min(600*proportion-440, 880)), Y: 312}
+	least := draw.Point{X: max(560, min(600*proportion-500, 930)), Y: 340}
 	switch {
 	case masters > roomyMasters || servers > roomyServers || tablets > roomyTablets:
-		least = draw.Point{X: max(530, min(430*proportion, 1000)), Y: 370}
+		least = draw.Point{X: max(560, min(450*proportion, 1040)), Y: 390}
 	case servers == 0:
-		least = draw.Point{X: max(530, min(300*proportion, 760)), Y: 280}
+		least = draw.Point{X: max(560, min(370*proportion, 890)), Y: 340}
 	}
 	return least
 }
@@ -201,38 +193,22 @@ func find[T any](all []T, is func(T) bool) *T {
 	return nil
 }
 
-// Between returns the line that separates masters i-1 and i. The line extends into the free space.
+// Between returns the line that separates masters i-1 and i. It extends to their outer side, where it crosses the paths
+// between them.
 func (l *Layout) Between(i int) paint.Segment {
 	gap := l.gap(i)
 	middle := paint.Centre(gap)
 	if l.Upright {
-		return paint.Segment{
-			From: draw.Point{X: middle.X, Y: gap.Min.Y + padding},
-			To:   draw.Point{X: middle.X, Y: gap.Max.Y + 4},
-		}
+		return paint.Segment{From: draw.Point{X: middle.X, Y: l.outside().Y}, To: draw.Point{X: middle.X, Y: gap.Max.Y}}
 	}
-	return paint.Segment{
-		From: draw.Point{X: gap.Min.X + padding, Y: middle.Y},
-		To:   draw.Point{X: gap.Max.X + 56, Y: middle.Y},
-	}
+	return paint.Segment{From: draw.Point{X: l.outside().X, Y: middle.Y}, To: draw.Point{X: gap.Max.X, Y: middle.Y}}
 }
 
-// Band returns the line that joins the disks of masters i-1 and i. If disks are not drawn, or a close-up's heading is
-// in the way, it joins their boxes.
-func (l *Layout) Band(i int) []draw.Point {
-	before, own := l.Masters[i-1], l.Masters[i]
-	if !own.Disk.Empty() && own.Size == Usual {
-		return []draw.Point{paint.Centre(before.Disk), paint.Centre(own.Disk)}
-	}
-	gap := l.gap(i)
-	middle := paint.Centre(gap)
-	if !l.Upright && !own.Disk.Empty() {
-		middle.X = paint.Centre(own.Disk).X
-	}
-	if l.Upright {
-		return []draw.Point{{X: gap.Min.X, Y: middle.Y}, {X: gap.Max.X, Y: middle.Y}}
-	}
-	return []draw.Point{{X: middle.X, Y: gap.Min.Y}, {X: middle.X, Y: gap.Max.Y}}
+// outside returns the corner up to which the paths between the masters reach.
+func (l *Layout) outside() draw.Point {
+	const widest = 110
+	first := l.Masters[0].Box.Min
+	return draw.Point{X: max(l.area.Min.X+padding, first.X-widest), Y: max(l.area.Min.Y+padding/2, first.Y-widest)}
 }
 
 // gap returns the empty rectangle between masters i-1 and i.
@@ -261,28 +237,22 @@ func between(left, top, right, bottom float32) draw.Rect {
 	}
 }
 
-// clientRow lays out a client with its name at the left of its memory.
-func clientRow(n trace.NodeID, box draw.Rect, name float32) Client {
-	nameWidth := max(50, min(name+padding+2, 0.4*box.Dx()))
-	return Client{
-		Node:   n,
-		Box:    box,
-		Name:   between(box.Min.X+padding, box.Min.Y, box.Min.X+nameWidth, box.Max.Y),
-		Memory: between(box.Min.X+nameWidth+pins, box.Min.Y+padding, box.Max.X-padding-pins, box.Max.Y-padding),
-	}
+// clientRow lays out a client with its answers beside its name.
+func clientRow(n trace.NodeID, box draw.Rect) Client {
+	return Client{Node: n, Box: box, Room: box, side: route.Left}
 }
 
-// clientAlone lays out a client with its name above its memory, and its outcome below it, in the middle of an area.
-func clientAlone(n trace.NodeID, area draw.Rect, width float32) Client {
-	const nameHeight, outcomeHeight = 22, 44
-	top := max(area.Min.Y, paint.Centre(area).Y-(nameHeight+clientHeight+outcomeHeight)/2)
-	left := paint.Centre(area).X - width/2
-	box := between(left, top, left+width, top+nameHeight+clientHeight)
-	return Client{
-		Node:    n,
-		Box:     box,
-		Name:    draw.Box(box.Min.X+padding, box.Min.Y+2, box.Dx()-2*padding, nameHeight),
-		Memory:  between(box.Min.X+padding+pins, box.Min.Y+nameHeight+2, box.Max.X-padding-pins, box.Max.Y-padding-1),
-		Outcome: between(area.Min.X, box.Max.Y+5, area.Max.X, area.Max.Y),
+// peerRoom returns the width or the height that is kept free on the outer side of the masters, where they talk to each
+// other.
+func peerRoom(r Request, upright bool) float32 {
+	const above, narrowest, widest = 34, 58, 124
+	switch {
+	case len(r.Masters) < 2:
+		return 0
+	case upright:
+		return above
+	case r.Servers > 0:
+		return max(narrowest, min(0.09*r.Area.Dx(), widest))
 	}
+	return max(narrowest, min(0.14*r.Area.Dx(), widest))
 }

@@ -132,9 +132,9 @@ func TestPathsJoinTheirNodesAndCrossNone(t *testing.T) {
 				if from == to {
 					continue
 				}
-				way, name := l.Way(from, to, false), fmt.Sprint(from, " to ", to, " at ", area.Dx())
-				assert.True(t, paint.Inset(boxes[from], -2).Contains(way[0]), name)
-				assert.True(t, paint.Inset(boxes[to], -2).Contains(way[len(way)-1]), name)
+				way, name := l.Way(from, to), fmt.Sprint(from, " to ", to, " at ", area.Dx())
+				assert.True(t, paint.Inset(boxes[from], -3).Contains(way[0]), name)
+				assert.True(t, paint.Inset(boxes[to], -3).Contains(way[len(way)-1]), name)
 				for _, box := range boxes {
 					assert.False(t, slices.ContainsFunc(way, box.Contains), name)
 				}
@@ -166,7 +166,7 @@ func TestOnlyPathsBetweenTheTwoSidesCrossAWall(t *testing.T) {
 	l := withServers(laptop)
 	wall := l.wallBetween([]trace.NodeID{1, 11}, []trace.NodeID{2, 3, 12, 13}, true)
 	for pair, want := range map[[2]trace.NodeID]bool{{1, 2}: true, {1, 13}: true, {2, 3}: false, {3, 13}: false} {
-		_, crosses := wall.Gate(l.Way(pair[0], pair[1], false))
+		_, crosses := wall.Gate(l.Way(pair[0], pair[1]))
 		assert.Equal(t, want, crosses, pair)
 	}
 }

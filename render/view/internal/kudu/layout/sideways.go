@@ -1,14 +1,17 @@
 package layout
 
 import (
+	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/route"
 )
 
 // sideways puts the masters in rows at the left. At the right are the tablet servers, with the clients above them.
 func (l *Layout) sideways(r Request) {
 	area := r.Area
-	masters, space, right := widths(r)
+	area.Min.X += peerRoom(r, false)
+	masters, space, right := widths(r, area.Dx())
 	area.Min.X += (area.Dx() - masters - space - right) / 2
 	area.Max.X = area.Min.X + masters + space + right
 	l.Space = between(area.Min.X+masters, area.Min.Y, area.Max.X-right, area.Max.Y)
@@ -22,30 +25,44 @@ func (l *Layout) sideways(r Request) {
 		l.Matrix = l.clientsAboveServers(r, column)
 		return
 	}
-	for i, n := range r.Clients {
-		height := column.Dy() / float32(len(r.Clients))
-		own := draw.Box(column.Min.X, column.Min.Y+float32(i)*height, right, height)
-		l.Clients = append(l.Clients, clientAlone(n, own, right))
+	if len(l.Masters) > 0 {
+		column.Min.Y = l.Masters[0].Box.Min.Y
+	}
+	l.clientColumn(r.Clients, column)
+}
+
+// clientColumn shares a column among the clients. Each card grows downwards with the client's answers.
+func (l *Layout) clientColumn(clients []trace.NodeID, column draw.Rect) {
+	const head = 54
+	pitch := (column.Dy() + gap) / float32(len(clients))
+	for i, n := range clients {
+		room := draw.Box(column.Min.X, column.Min.Y+float32(i)*pitch, column.Dx(), pitch-gap)
+		l.Clients = append(l.Clients, Client{Node: n, Box: draw.Box(room.Min.X, room.Min.Y, room.Dx(), head), Room: room, side: route.Left})
 	}
 }
 
-// clientsAboveServers puts the clients at the top of a column, and returns the rest of the column.
+// clientsAboveServers puts the clients at the top of a column, and returns the rest of the column. If the servers leave
+// enough height, a client's answers stand below its name, and otherwise beside it.
 func (l *Layout) clientsAboveServers(r Request, column draw.Rect) draw.Rect {
-	const widestClient = 330
+	const widestClient, roomyRow, lowest, highest = 380, 40, 84, 132
+	count := float32(len(r.Clients))
+	spare := (column.Dy()-matrixHeadings-roomyRow*float32(r.Servers))/max(1, count) - gap
+	if count > 0 && spare >= lowest && column.Dx() < widestClient {
+		l.clientColumn(r.Clients, draw.Box(column.Min.X, column.Min.Y, column.Dx(), count*(min(highest, spare)+gap)-gap))
+		column.Min.Y = l.Clients[len(l.Clients)-1].Room.Max.Y + padding
+		return column
+	}
 	for _, n := range r.Clients {
-		c := clientRow(n, draw.Box(column.Min.X, column.Min.Y, min(column.Dx(), widestClient), clientHeight), r.ClientName)
-		c.Outcome = between(l.Space.Min.X+gap, c.Box.Min.Y, c.Box.Min.X-16, c.Box.Max.Y)
-		l.Clients = append(l.Clients, c)
+		l.Clients = append(l.Clients, clientRow(n, draw.Box(column.Min.X, column.Min.Y, min(column.Dx(), widestClient), clientHeight)))
 		column.Min.Y += clientHeight + padding
 	}
 	return column
 }
 
 // widths divides the stage's width between the masters, the free space, and the column of clients and tablet servers.
-func widths(r Request) (masters, space, right float32) {
+func widths(r Request, whole float32) (masters, space, right float32) {
 	const fewTablets, leastSpace, widestSpace = 4, 124, 330
-	whole := r.Area.Dx()
-	masters, space = 440, min(250, max(leastSpace, 0.42*whole-125))
+	masters, space = 440, min(220, max(leastSpace, 0.4*whole-125))
 	switch {
 	case r.Servers > 0 && r.Tablets <= fewTablets:
 		right = min(216, max(144, 0.26*whole))
@@ -53,17 +70,17 @@ func widths(r Request) (masters, space, right float32) {
 		const roomyMasters = 350 // Once the masters are this wide, further width goes to the tablet servers first.
 		right = max(0.33*whole, min(210, 0.4*whole), min(0.42*whole, whole-space-roomyMasters))
 	case len(r.Clients) > 0:
-		masters, right = 380, min(160, max(128, 0.26*whole))
+		masters, right = 430, min(172, max(128, 0.22*whole))
 	default:
-		return min(380, whole-2*leastSpace), 0.1 * whole, 0
+		return min(430, whole-leastSpace), 0.1 * whole, 0
 	}
 	if len(r.Masters) == 0 {
 		return 0, leastSpace, whole - leastSpace
 	}
 	if len(r.CloseUp) > 0 && r.Servers > 0 && !r.DisksOnly {
-		masters, space = 490, min(space, 195)
+		masters, space = 500, min(space, 180)
 		if r.Tablets <= fewTablets {
-			right = min(right, 204)
+			right = min(right, 190)
 		}
 	}
 	masters = min(masters, whole-space-right)
@@ -73,8 +90,8 @@ func widths(r Request) (masters, space, right float32) {
 func (l *Layout) masterRows(r Request, area draw.Rect) {
 	const highest = 132
 	count := float32(len(r.Masters))
-	pitch := float32(int(min(highest, (area.Dy()-HeadingHeight+gap)/max(1, count))))
-	top := paint.Centre(area).Y - (pitch*count-gap-HeadingHeight)/2
+	pitch := float32(int(min(highest, (area.Dy()+gap)/max(1, count))))
+	top := paint.Centre(area).Y - (pitch*count-gap)/2
 	closeUp := closeUpRows(r, area)
 	for i, n := range r.Masters {
 		y := top + float32(i)*pitch
@@ -94,18 +111,13 @@ func (l *Layout) masterRows(r Request, area draw.Rect) {
 func masterRow(box draw.Rect) Master {
 	const narrow, high = 300, 100
 	m := Master{Box: box}
-	shelves := between(box.Min.X+padding, box.Min.Y+padding, box.Max.X-padding-pins, box.Max.Y-padding)
+	shelves := paint.Inset(box, min(padding+1, box.Dy()/12))
 	if box.Dx() < narrow && box.Dy() >= high {
 		shelves.Min.Y = m.figureAbove()
 	} else {
 		shelves.Min.X = m.figureAtLeft()
 	}
-	diskEnd := shelves.Min.X + (shelves.Dx()-gap-pins)/2
-	m.Disk = between(shelves.Min.X, shelves.Min.Y, diskEnd, shelves.Max.Y)
-	m.Memory = between(diskEnd+gap+pins, shelves.Min.Y, shelves.Max.X, shelves.Max.Y)
-	if m.Status.Max.X > m.Disk.Min.X { // Keep the status clear of the line that joins the masters' disks.
-		m.Status.Min.X = m.Memory.Min.X
-	}
+	m.divide(shelves, 0.5)
 	return m
 }
 
@@ -114,25 +126,27 @@ func masterRow(box draw.Rect) Master {
 func (m *Master) figureAbove() (bottom float32) {
 	m.Radius, m.Align = 17, draw.Left
 	m.At = m.Box.Min.Add(padding+m.Radius, padding-1+m.Radius)
-	m.Status = between(m.At.X+m.Radius+2, m.At.Y-StatusLine, m.Box.Max.X-2, m.At.Y+StatusLine)
-	return m.At.Y + m.Radius + 1
+	m.Status = between(m.At.X+m.Radius+padding, m.Box.Min.Y+1, m.Box.Max.X-3, m.Box.Min.Y+1+2*StatusLine)
+	return m.Status.Max.Y
 }
 
 // figureAtLeft places the master's symbol at the left of its box. The status goes below the symbol, or beside it if the
 // box is low. It returns the x coordinate of their right edge.
 func (m *Master) figureAtLeft() (right float32) {
-	const largest, low, words = 23, 72, 2 * StatusLine
+	const largest, low, tallest, words = 25, 84, 116, 2 * StatusLine
 	box := m.Box
-	width := min(92, max(58, paint.Round(box.Dx()*0.4-50)))
+	width := min(108, max(66, paint.Round(box.Dx()*0.4-56)))
 	if box.Dy() < low {
-		m.Radius, m.Align = min(largest-3, box.Dy()/2-3), draw.Left
+		m.Radius, m.Align = min(largest-5, box.Dy()/2-2), draw.Left
 		m.At = draw.Point{X: box.Min.X + padding + m.Radius, Y: paint.Centre(box).Y}
-		m.Status = between(m.At.X+m.Radius+2, m.At.Y-StatusLine, m.At.X+m.Radius+min(width, 68), m.At.Y+StatusLine)
+		half := min(StatusLine, box.Dy()/2)
+		m.Status = between(m.At.X+m.Radius+3, m.At.Y-half, m.At.X+m.Radius+min(width, 72), m.At.Y+half)
 		return m.Status.Max.X
 	}
-	m.Radius, m.Align = min(largest, paint.Round((box.Dy()-words-11)/2)), draw.Center
-	spare := box.Dy() - 2*m.Radius - words - 2
-	m.At = draw.Point{X: box.Min.X + width/2, Y: paint.Round(box.Min.Y + spare*0.55 + m.Radius)}
-	m.Status = between(box.Min.X+2, m.At.Y+m.Radius+2, box.Min.X+width-2, m.At.Y+m.Radius+2+words)
+	height := min(box.Dy(), tallest)
+	m.Radius, m.Align = min(largest, paint.Round((height-words-9)/2)), draw.Center
+	spare := height - 2*m.Radius - words
+	m.At = draw.Point{X: box.Min.X + width/2, Y: paint.Round(box.Min.Y + spare*0.6 + m.Radius)}
+	m.Status = between(box.Min.X+3, m.At.Y+m.Radius, box.Min.X+width-3, box.Max.Y-1)
 	return box.Min.X + width
 }

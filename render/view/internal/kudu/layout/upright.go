@@ -4,15 +4,12 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/route"
 )
 
-const (
-	// ballotStrip is the height of the strip below the masters in the upright layout. The masters' votes are drawn
-	// there, and the paths of their messages turn there.
-	ballotStrip = 30
-	// ShelfHeading is the height of the headings "disk" and "memory" inside a master, in the upright layout.
-	ShelfHeading = 15
-)
+// ballotStrip is the height of the strip below the masters in the upright layout. The masters' votes are drawn there, and
+// the paths of their messages turn there.
+const ballotStrip = 30
 
 // upright puts the masters side by side at the top. Below them are the tablet servers, and the clients at the bottom.
 func (l *Layout) upright(r Request) {
@@ -20,8 +17,9 @@ func (l *Layout) upright(r Request) {
 	// the row height at which a message's label fits beside each server
 	const labelledRow = 30
 	area := r.Area
+	area.Min.Y += peerRoom(r, true)
 	clients := float32(len(r.Clients)) * (clientHeight + padding)
-	height := min(highestAlone, max(area.Dy()-190, min(roomy, area.Dy()-160)))
+	height := min(highestAlone, max(area.Dy()-180, min(roomy, area.Dy()-150)))
 	switch {
 	case len(r.Masters) == 0:
 		height = 0
@@ -65,19 +63,17 @@ func (l *Layout) serversBesideSpace(r Request, area draw.Rect) {
 func (l *Layout) clientsBelowServers(r Request, area draw.Rect) {
 	for i, n := range r.Clients {
 		top := l.Matrix.Max.Y + padding + float32(i)*(clientHeight+padding)
-		c := clientRow(n, between(area.Min.X+area.Dx()*0.42, top, area.Max.X, top+clientHeight), r.ClientName)
-		c.Outcome = between(area.Min.X, top, c.Box.Min.X-14, top+clientHeight)
-		l.Clients = append(l.Clients, c)
+		l.Clients = append(l.Clients, clientRow(n, between(l.Space.Max.X, top, area.Max.X, top+clientHeight)))
 	}
 }
 
 func (l *Layout) clientsAtBottom(clients []trace.NodeID, area draw.Rect) {
-	const height, widest = 118, 170
-	width := area.Dx() / float32(max(1, len(clients)))
+	const height = 62
+	pitch := (area.Dx() + gap) / float32(max(1, len(clients)))
 	for i, n := range clients {
-		own := draw.Box(area.Min.X+float32(i)*width, area.Max.Y-height, width, height)
-		l.Clients = append(l.Clients, clientAlone(n, own, min(widest, width-gap)))
-		l.Space.Max.Y = own.Min.Y
+		c := clientRow(n, draw.Box(area.Min.X+float32(i)*pitch, area.Max.Y-height, pitch-gap, height))
+		c.side, l.Space.Max.Y = route.Top, c.Box.Min.Y
+		l.Clients = append(l.Clients, c)
 	}
 }
 
@@ -98,7 +94,7 @@ func (l *Layout) masterColumns(r Request, area draw.Rect) {
 		}
 		m.Node = n
 		m.Ballot = draw.Point{X: m.Box.Min.X + 14, Y: m.Box.Max.Y + ballotStrip/2 + 1}
-		m.BallotLabel = between(m.Ballot.X+15, m.Ballot.Y-StatusLine, min(m.Box.Max.X+gap, area.Max.X), m.Ballot.Y+StatusLine)
+		m.BallotLabel = between(m.Ballot.X+15, m.Box.Max.Y, min(m.Box.Max.X+gap, area.Max.X), m.Box.Max.Y+ballotStrip)
 		l.Masters = append(l.Masters, m)
 	}
 }
@@ -106,20 +102,16 @@ func (l *Layout) masterColumns(r Request, area draw.Rect) {
 // masterColumn lays out one master with its disk above its memory. The status goes beside the master's symbol, or below
 // it in a narrow box.
 func masterColumn(box draw.Rect) Master {
-	const narrow, low = 100, 170
-	heading := float32(ShelfHeading)
-	if box.Dy() < low { // Drop the headings, so that the contents of the disk and the memory fit.
-		heading = 3
-	}
+	const narrow, inset = 100, 3
 	m := Master{Box: box}
-	top := m.figureAbove() + heading - 1
+	top := m.figureAbove()
 	if box.Dx() < narrow {
 		m.At.X, m.Align = paint.Centre(box).X, draw.Center
-		m.Status = between(box.Min.X+2, m.At.Y+m.Radius+1, box.Max.X-2, m.At.Y+m.Radius+1+StatusLine)
-		top += StatusLine
+		m.Status = between(box.Min.X+1, m.At.Y+m.Radius, box.Max.X-1, m.At.Y+m.Radius+StatusLine)
+		top = m.Status.Max.Y
 	}
-	height := (box.Max.Y - padding - top - heading) / 2
-	m.Disk = between(box.Min.X+padding, top, box.Max.X-padding, top+height+3)
-	m.Memory = between(box.Min.X+1+pins, m.Disk.Max.Y+heading, box.Max.X-1-pins, box.Max.Y-padding)
+	height := (box.Max.Y - top - 2*inset) / 2
+	m.Disk = between(box.Min.X+inset, top, box.Max.X-inset, top+height)
+	m.Memory = between(box.Min.X+inset, m.Disk.Max.Y+inset, box.Max.X-inset, box.Max.Y-inset)
 	return m
 }

@@ -10,7 +10,7 @@ import (
 // This file has the layouts of the special views that focus on one part of the cluster, such as one table's rows.
 
 // A master without its disk and memory has this width in a sideways layout, and this height in an upright one.
-const slimWidth, slimHeight = 78, 42
+const slimWidth, slimHeight = 78, 46
 
 // arrangeView lays out the special view of the tablets that r.View selects. It reports false if none is selected or the
 // cluster lacks the nodes for it. The caller then lays out the whole cluster.
@@ -93,7 +93,7 @@ func (l *Layout) catalogBesideServers(r Request) {
 		l.Matrix = l.clientsAboveServers(r, between(l.Space.Max.X, area.Min.Y, area.Max.X, area.Max.Y))
 	}
 	m := Master{Node: r.Masters[0], Box: box}
-	m.Disk = between(box.Min.X+padding, m.figureAbove()+2, box.Max.X-padding, box.Max.Y-padding)
+	m.Disk = between(box.Min.X+padding, m.figureAbove()+1, box.Max.X-padding, box.Max.Y-padding)
 	l.addSlim(m)
 }
 
@@ -104,6 +104,7 @@ func (l *Layout) grid(r Request) {
 	area := centred(r.Area, widest)
 	l.Writing = true
 	if l.Upright {
+		area.Min.Y += peerRoom(r, true)
 		pitch := min(150, (area.Dx()+gap)/float32(len(r.Masters)))
 		for i, n := range r.Masters {
 			left := area.Min.X + float32(i)*pitch
@@ -111,28 +112,29 @@ func (l *Layout) grid(r Request) {
 			m.figureAbove()
 			l.addSlim(m)
 		}
-		l.Space = between(area.Min.X, area.Min.Y+slimHeight, area.Min.X+0.34*area.Dx(), area.Max.Y)
+		l.Space = between(area.Min.X, area.Min.Y+slimHeight, area.Min.X+0.38*area.Dx(), area.Max.Y)
 		l.Matrix = between(l.Space.Max.X, l.Space.Min.Y+ballotStrip, area.Max.X, area.Max.Y)
 		l.writersAtBottom(r.Clients, area)
 		return
 	}
+	area.Min.X += peerRoom(r, false) / 2
 	l.slimRows(r.Masters, area)
-	space := max(190, 0.3*area.Dx())
+	space := max(190, 0.32*area.Dx())
 	l.Space = between(area.Min.X+slimWidth, area.Min.Y, area.Min.X+slimWidth+space, area.Max.Y)
 	l.Matrix = between(l.Space.Max.X, area.Min.Y, area.Max.X, area.Max.Y)
-	l.writersInSpace(r.Clients, l.Space.Min.X+0.42*space, min(84, 0.32*space))
+	l.writersInSpace(r.Clients, l.Space.Min.X+0.44*space, min(120, 0.46*space))
 }
 
 func (l *Layout) slimRows(masters []trace.NodeID, area draw.Rect) {
-	const highest = 88
+	const highest = 80
 	count := float32(len(masters))
 	pitch := float32(int(min(highest, (area.Dy()-HeadingHeight+gap)/count)))
 	top := paint.Centre(area).Y - (pitch*count-gap-HeadingHeight)/2
 	for i, n := range masters {
 		y := top + float32(i)*pitch
 		m := Master{Node: n, Box: between(area.Min.X, y, area.Min.X+slimWidth, y+pitch-gap), Align: draw.Center}
-		m.Radius = max(12, min(20, paint.Round((m.Box.Dy()-2*StatusLine-10)/2)))
-		m.At = draw.Point{X: paint.Centre(m.Box).X, Y: m.Box.Min.Y + 2*padding + m.Radius}
+		m.Radius = max(12, min(20, paint.Round((m.Box.Dy()-StatusLine-14)/2)))
+		m.At = draw.Point{X: paint.Centre(m.Box).X, Y: m.Box.Min.Y + padding + 2 + m.Radius}
 		m.Status = between(m.Box.Min.X+2, m.At.Y+m.Radius+2, m.Box.Max.X-2, m.Box.Max.Y-2)
 		l.addSlim(m)
 	}

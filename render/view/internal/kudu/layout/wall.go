@@ -130,9 +130,19 @@ func (l *Layout) lineBelow(side []trace.NodeID) route.Way {
 	y := (l.Servers[servers[0].end-1].Box.Max.Y + l.Servers[servers[0].end].Box.Min.Y) / 2
 	across := route.Way{{X: l.Space.Min.X + wallDistance, Y: left.From.Y}, {X: l.Space.Max.X - wallDistance, Y: y}}
 	if l.Writing {
-		across = l.aroundClients(across[0], across[1], 0.5, 2*wallDistance)
+		across = l.pastClients(across[0], across[1])
 	}
-	return slices.Concat(route.Way{left.From}, across, route.Way{{X: l.Matrix.Max.X - padding, Y: y}})
+	return route.Rounded(slices.Concat(route.Way{left.From}, across, route.Way{{X: l.Matrix.Max.X - padding, Y: y}})...)
+}
+
+// pastClients returns the corners of a line across the free space that passes above or below the writing clients.
+func (l *Layout) pastClients(start, end draw.Point) route.Way {
+	clients := paint.Union(l.Clients[0].Box, l.Clients[len(l.Clients)-1].Room).Grow(2 * wallDistance)
+	y := max(l.Space.Min.Y, clients.Min.Y)
+	if (start.Y+end.Y)/2 > paint.Centre(clients).Y {
+		y = min(l.Space.Max.Y, clients.Max.Y)
+	}
+	return route.Way{start, {X: max(start.X, clients.Min.X), Y: y}, {X: min(end.X, clients.Max.X), Y: y}, end}
 }
 
 // enclose draws a line around each group of neighbours among the given nodes. Around masters and servers, the line is
@@ -140,20 +150,20 @@ func (l *Layout) lineBelow(side []trace.NodeID) route.Way {
 func (l *Layout) enclose(side []trace.NodeID) (wall Wall) {
 	var previous trace.NodeID
 	add := func(first trace.NodeID, corners []draw.Point) {
-		wall.Lines = append(wall.Lines, route.Rounded(corners...))
+		wall.Lines = append(wall.Lines, route.RoundedBy(2*wallDistance, corners...))
 		if previous != 0 {
-			wall.Joins = append(wall.Joins, l.Way(first, previous, false))
+			wall.Joins = append(wall.Joins, l.Way(first, previous))
 		}
 		previous = first
 	}
 	for _, s := range spansOf(side, l.masterIndex) {
 		box := paint.Union(l.Masters[s.first].Box, l.Masters[s.end-1].Box)
-		corners := threeSides(box.Min.X+padding, box.Max.X+wallDistance, box.Min.Y-gap/2.0, box.Max.Y+gap/2.0)
+		corners := threeSides(l.outside().X, box.Max.X+wallDistance, box.Min.Y-gap/2.0, box.Max.Y+gap/2.0)
 		if l.Upright {
 			// The masters fill the stage's width, so a line beyond the outer ones would reach into the margin.
 			left := max(box.Min.X-gap/2.0, l.Masters[0].Box.Min.X)
 			right := min(box.Max.X+gap/2.0, l.Masters[len(l.Masters)-1].Box.Max.X)
-			corners = threeSides(box.Min.Y+padding, box.Max.Y+wallDistance, left, right)
+			corners = threeSides(l.outside().Y, box.Max.Y+wallDistance, left, right)
 			for i, corner := range corners {
 				corners[i] = draw.Point{X: corner.Y, Y: corner.X}
 			}
@@ -168,7 +178,7 @@ func (l *Layout) enclose(side []trace.NodeID) (wall Wall) {
 	}
 	for _, c := range l.Clients {
 		if slices.Contains(side, c.Node) {
-			box := paint.Inset(c.Box, -padding)
+			box := c.Room.Grow(gap / 2.0)
 			corners := threeSides(box.Min.X, box.Max.X, box.Min.Y, box.Max.Y)
 			start := paint.Midpoint(corners[0], corners[3])
 			add(c.Node, slices.Concat([]draw.Point{start}, corners, []draw.Point{start}))

@@ -8,7 +8,7 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
-	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // A tablet's status lists only its members and its real leader. This file draws what individual servers store or
@@ -35,7 +35,7 @@ func remnantMark(in Instant, t tablet, server trace.NodeID) (legend.Mark, bool) 
 
 // drawBeliefs adds a server's own view of a tablet to a cell: its tombstone or evicted replica, a crown if it believes
 // that it leads, or its election timer.
-func (m *Matrix) drawBeliefs(p *paint.Pen, in Instant, c *column, row int) {
+func (m *Matrix) drawBeliefs(p *part.Pen, in Instant, c *column, row int) {
 	server := m.Rows[row].Server
 	if server == 0 || m.merged || in.Logged() {
 		return
@@ -53,19 +53,18 @@ func (m *Matrix) drawBeliefs(p *paint.Pen, in Instant, c *column, row int) {
 	switch {
 	case !known:
 	case in.LaterTerm(server, group) != 0:
-		p.Marks.Add(legend.ReplicaStale)
-		drawCrown(p, box, draw.Alarm)
+		p.CrownOn(box, true)
 	case role == trace.Leader && c.cells[row].leading == 0: // The leader is paused or cut off, and has no successor yet.
-		drawCrown(p, box, draw.Text)
+		p.CrownOn(box, false)
 	case role == trace.Leader && in.Writing && c.health == query.Unavailable:
 		// The crown explains why the client's writes still go to this server.
-		drawCrown(p, box, draw.Text)
+		p.CrownOn(box, false)
 	case in.Timers && m.numbered && isRunningMember && !c.first.hearsLeader(in, server):
 		if left, longest, runs := in.ElectionTimeout(server, group, in.Now); runs {
 			at, radius := draw.Point{X: box.Max.X, Y: box.Min.Y}, min(7, box.Dy()/4)
-			disc := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: 1}
-			p.List.Circle(at, radius+2.5, disc)
-			p.Countdown(at, radius, float32(left)/float32(longest))
+			p.Marks.Add(legend.Timer)
+			p.ClearAround(at, radius+2.5)
+			p.Ring(at, radius+1, float32(left)/float32(longest), part.Quiet)
 		}
 	}
 }
@@ -75,28 +74,11 @@ func (t tablet) hearsLeader(in Instant, server trace.NodeID) bool {
 }
 
 // drawRemnant draws an evicted replica or a tombstone above its label.
-func drawRemnant(p *paint.Pen, mark legend.Mark, box draw.Rect, l label) {
-	p.Marks.Add(mark)
+func drawRemnant(p *part.Pen, mark legend.Mark, box draw.Rect, l label) {
 	if l.words != "" && !l.covers {
 		box.Max.Y = l.box.Min.Y - 2
 	}
-	if mark == legend.Tombstone {
-		drawHeadstone(p, paint.Around(paint.Centre(box), min(box.Dx(), box.Dy()*0.8), box.Dy()))
-		return
-	}
-	p.List.Rect(box, 3, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Fade(draw.Hair, 0.5), Width: 1})
-	slash := draw.Style{Stroke: draw.Fade(draw.Muted, 0.7), Width: 1}
-	p.List.Polyline(slash, draw.Point{X: box.Min.X + 2, Y: box.Max.Y - 2}, draw.Point{X: box.Max.X - 2, Y: box.Min.Y + 2})
-}
-
-func drawHeadstone(p *paint.Pen, box draw.Rect) {
-	stone, radius := draw.Style{Fill: draw.Solid(draw.Hair)}, box.Dx()/2
-	p.List.Circle(box.Min.Add(radius, radius), radius, stone)
-	p.List.Rect(draw.Rect{Min: box.Min.Add(0, radius), Max: box.Max}, 0, stone)
-	for _, y := range []float32{0.42, 0.62} {
-		inscription := draw.Box(box.Min.X+radius/2, box.Min.Y+y*box.Dy(), radius, 1.5)
-		p.List.Rect(inscription, 0, draw.Style{Fill: draw.Solid(draw.Background)})
-	}
+	drawReplica(p, mark, box, part.Replica{})
 }
 
 // InMaintenance reports whether a server is in maintenance mode, according to the most recently elected master.

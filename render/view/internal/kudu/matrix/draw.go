@@ -10,11 +10,11 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
-// Draw draws the matrix.
-func (m *Matrix) Draw(p *paint.Pen, in Instant) {
-	m.DrawServers(p, in)
+// DrawReplicas draws the columns, on the rows that DrawServers has drawn.
+func (m *Matrix) DrawReplicas(p *part.Pen, in Instant) {
 	var headingEnd float32
 	anyUnhealthy, free := false, m.area.Min.X-6
 	for i, t := range m.tables {
@@ -23,13 +23,13 @@ func (m *Matrix) Draw(p *paint.Pen, in Instant) {
 			right = m.tables[i+1].left - 2
 		}
 		headingEnd = m.drawHeading(p, in, t, free, right)
-		width := paint.Measure(paint.Strong(0), t.title(in))
+		width := part.Strong(part.Plain).Width(t.title(in))
 		free = max(t.left+width, (t.left+t.right+width)/2) + titleGap
 		m.drawHealth(p, t)
 		anyUnhealthy = anyUnhealthy || t.counts.Health() != query.Healthy
 		for _, c := range t.columns {
 			if m.numbered {
-				m.drawColumnHead(p, c)
+				m.drawColumnHead(p, in, c)
 			}
 			for row := range c.cells {
 				m.drawCell(p, in, c, row)
@@ -42,32 +42,35 @@ func (m *Matrix) Draw(p *paint.Pen, in Instant) {
 		return
 	}
 	if below := m.margin(m.below-2, belowHeight); m.merged {
-		p.Write(below, paint.Small(draw.Muted), "tablets")
+		p.Write(below, part.Label(part.Quiet), "tablets")
 	} else if anyUnhealthy && len(in.Faults) > 0 {
 		// The counts exclude replicas that run but are cut off, so label them "in touch" instead of "running".
-		p.Write(below, paint.Small(draw.Muted), "replicas in touch", "in touch", "")
+		p.Write(below, part.Label(part.Quiet), "replicas in touch", "in touch", "")
 	} else if anyUnhealthy {
-		p.Write(below, paint.Small(draw.Muted), "replicas run", "running", "run")
+		p.Write(below, part.Label(part.Quiet), "replicas run", "running", "run")
 	}
-	if m.numbered && len(m.tables) > 0 {
-		p.Write(m.margin(m.Grid.Min.Y-statusHeight, statusHeight), paint.Strong(draw.Muted), "servers", "")
+	if m.numbered && len(m.tables) > 0 && !in.showsNumbers() {
+		p.Write(m.margin(m.Grid.Min.Y-statusHeight, statusHeight), part.Label(part.Quiet), "Servers", "")
 	} else if len(m.tables) == 0 {
-		m.DrawTitle(p, "tablet servers")
+		m.DrawTitle(p, "Tablet servers")
 	}
 }
 
-// DrawServers draws the rows without their replicas.
-func (m *Matrix) DrawServers(p *paint.Pen, in Instant) {
+// DrawServers draws the rows without their replicas, and returns their shapes.
+func (m *Matrix) DrawServers(p *part.Pen, in Instant) map[trace.NodeID]part.Shape {
+	cards := make(map[trace.NodeID]part.Shape, len(m.Rows))
 	for _, r := range m.Rows {
-		m.drawRow(p, in, r)
+		cards[r.Server] = p.Card(r.Box, in.life(r.Server))
+		m.writeName(p, in, r)
 	}
 	p.Take(draw.Rect{Min: draw.Point{X: m.area.Min.X, Y: m.Columns().Min.Y}, Max: m.area.Max})
+	return cards
 }
 
 // DrawTitle writes a title in place of the columns' headings. It uses the first of the wordings that fits.
-func (m *Matrix) DrawTitle(p *paint.Pen, wordings ...string) {
+func (m *Matrix) DrawTitle(p *part.Pen, wordings ...string) {
 	box := draw.Box(m.area.Min.X, m.Grid.Min.Y-statusHeight, m.area.Dx(), statusHeight)
-	p.Write(box, paint.Centred(paint.Strong(draw.Muted)), wordings...)
+	p.Write(box, part.Label(part.Quiet).Centred(), wordings...)
 }
 
 // Columns returns the area of the columns with their headings.
@@ -80,10 +83,6 @@ func (m *Matrix) margin(top, height float32) draw.Rect {
 	return draw.Box(m.Grid.Max.X+8, top, m.area.Max.X-m.Grid.Max.X-10, height)
 }
 
-func nameStyle(ink draw.Token) draw.TextStyle {
-	return draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeBubble, Color: draw.Solid(ink)}
-}
-
 // absence returns labels that say why a server is out of service, the longest first. It returns nil for a working server.
 func absence(in Instant, server trace.NodeID) []string {
 	t, state := in.Trace(), in.Node(server)
@@ -93,7 +92,7 @@ func absence(in Instant, server trace.NodeID) []string {
 	case known && process == trace.Crashed && t.ShutDown(since):
 		word = "stopped"
 	case known && process == trace.Crashed:
-		word = "down"
+		return []string{"crashed", "down"}
 	case known && process == trace.Paused && t.Doubtful(since):
 		word = "silent"
 	case known && process == trace.Paused:
@@ -112,51 +111,45 @@ func absence(in Instant, server trace.NodeID) []string {
 	return []string{word}
 }
 
-// RowStyle returns the style of a server's row. The row is hatched if the server is paused, and dashed if it is out of
-// service for any other reason than a cut link.
-func (in Instant) RowStyle(server trace.NodeID) draw.Style {
-	style := draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Hair), Width: 1}
+// life says how a server's row is drawn. It is dashed if the server is out of service for any other reason than a pause or
+// a cut link.
+func (in Instant) life(server trace.NodeID) part.Life {
 	if server == 0 {
-		return style
+		return part.Runs
 	}
 	if process, _ := in.Process(server); process == trace.Paused {
-		style.Hatch = draw.Fade(draw.Muted, 0.2)
+		return part.Paused
 	} else if absence(in, server) != nil && !in.onlyCutOff(server) {
-		style.Fill, style.Dash = draw.Solid(draw.Background), paint.Dashed
+		return part.Gone
 	}
-	return style
+	return part.Runs
 }
 
-func (m *Matrix) drawRow(p *paint.Pen, in Instant, r Row) {
-	const line = 14
-	style := in.RowStyle(r.Server)
-	p.List.Rect(r.Box, 7, style)
-	if style.Hatch != (draw.Color{}) {
-		p.Marks.Add(legend.Paused)
-	}
+func (m *Matrix) writeName(p *part.Pen, in Instant, r Row) {
+	const line = 15
 	head := m.margin(r.Box.Min.Y, r.Box.Dy())
 	if r.Server == 0 {
 		count := strconv.Itoa(r.Folded)
 		if len(m.Rows) == 1 {
-			p.Write(head, paint.Strong(draw.Muted), "all "+count+" servers", "all "+count)
+			p.Write(head, part.Label(part.Quiet), "all "+count+" servers", "all "+count)
 		} else if middle := paint.Centre(head).Y; head.Dy() >= 2*line {
-			p.Write(m.margin(middle-line, line), paint.Strong(draw.Muted), count)
-			p.Write(m.margin(middle, line), paint.Strong(draw.Muted), "more")
+			p.Write(m.margin(middle-line, line), part.Label(part.Quiet), count)
+			p.Write(m.margin(middle, line), part.Label(part.Quiet), "more")
 		} else {
-			p.Write(head, paint.Strong(draw.Muted), count+" other servers", count+" others", count+" more", "+"+count)
+			p.Write(head, part.Label(part.Quiet), count+" other servers", count+" others", count+" more", "+"+count)
 		}
 		return
 	}
 	name, away := in.Trace().Node(r.Server).Name, absence(in, r.Server)
 	switch middle := paint.Centre(head).Y; {
 	case away == nil:
-		p.Write(head, nameStyle(draw.Text), name)
+		p.Write(head, part.Name(part.Plain), name)
 	case head.Dy() >= 2*line:
-		p.Write(m.margin(middle-line, line), nameStyle(draw.Muted), name)
-		p.Write(m.margin(middle, line), paint.Strong(draw.AlarmGlyph), away...)
+		p.Write(m.margin(middle-line, line), part.Name(part.Quiet), name)
+		p.Write(m.margin(middle, line), part.Strong(part.Alarm), away...)
 	default:
-		head.Min.X += p.Write(head, nameStyle(draw.Muted), name) + 4
-		p.Write(head, paint.Strong(draw.AlarmGlyph), append(away, "✗", "")...)
+		head.Min.X += p.Write(head, part.Name(part.Quiet), name) + 4
+		p.Write(head, part.Strong(part.Alarm), append(away, "✗", "")...)
 	}
 }
 
@@ -213,47 +206,50 @@ const titleGap = 4
 // drawHeading writes a table's name and health above its columns. The arguments free and right are the leftmost and
 // rightmost x coordinates that it may use. It returns the x coordinate at which the line with the name ends. It returns
 // 0 instead if several tables are shown and their columns carry tablet numbers.
-func (m *Matrix) drawHeading(p *paint.Pen, in Instant, t tableSpan, free, right float32) (end float32) {
+func (m *Matrix) drawHeading(p *part.Pen, in Instant, t tableSpan, free, right float32) (end float32) {
 	top := m.Grid.Min.Y - statusHeight - 1
 	title := draw.Box(t.left, top-titleHeight, right-t.left, titleHeight)
 	status := draw.Box(t.left, top, right-t.left, statusHeight)
+	if m.numbered && in.showsNumbers() && !m.countsAbove {
+		title = status
+	}
 	name, healthy := t.title(in), t.counts.Health() == query.Healthy && t.counts.Tablets > 0
-	title.Min.X = min(t.left, max(free, t.left-16, right-titleGap-paint.Measure(paint.Strong(0), name)))
+	title.Min.X = min(t.left, max(free, t.left-16, right-titleGap-part.Strong(part.Plain).Width(name)))
 	switch {
 	case m.numbered && len(m.tables) > 1 && t.counts.Tablets > 0: // The columns already show each tablet's health.
-		if paint.Measure(paint.Strong(0), name) < t.right-t.left {
-			title.Min.X += (t.right - t.left - paint.Measure(paint.Strong(0), name)) / 2
+		if part.Strong(part.Plain).Width(name) < t.right-t.left {
+			title.Min.X += (t.right - t.left - part.Strong(part.Plain).Width(name)) / 2
 		}
-		p.Write(title, paint.Strong(draw.Text), name)
+		p.Write(title, part.Strong(part.Plain), name)
 	case m.numbered && healthy:
 		long := "tablets of " + name
 		if len(t.columns) == 1 {
 			long = "tablet of " + name
 		}
-		return title.Min.X + p.Write(title, paint.Strong(draw.Text), long, name)
+		return title.Min.X + p.Write(title, part.Label(part.Quiet), long, name)
 	case m.numbered: // The tablets' numbers occupy the line below the name, so the health goes beside the name.
 		return t.writeNameAndHealth(p, name, title)
 	case healthy && in.Logged() && !in.ServersLog():
-		p.Write(title, paint.Strong(draw.Text), name)
-		p.Write(status, paint.Small(draw.Muted), "health not logged", "")
+		p.Write(title, part.Strong(part.Plain), name)
+		p.Write(status, part.Label(part.Quiet), "health not logged", "")
 	case healthy && t.leaderless && t.counts.Unknown == 0:
-		p.Write(title, paint.Strong(draw.Text), name)
-		p.Write(status, paint.Small(draw.Muted), "all replicas run", "all run", "")
+		p.Write(title, part.Strong(part.Plain), name)
+		p.Write(status, part.Label(part.Quiet), "all replicas run", "all run", "")
 	case healthy:
-		p.Write(title, paint.Strong(draw.Text), name)
-		p.Write(status, paint.Small(draw.Muted), t.status()...)
+		p.Write(title, part.Strong(part.Plain), name)
+		p.Write(status, part.Label(part.Quiet), t.status()...)
 	default:
-		p.Write(title, paint.Strong(draw.Text), name)
-		p.Write(status, paint.Strong(draw.AlarmGlyph), t.status()...)
+		p.Write(title, part.Strong(part.Plain), name)
+		p.Write(status, part.Strong(part.Alarm), t.status()...)
 	}
-	return title.Min.X + paint.Measure(paint.Strong(0), name)
+	return title.Min.X + part.Strong(part.Plain).Width(name)
 }
 
 // writeNameAndHealth writes a table's name and a text such as "2 tablets unavailable" on one line, and returns the x
 // coordinate of the end. If both do not fit, it drops the name. It never shortens the text to a bare number, because
 // the other numbers nearby count replicas.
-func (t table) writeNameAndHealth(p *paint.Pen, name string, line draw.Rect) (end float32) {
-	style, health, count := paint.Strong(draw.AlarmGlyph), t.counts.Health(), t.counts.Unavailable
+func (t table) writeNameAndHealth(p *part.Pen, name string, line draw.Rect) (end float32) {
+	style, health, count := part.Strong(part.Alarm), t.counts.Health(), t.counts.Unavailable
 	if health == query.UnderReplicated {
 		count = t.counts.UnderReplicated
 	}
@@ -261,16 +257,16 @@ func (t table) writeNameAndHealth(p *paint.Pen, name string, line draw.Rect) (en
 	if t.counts.Tablets == 0 {
 		unhealthy = "deleted"
 	}
-	unhealthy = paint.Fit(style, line.Dx(), unhealthy, "")
-	if unhealthy == "" || paint.Measure(style, name)+paint.WordGap+paint.Measure(style, unhealthy) <= line.Dx() {
-		line.Min.X += p.Write(line, paint.Strong(draw.Text), name) + paint.WordGap
+	unhealthy = style.Fit(line.Dx(), unhealthy, "")
+	if unhealthy == "" || style.Width(name)+paint.WordGap+style.Width(unhealthy) <= line.Dx() {
+		line.Min.X += p.Write(line, part.Strong(part.Plain), name) + paint.WordGap
 	}
 	return line.Min.X + p.Write(line, style, unhealthy)
 }
 
 // labelCounts writes "replicas running" or "replicas in touch" beside the counts above the columns. Next to a long
 // heading it writes only "replicas".
-func (m *Matrix) labelCounts(p *paint.Pen, in Instant, headingEnd float32) {
+func (m *Matrix) labelCounts(p *part.Pen, in Instant, headingEnd float32) {
 	const line = 15
 	state := "running"
 	if len(in.Faults) > 0 {
@@ -279,16 +275,16 @@ func (m *Matrix) labelCounts(p *paint.Pen, in Instant, headingEnd float32) {
 	lower, upper := m.margin(m.Grid.Min.Y-statusHeight, statusHeight), m.margin(m.Grid.Min.Y-statusHeight-line, statusHeight)
 	lower.Max.X, upper.Max.X = m.area.Max.X, m.area.Max.X
 	if headingEnd+titleGap > upper.Min.X {
-		p.Write(lower, paint.Small(draw.Muted), "replicas")
+		p.Write(lower, part.Label(part.Quiet), "replicas")
 		return
 	}
-	p.Write(upper, paint.Small(draw.Muted), "replicas")
-	p.Write(lower, paint.Small(draw.Muted), state)
+	p.Write(upper, part.Label(part.Quiet), "replicas")
+	p.Write(lower, part.Label(part.Quiet), state)
 }
 
 // drawHealth highlights the unhealthy columns, and writes how many of their replicas run. Neighbouring narrow columns
 // with equal counts share one label. A merged column shows its number of tablets instead.
-func (m *Matrix) drawHealth(p *paint.Pen, t tableSpan) {
+func (m *Matrix) drawHealth(p *part.Pen, t tableSpan) {
 	sharesLabels := !m.merged && !m.numbered
 	for first := 0; first < len(t.columns); {
 		c, end := t.columns[first], first+1
@@ -297,21 +293,20 @@ func (m *Matrix) drawHealth(p *paint.Pen, t tableSpan) {
 			end++
 		}
 		box := draw.Box(paint.Round(c.left)+1, m.Grid.Min.Y, paint.Round(float32(end-first)*m.pitch)-2, m.Grid.Dy())
-		style := paint.Small(draw.Muted)
+		style := part.Label(part.Quiet)
 		switch c.health {
 		case query.Unavailable:
-			style = paint.Strong(draw.Alarm)
-			highlight := draw.Style{Fill: draw.Fade(draw.Alarm, 0.08), Stroke: draw.Solid(draw.Alarm), Width: paint.StrokeChip}
-			p.List.Rect(box, 6, highlight)
+			style = part.Strong(part.Alarm)
+			p.Shade(box, part.Alarm)
 		case query.UnderReplicated:
 			if !m.numbered { // An underline shows which columns the count belongs to.
-				p.List.Rect(draw.Box(box.Min.X, m.below-3, box.Dx(), 2), 0, draw.Style{Fill: draw.Fade(draw.Alarm, 0.6)})
+				p.Bar(draw.Box(box.Min.X, m.below-3, box.Dx(), 2), part.Alarm, part.Loud)
 			}
 		}
 		running, of := strconv.Itoa(c.running), strconv.Itoa(c.of)
 		words := []string{running + " of " + of, running + "/" + of, running}
 		// The long form would touch the next column's label.
-		if paint.Measure(style, words[0])+paint.WordGap > box.Dx() {
+		if style.Width(words[0])+paint.WordGap > box.Dx() {
 			words = words[1:]
 		}
 		if m.merged {
@@ -319,11 +314,11 @@ func (m *Matrix) drawHealth(p *paint.Pen, t tableSpan) {
 		}
 		if m.countsAbove {
 			if c.health != query.Healthy {
-				style = paint.Strong(draw.AlarmGlyph)
+				style = part.Strong(part.Alarm)
 			}
-			p.Write(draw.Box(box.Min.X, m.Grid.Min.Y-statusHeight, box.Dx(), statusHeight), paint.Centred(style), words...)
+			p.Write(draw.Box(box.Min.X, m.Grid.Min.Y-statusHeight, box.Dx(), statusHeight), style.Centred(), words...)
 		} else if m.merged || c.health != query.Healthy {
-			p.Write(draw.Box(box.Min.X, m.below-1, box.Dx(), belowHeight), paint.Centred(style), words...)
+			p.Write(draw.Box(box.Min.X, m.below-1, box.Dx(), belowHeight), style.Centred(), words...)
 		}
 		first = end
 	}
@@ -332,7 +327,7 @@ func (m *Matrix) drawHealth(p *paint.Pen, t tableSpan) {
 // drawCell draws the symbol where a column meets a server's row. If the column merges several tablets, the symbol shows
 // the worst state among their replicas there. It also writes the number of replicas in that state, if some of the
 // column's tablets have none.
-func (m *Matrix) drawCell(p *paint.Pen, in Instant, c *column, row int) {
+func (m *Matrix) drawCell(p *part.Pen, in Instant, c *column, row int) {
 	cell := c.cells[row]
 	mark, count := legend.ReplicaFollows, cell.runs()
 	switch folded := m.Rows[row].Server == 0; {
@@ -342,7 +337,7 @@ func (m *Matrix) drawCell(p *paint.Pen, in Instant, c *column, row int) {
 	case cell.stopped > 0:
 		mark, count = legend.ReplicaStopped, cell.stopped
 	case cell.unknown > 0:
-		p.Write(m.box(c, row), paint.Centred(paint.Strong(draw.Muted)), "?")
+		p.Write(m.box(c, row), part.Label(part.Quiet).Centred(), "?")
 		return
 	case count == 0:
 		mark, count = legend.ReplicaCopying, cell.copying+cell.learning
@@ -360,13 +355,12 @@ func (m *Matrix) drawCell(p *paint.Pen, in Instant, c *column, row int) {
 	box := m.box(c, row)
 	if count != c.count && m.Rows[row].Server != 0 && m.pitch >= mergedPitch {
 		label := strconv.Itoa(count)
-		wide := paint.Measure(paint.Small(draw.Muted), label)
+		wide := part.Label(part.Quiet).Width(label)
 		size := max(8, min(box.Dx(), m.pitch-wide-10))
 		box = draw.Box(paint.Round(paint.Centre(box).X-(size+3+wide)/2), paint.Round(paint.Centre(box).Y-size/2), size, size)
-		p.Write(draw.Box(box.Max.X+3, m.Rows[row].Box.Min.Y, wide+1, m.Rows[row].Box.Dy()), paint.Small(draw.Muted), label)
+		p.Write(draw.Box(box.Max.X+3, m.Rows[row].Box.Min.Y, wide+1, m.Rows[row].Box.Dy()), part.Label(part.Quiet), label)
 	}
-	color, _ := m.markOf(c).Colors()
-	drawReplica(p, mark, box, color)
+	drawReplica(p, mark, box, m.markOf(c))
 }
 
 // storingServer returns the server whose data a cell shows. If all servers are folded into one row, that is the

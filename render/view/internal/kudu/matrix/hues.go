@@ -5,7 +5,7 @@ import (
 
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
 // hues gives out colours to the numbered tablets of a run, table by table in the order of their creation.
@@ -37,17 +37,17 @@ func huesOf(tablets *query.Tablets) hues {
 }
 
 // Mark returns a tablet's colour and number, also before any server has a replica of it.
-func (m *Matrix) Mark(t vocab.TabletName) widget.Tablet { return m.hues.mark(t) }
+func (m *Matrix) Mark(t vocab.TabletName) part.Replica { return m.hues.mark(t) }
 
 // MarkAmong is like [Matrix.Mark], for callers that have no matrix, such as the timeline.
-func MarkAmong(tablets *query.Tablets, t vocab.TabletName) widget.Tablet {
+func MarkAmong(tablets *query.Tablets, t vocab.TabletName) part.Replica {
 	return huesOf(tablets).mark(t)
 }
 
-func (h hues) mark(t vocab.TabletName) widget.Tablet {
+func (h hues) mark(t vocab.TabletName) part.Replica {
 	first, known := h.first[cmp.Or(h.tableOf[t.Tablet], t.Table)]
 	if !known {
 		first = h.count
 	}
-	return widget.Tablet{Number: t.Number, Hue: first + t.Number - 1}
+	return part.Replica{Number: t.Number, Hue: first + t.Number - 1}
 }

@@ -10,6 +10,7 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // TabletColumns yields the number of each tablet of the first table, with the area of its head and its replicas.
@@ -36,31 +37,29 @@ func (m *Matrix) TabletColumns() iter.Seq2[int, draw.Rect] {
 
 // drawKeys draws each table row that a replica stores as a small card with the row's key. The card is dashed while the
 // row is only in the replica's log. It draws nothing and reports false if the cards do not fit.
-func drawKeys(p *paint.Pen, replica draw.Rect, applied, unapplied []int64) bool {
+func drawKeys(p *part.Pen, replica draw.Rect, applied, unapplied []int64) bool {
 	const widest, highest, lowest = 30, 24, 12
 	margin, gap := float32(4), float32(2)
 	if replica.Dy() < lowest+2*margin || replica.Dx() < 64 {
 		margin, gap = 1.5, 1
 	}
-	keys, style := slices.Concat(applied, unapplied), paint.Centred(paint.Strong(draw.Text))
+	keys, style := slices.Concat(applied, unapplied), part.Label(part.Plain)
 	places := float32(max(3, len(keys)))
 	pitch := min(widest, (replica.Dx()-2*margin)/places)
 	height := min(highest, replica.Dy()-2*margin)
 	for _, key := range keys {
-		if paint.Measure(style, strconv.FormatInt(key, 10)) > pitch-2*gap || height < lowest {
+		if style.Width(strconv.FormatInt(key, 10)) > pitch-2*gap || height < lowest {
 			return false
 		}
 	}
 	left := paint.Centre(replica).X - pitch*places/2
 	for i, key := range keys {
 		card := paint.Around(draw.Point{X: left + (float32(i)+0.5)*pitch, Y: paint.Centre(replica).Y}, pitch-gap, height)
-		face := draw.Style{Fill: draw.Solid(draw.Background)}
+		row := part.Value{Words: strconv.FormatInt(key, 10), State: part.Held, Tight: true}
 		if i >= len(applied) {
-			face.Fill = draw.Fade(draw.Background, 0.6)
-			face.Stroke, face.Width, face.Dash = draw.Solid(draw.Text), 1, paint.Dashed
+			row.State = part.Pending
 		}
-		p.List.Rect(card, 3, face)
-		p.Write(card, style, strconv.FormatInt(key, 10))
+		p.Value(card, row)
 	}
 	return true
 }

@@ -10,13 +10,14 @@ import (
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // label is a short text about one replica, such as "stale leader". It is drawn on the replica and within its column, so
 // that it cannot be mistaken for a label of another tablet.
 type label struct {
 	words string // words is empty if there is no label, or if it does not fit.
-	style draw.TextStyle
+	style part.Text
 	box   draw.Rect
 	// covers is true if the label is drawn over the replica's contents, because there is no space for it below them.
 	covers bool
@@ -30,24 +31,24 @@ func (m *Matrix) labelOf(in Instant, t tablet, server trace.NodeID, replica draw
 		return label{}
 	}
 	l := label{covers: replica.Dy() < leastForBoth || m.key.large} // A large replica leaves no room below it.
-	say := func(style draw.TextStyle, wordings ...string) {
-		l.style, l.words = paint.Centred(style), paint.Fit(style, m.pitch-2, append(wordings, "")...)
+	say := func(style part.Text, wordings ...string) {
+		l.style, l.words = style.Centred(), style.Fit(m.pitch-2, append(wordings, "")...)
 	}
 	switch mark, isRemnant := remnantMark(in, t, server); {
 	case in.LaterTerm(server, t.Group) != 0:
-		say(paint.Strong(draw.AlarmGlyph), "stale leader", "stale")
+		say(part.Strong(part.Alarm), "stale leader", "stale")
 	case isRemnant && l.covers:
 		// Write nothing, because the label would hide the symbol of the tombstone or evicted replica, which says the
 		// same.
 	case isRemnant && mark == legend.Tombstone:
-		say(paint.Small(draw.Muted), "tombstone")
+		say(part.Label(part.Quiet), "tombstone")
 	case isRemnant:
-		say(paint.Small(draw.Muted), "evicted")
+		say(part.Label(part.Quiet), "evicted")
 	case (in.Writing || in.View == query.GridView) && in.getsCopy(server, t):
 		// Only these views need the label. The others show a tablet copy as a card that moves between the servers.
-		say(paint.Small(draw.Text), "copying", "copy")
+		say(part.Label(part.Plain), "copying", "copy")
 	case t.outOfTouch(in, server) && !in.cutOff(server):
-		say(paint.Small(draw.AlarmGlyph), "no contact", "apart")
+		say(part.Label(part.Alarm), "no contact", "apart")
 	}
 	if l.words == "" {
 		return label{}
@@ -56,14 +57,13 @@ func (m *Matrix) labelOf(in Instant, t tablet, server trace.NodeID, replica draw
 	if !l.covers {
 		at.Y = replica.Max.Y - 1
 	}
-	l.box = paint.Around(at, paint.Measure(l.style, l.words)+2, height)
+	l.box = paint.Around(at, l.style.Width(l.words)+2, height)
 	return l
 }
 
-func (l label) draw(p *paint.Pen) {
+func (l label) draw(p *part.Pen) {
 	if l.words != "" {
-		p.List.Rect(l.box, 3, draw.Style{Fill: draw.Solid(draw.Background)})
-		p.Write(l.box, l.style, l.words)
+		p.WriteOver(l.box, l.style, l.words)
 	}
 }
 

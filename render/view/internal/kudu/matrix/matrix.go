@@ -13,6 +13,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // Instant is the state of the cluster at one time, with the options for drawing it.
@@ -32,12 +33,17 @@ type Instant struct {
 	// Writing is true if a workload keeps adding rows. Replicas then show their tablet's number, because their rows
 	// would flicker.
 	Writing bool
+	// Numbers makes the replicas show their tablet's number in a picture that is not about their rows.
+	Numbers bool
 	// View is the view of the tablets that the stop asks for. If it is set, replicas are drawn as large as possible.
 	View   query.TabletsView
 	Timers bool // Timers draws the election timer on each running replica that does not hear from a leader.
 	Faults content.Links
 	Copies []content.Copy
 }
+
+// showsNumbers reports whether the replicas have their tablet's number, so that the columns need no heads.
+func (in Instant) showsNumbers() bool { return in.Numbers && !in.Versions }
 
 // Matrix is the layout of the grid for one instant. It can be reused until a tablet changes.
 type Matrix struct {
@@ -243,7 +249,7 @@ func (m *Matrix) arrangeRows(in Instant, tables []table) {
 	m.rowOf = make([]int, m.key.nodes+1)
 	for i, n := range servers {
 		m.Rows, m.rowOf[n] = append(m.Rows, Row{Server: n}), i+1
-		nameWidth = max(nameWidth, paint.Measure(nameStyle(draw.Text), in.Trace().Node(n).Name))
+		nameWidth = max(nameWidth, part.Name(part.Plain).Width(in.Trace().Node(n).Name))
 	}
 	if folded > 0 {
 		m.Rows = append(m.Rows, Row{Folded: folded})

@@ -1,6 +1,7 @@
 package matrix
 
 import (
+	"cmp"
 	"iter"
 	"strconv"
 
@@ -11,7 +12,7 @@ import (
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/widget"
+	"tabletop/render/view/internal/part"
 )
 
 // Replicas yields each tablet that has its own column and a replica on the server, with the box of that replica.
@@ -33,10 +34,10 @@ func (m *Matrix) box(c *column, row int) draw.Rect {
 	within := m.Rows[row].Box
 	width, height := min(22, m.pitch*0.76), min(22, within.Dy()*0.6)
 	if m.numbered {
-		width, height = min(46, m.pitch*0.76), min(42, max(within.Dy()*0.7, min(within.Dy()-2, 15)))
+		width, height = min(40, m.pitch*0.76), min(34, max(within.Dy()*0.7, min(within.Dy()-2, 15)))
 	}
 	if m.numbered && m.key.large {
-		width = min(104, m.pitch*0.76)
+		width = min(104, m.pitch*0.72)
 	}
 	if m.numbered && m.key.listsRows { // Four keys fit into a replica on a phone.
 		width = max(width, min(54, m.pitch-6))
@@ -49,17 +50,16 @@ func (m *Matrix) box(c *column, row int) draw.Rect {
 	return paint.Around(at, paint.Round(width), paint.Round(height))
 }
 
-func (m *Matrix) markOf(c *column) widget.Tablet {
+func (m *Matrix) markOf(c *column) part.Replica {
 	if m.merged {
-		return widget.Tablet{}
+		return part.Replica{}
 	}
 	return m.Mark(c.first.TabletName)
 }
 
 // drawColumnHead draws a tablet's number, and the line that joins its replicas into a raft group.
-func (m *Matrix) drawColumnHead(p *paint.Pen, c *column) {
+func (m *Matrix) drawColumnHead(p *part.Pen, in Instant, c *column) {
 	mark := m.markOf(c)
-	color, _ := mark.Colors()
 	head := draw.Point{X: c.left + m.pitch/2, Y: m.Grid.Min.Y - statusHeight/2}
 	top, bottom := m.Grid.Max.Y, head.Y
 	for row := range c.cells {
@@ -68,42 +68,34 @@ func (m *Matrix) drawColumnHead(p *paint.Pen, c *column) {
 			top = min(top, bottom)
 		}
 	}
-	if m.countsAbove {
-		p.List.Rect(draw.Box(head.X-2, top, 4, bottom-top), 0, draw.Style{Fill: draw.Solid(color)})
+	if m.countsAbove || in.showsNumbers() {
+		p.Bond(mark, head.X, top, bottom)
 		return
 	}
-	p.List.Rect(draw.Box(head.X-1.5, head.Y, 3, bottom-head.Y), 0, draw.Style{Fill: draw.Fade(color, 0.55)})
-	mark.Draw(p, head, statusHeight-2)
+	p.Bond(mark, head.X, head.Y, bottom)
+	p.Replica(paint.Around(head, statusHeight-2, statusHeight-2), mark)
 }
 
-// drawReplica draws one replica. A running voter is filled with its tablet's colour. Any other replica is hollow, with
-// a dashed outline if it has no vote yet.
-func drawReplica(p *paint.Pen, state legend.Mark, box draw.Rect, color draw.Token) {
-	filled := draw.Style{Fill: draw.Solid(color)}
-	hollow := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Fade(draw.Hair, 0.7), Width: 1}
-	radius := paint.Round(min(box.Dx(), box.Dy()) / 7)
-	p.Marks.Add(state)
+// drawReplica draws one replica, and returns the part that stands for it.
+func drawReplica(p *part.Pen, state legend.Mark, box draw.Rect, r part.Replica) part.Replica {
 	switch state {
-	case legend.ReplicaLeads:
-		filled.Stroke, filled.Width = draw.Solid(draw.Text), min(2, box.Dx()/10)
-		p.List.Rect(box, radius, filled)
-		drawCrown(p, box, draw.Text)
-	case legend.ReplicaFollows:
-		p.List.Rect(box, radius, filled)
 	case legend.ReplicaCopying:
-		hollow.Stroke, hollow.Dash = draw.Solid(draw.Text), paint.Dashed
-		p.List.Rect(box, radius, hollow)
-	default:
-		p.List.Rect(box, radius, hollow)
+		r.State = part.Unborn
+	case legend.ReplicaStopped:
+		r.State = cmp.Or(r.State, part.Stopped)
+	case legend.ReplicaFailed:
+		r.State = part.Failed
+	case legend.ReplicaEvicted:
+		r.State = part.Evicted
+	case legend.Tombstone:
+		r.State = part.Tombstone
 	}
-	if state == legend.ReplicaFailed {
-		p.Cross(paint.Centre(box), min(box.Dx(), box.Dy())/4, 2, draw.AlarmGlyph)
+	p.Marks.Add(state)
+	p.Replica(box, r)
+	if state == legend.ReplicaLeads {
+		p.CrownOn(box, false)
 	}
-}
-
-func drawCrown(p *paint.Pen, replica draw.Rect, color draw.Token) {
-	scale := min(0.85, replica.Dx()/17, replica.Dy()/26)
-	p.Crown(draw.Point{X: max(paint.Centre(replica).X, replica.Max.X-7), Y: replica.Min.Y - 5*scale - 1}, scale, color)
+	return r
 }
 
 // replicaData returns what a simulated server has of a tablet on its disk, and whether it has anything.
@@ -114,8 +106,7 @@ func replicaData(in Instant, server trace.NodeID, tablet string) (vocab.ReplicaD
 }
 
 // drawStored draws a replica with its contents, such as its rows or its schema version.
-func (m *Matrix) drawStored(p *paint.Pen, in Instant, c *column, server trace.NodeID, box draw.Rect, state legend.Mark) {
-	color, ink := m.markOf(c).Colors()
+func (m *Matrix) drawStored(p *part.Pen, in Instant, c *column, server trace.NodeID, box draw.Rect, state legend.Mark) {
 	data, stored := replicaData(in, server, c.first.Tablet)
 	// Skip a tombstone or an evicted replica, because drawBeliefs draws those.
 	if _, isRemnant := remnantMark(in, c.first, server); isRemnant {
@@ -128,25 +119,25 @@ func (m *Matrix) drawStored(p *paint.Pen, in Instant, c *column, server trace.No
 	} else if state == legend.ReplicaStopped && c.first.outOfTouch(in, server) {
 		state = legend.ReplicaFollows
 	}
-	drawReplica(p, state, box, color)
-	if !stored || m.labelOf(in, c.first, server, box).covers {
+	isAltered := in.Altered != "" && in.Altered == c.first.Table
+	showsVersion := in.Versions && (!in.Writing || isAltered)
+	showsNumber := !showsVersion && (in.Writing || in.showsNumbers())
+	hasContents := stored && !m.labelOf(in, c.first, server, box).covers
+	mark := m.markOf(c)
+	if state == legend.ReplicaStopped && in.life(server) == part.Paused {
+		mark.State = part.OnPausedServer
+	}
+	mark.Blank = !hasContents || !showsNumber
+	mark = drawReplica(p, state, box, mark)
+	if !hasContents || showsNumber {
 		return
 	}
-	rowColor := draw.Solid(ink)
-	if state != legend.ReplicaLeads && state != legend.ReplicaFollows {
-		rowColor, ink = draw.Solid(color), draw.Muted
-	}
-	text := paint.Centred(paint.Strong(ink))
-	isAltered := in.Altered != "" && in.Altered == c.first.Table
-	if in.Versions && (!in.Writing || isAltered) {
+	text := part.Strong(mark.Ink()).Centred()
+	if showsVersion {
 		if isAltered { // On a phone, a version is a little wider than its replica.
 			box = paint.Around(paint.Centre(box), m.pitch, box.Dy())
 		}
 		p.Write(box, text, data.Version.String(), "")
-		return
-	}
-	if in.Writing {
-		p.Write(box, text, strconv.Itoa(c.first.Number))
 		return
 	}
 	keys := in.StoredRows(server, c.first.Group)
@@ -161,34 +152,11 @@ func (m *Matrix) drawStored(p *paint.Pen, in Instant, c *column, server trace.No
 			waiting += rows
 		}
 	}
-	if !drawRows(p, box, committed, waiting, rowColor) {
+	if !p.Rows(box, mark, committed, waiting) {
 		count := strconv.Itoa(committed)
 		if waiting > 0 {
 			count += "+" + strconv.Itoa(waiting)
 		}
 		p.Write(box, text, count, "…")
 	}
-}
-
-// drawRows draws a line for each table row in a replica, dashed until the row is committed. It reports false if the
-// lines do not fit.
-func drawRows(p *paint.Pen, box draw.Rect, committed, waiting int, color draw.Color) bool {
-	const leastPitch = 2.5 // Four lines fit into a replica on a small phone.
-	pitch := min(7, (box.Dy()-4)/float32(max(1, committed+waiting)))
-	if pitch < leastPitch {
-		return false
-	}
-	for i := range committed + waiting {
-		line := draw.Style{Stroke: color, Width: pitch * 0.45}
-		if i >= committed {
-			line.Dash = draw.Dash{On: (box.Dx() - 10) / 4.4, Off: (box.Dx() - 10) / 6.3}
-		}
-		y := box.Max.Y - 2 - (float32(i)+0.5)*pitch
-		from, to := draw.Point{X: box.Min.X + 5, Y: y}, draw.Point{X: box.Max.X - 5, Y: y}
-		// A dark edge keeps the line visible on a light background.
-		edge := draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: pitch * 0.65, Dash: line.Dash}
-		p.List.Polyline(edge, from, to)
-		p.List.Polyline(line, from, to)
-	}
-	return true
 }

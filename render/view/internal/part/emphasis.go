@@ -1,0 +1,65 @@
+package part
+
+import (
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
+)
+
+// Shape is the outline of a part that was drawn, which is what an emphasis needs to know of it.
+type Shape struct {
+	Box    draw.Rect
+	corner float32
+	wrong  bool // wrong makes the halo red.
+	dashed bool
+	// Loud is true if the part stands out by itself, and needs no halo.
+	Loud bool
+	// over draws the part's badges, which a halo must not cross. It may be nil.
+	over func()
+}
+
+// Region returns the shape of an area that has no outline of its own, such as a group of values.
+func Region(box draw.Rect) Shape { return Shape{Box: box} }
+
+func shapeOf(box draw.Rect, corner float32, tone Tone, state State) Shape {
+	return Shape{
+		Box:    box,
+		corner: corner,
+		wrong:  tone == Alarm,
+		dashed: state == Pending || state == Absent,
+		Loud:   state == Loud,
+	}
+}
+
+// Emphasize draws the halo that marks the subject. The dashes of an absent thing stay dashes.
+func (p *Pen) Emphasize(s Shape) {
+	const band, aroundRegion = 3.6, 2.5
+	p.Marks.Add(legend.Subject)
+	if s.corner == 0 {
+		s.Box, s.corner = s.Box.Grow(aroundRegion), shelfCorner
+	}
+	color := Accent.palette().solid
+	if s.wrong {
+		color = draw.Alarm
+	}
+	p.list.Rect(s.Box.Grow(band/2), s.corner+band/2, draw.Style{Stroke: draw.Fade(color, 0.22), Width: band})
+	line := p.stroke(color, 1.6)
+	if s.dashed {
+		line.Dash = p.dashed(color).Dash
+	}
+	p.list.Rect(s.Box, s.corner, line)
+	if s.over != nil {
+		s.over()
+	}
+}
+
+// Lift draws what lies under a value that travels to its place: a card with a halo, and a line back to where it comes
+// from, if that is given. Strength fades all of it, from 1 to 0.
+func Lift(l *draw.List, box draw.Rect, from []draw.Point, scale, strength float32) {
+	accent := Accent.palette().solid
+	if len(from) > 0 {
+		l.Polyline(draw.Style{Stroke: draw.Fade(accent, strength), Width: wire * scale}, from...)
+		l.Circle(from[0], 2.5*scale, draw.Style{Fill: draw.Fade(accent, strength)})
+	}
+	l.Rect(box.Grow(3.5*scale), (valueCorner+3.5)*scale, draw.Style{Fill: draw.Fade(accent, 0.25*strength)})
+	l.Rect(box, valueCorner*scale, draw.Style{Fill: draw.Fade(cardColor, strength)})
+}

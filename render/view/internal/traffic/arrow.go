@@ -1,0 +1,121 @@
+package traffic
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/eventtext"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
+	"tabletop/render/view/internal/route"
+)
+
+// arrow is the drawn path of a message.
+type arrow struct {
+	trip *route.Trip // trip is nil for an arrow that stands for no single message.
+	way  route.Way
+	tone part.Tone
+	gone float32 // gone is the length that the message has travelled. The rest is dotted.
+	lost bool    // lost ends the arrow in a cross.
+}
+
+// PlanArrows reserves the space of the messages' arrows, so that later labels keep off their ends. DrawMessages draws
+// them, once it knows where each message is.
+func (t *Painter) PlanArrows() {
+	f := t.Frame
+	t.layer = t.Board.Pen.Layer()
+	planned := make([]bool, t.Routes.Count())
+	for i := range t.Routes.Trips {
+		trip := &t.Routes.Trips[i]
+		minor := trip.Wordless && f.AllMessages && !f.Features(trip.Send)
+		if !trip.HasArrow() || minor || planned[trip.Route] && !f.IsSubject(trip.Send) {
+			continue
+		}
+		planned[trip.Route] = true
+		t.aimAnswer(trip)
+		a := arrow{trip: trip, way: trip.Way, tone: tone(trip.Message), gone: trip.Way.Length()}
+		a.lost = f.Still(trip.Message) && f.Lost(trip.Message) && !trip.Blocked
+		if !trip.Arrived && !a.lost {
+			a.gone = trip.Way.Nearest(trip.At)
+		}
+		t.plan(a)
+	}
+}
+
+// aimAnswer lets an answer end at its place in the client's card. A wrong one also begins at the table that its sender
+// lacks.
+func (t *Painter) aimAnswer(trip *route.Trip) {
+	for i := range t.Frame.Clients {
+		c := &t.Frame.Clients[i]
+		if answers := trip.Event.Peer == c.ID && trip.IsReply() && c.Invoke < trip.Send && trip.Send < c.Return; !answers {
+			continue
+		}
+		var source draw.Rect
+		if c.Wrong() {
+			table := vocab.Table.Key(eventtext.Operation(t.Frame, c.Invoke).Object)
+			source = t.Board.Only(query.Subject{Kind: query.CellSubject, Node: trip.Event.Node, Shelf: trace.Memory, Name: table})
+		}
+		if t.Frame.Trace().Events[c.Return].Peer == trip.Event.Node && t.Frame.Node(trip.Event.Node).Kind != trace.TabletServer {
+			t.Routes.Aim(trip, source, t.Board.Only(c.Answer()))
+		}
+	}
+}
+
+// PlanArrow adds an arrow that stands for no single message, such as that of a request which a client waits for.
+func (t *Painter) PlanArrow(way route.Way, tone part.Tone) {
+	t.plan(arrow{way: way, tone: tone, gone: way.Length()})
+}
+
+func (t *Painter) plan(a arrow) {
+	p := t.Board.Pen
+	head, _ := a.way.At(max(0, a.way.Length()-part.HeadLength/2))
+	p.Take(paint.Around(head, part.HeadLength+1, part.HeadLength+1))
+	p.Take(paint.Around(a.way[0], 4, 4))
+	if a.lost {
+		p.Take(draw.Ring(a.crossAt(), crossRadius))
+	}
+	p.Avoid(a.way...)
+	t.arrows, t.ways = append(t.arrows, a), append(t.ways, a.way)
+}
+
+// follow makes a message's arrow agree with its label, which has just been placed.
+func (t *Painter) follow(trip *route.Trip, tone part.Tone) {
+	for i := range t.arrows {
+		a := &t.arrows[i]
+		if a.trip != trip {
+			continue
+		}
+		a.tone, a.gone = tone, a.way.Length()
+		if t.travels(trip) && !a.lost {
+			a.gone = a.way.Nearest(trip.At)
+		}
+	}
+}
+
+const crossRadius = 8
+
+func (a arrow) crossAt() draw.Point {
+	at, _ := a.way.At(max(0, a.way.Length()-2*crossRadius))
+	return at
+}
+
+func (t *Painter) drawArrows() {
+	p := t.Board.Pen
+	for _, a := range t.arrows {
+		length := a.way.Length()
+		if a.lost {
+			p.Line(part.Path, a.tone, a.way.UpTo(max(1, length-2*crossRadius))...)
+			p.Badge(part.Cross, a.crossAt(), crossRadius, part.Alarm)
+			continue
+		}
+		shaft := a.way.UpTo(max(1, length-part.HeadLength+1))
+		p.Line(part.Path, a.tone, shaft.UpTo(max(1, a.gone))...)
+		if a.gone < length-part.HeadLength {
+			// Drawn from the head backwards, the dots stay in place while the message passes over them.
+			p.Line(part.Ahead, a.tone, shaft.From(a.gone).Reversed()...)
+		}
+		tip := a.way[len(a.way)-1]
+		p.Head(tip, paint.Direction(shaft[len(shaft)-1], tip), a.tone)
+	}
+}
