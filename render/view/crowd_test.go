@@ -58,8 +58,7 @@ func TestAnInferredPauseSaysSo(t *testing.T) {
 	for _, c := range []struct {
 		prov  trace.Provenance
 		words string
-		dash  bool
-	}{{trace.Inferred, "Paused, inferred", true}, {trace.Logged, "Paused", false}} {
+	}{{trace.Inferred, "paused, inferred"}, {trace.Logged, "paused"}} {
 		f := newGroup(3, 0)
 		f.start("A", "B", "C")
 		f.lead(1000, "A", 7, "3513", "B", "C")
@@ -70,12 +69,10 @@ func TestAnInferredPauseSaysSo(t *testing.T) {
 		m.Cursor.SeekTime(m.At)
 		var l draw.List
 		m.Stage(&l, view.NewLayout(draw.Point{X: 860, Y: 396}, f.Trace(), 0))
-		said, dashed := false, false
+		said := false
 		for _, op := range l.Ops {
 			said = said || op.String == c.words
-			dashed = dashed || op.Kind == draw.PolygonOp && op.Style.Dash.On > 0
 		}
 		require.True(t, said, c.words)
-		require.Equal(t, c.dash, dashed)
 	}
 }

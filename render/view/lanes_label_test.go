@@ -33,7 +33,7 @@ func shortThenLong(first trace.Time) (list draw.List, label, long draw.Rect) {
 	for _, op := range list.Ops {
 		if op.String == "create table-2 ✓" {
 			label = drawtest.Ink(op)
-		} else if op.Kind == draw.RectOp && op.Style.Fill == draw.Solid(draw.Muted) && op.Rect.Dx() > long.Dx() {
+		} else if op.Kind == draw.RectOp && op.Style.Fill == draw.Solid(draw.Hair) && op.Rect.Dx() > long.Dx() {
 			long = op.Rect
 		}
 	}
@@ -81,7 +81,7 @@ func TestOverlappingOperationsHaveARowEach(t *testing.T) {
 		for _, op := range list.Ops {
 			if op.Kind == draw.TextOp {
 				words[strings.TrimSuffix(op.String, " ✓")] = drawtest.Ink(op)
-			} else if op.Kind == draw.RectOp && op.Style.Fill == draw.Solid(draw.Muted) && op.Rect.Dy() == 10 {
+			} else if op.Kind == draw.RectOp && op.Style.Fill == draw.Solid(draw.Hair) && op.Rect.Dy() == 10 {
 				bars = append(bars, op.Rect)
 			}
 		}

@@ -45,11 +45,11 @@ func TestManyClientsShareRows(t *testing.T) {
 		for _, op := range l.Ops {
 			middle := (op.Rect.Min.Y + op.Rect.Max.Y) / 2
 			switch {
-			case op.Kind == draw.RectOp && op.Style.Fill == draw.Solid(draw.Muted) && op.Rect.Max.X-op.Rect.Min.X < 2:
+			case op.Kind == draw.RectOp && op.Style.Fill == draw.Solid(draw.Hair) && op.Rect.Max.X-op.Rect.Min.X < 2:
 				open++
-			case op.Kind == draw.RectOp && op.Style.Fill == draw.Solid(draw.Muted) && middle < 130:
+			case op.Kind == draw.RectOp && op.Style.Fill == draw.Solid(draw.Hair) && middle < 130:
 				bars[middle] = append(bars[middle], op.Rect)
-			case op.Kind == draw.RectOp && op.Style.Stroke == draw.Solid(draw.Muted) && op.Style.Dash.On != 0:
+			case op.Kind == draw.RectOp && op.Style.Stroke == draw.Solid(draw.Hair) && op.Style.Dash.On != 0:
 				dashed++
 			}
 		}

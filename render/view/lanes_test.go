@@ -280,7 +280,7 @@ func TestLanesInALens(t *testing.T) {
 		var l draw.List
 		m.Lanes(&l, lanes, draw.Box(0, 0, 1280, 172), view.Zoom{})
 		for _, op := range l.Ops {
-			if op.Style.Fill == draw.Solid(draw.Term(4)) && op.Kind == draw.PolygonOp {
+			if op.Style.Fill == draw.Solid(draw.Alarm) && op.Rect.Dy() == 10 {
 				leaders++
 			}
 		}
@@ -288,12 +288,12 @@ func TestLanesInALens(t *testing.T) {
 		require.Equal(t, mode == view.Belief, veil.Style.Fill == draw.Solid(draw.Background), "the future")
 		return leaders, written(&l)
 	}
-	torn, words := bars(view.Omniscient)
-	require.Equal(t, 1, torn)
+	stale, words := bars(view.Omniscient)
+	require.Equal(t, 1, stale)
 	require.Contains(t, words, "stale")
 	require.Contains(t, words, "paused")
-	torn, words = bars(view.Belief)
-	require.Zero(t, torn)
+	stale, words = bars(view.Belief)
+	require.Zero(t, stale)
 	require.NotContains(t, words, "stale")
 	require.NotContains(t, words, "paused")
 }

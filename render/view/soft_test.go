@@ -134,7 +134,7 @@ func TestAReportThatHasJustArrivedLeavesTheMemoryReadable(t *testing.T) {
 		m.Cursor.SeekTime(arrival)
 		var l draw.List
 		m.Stage(&l, view.NewLayout(size, tr, 0))
-		require.Contains(t, written(&l), "no news")
+		require.Contains(t, written(&l), "heartbeat")
 		require.Empty(t, drawtest.Unreadable(&l, size))
 	}
 }

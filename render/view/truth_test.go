@@ -54,7 +54,7 @@ func TestAnAnswerIsShownWithItsOwnRequest(t *testing.T) {
 	f.event(3e6, trace.Invoke, "client", "", "open v", 0, trace.NoEvent)
 	f.event(6e6, trace.Return, "client", "A", "OK", 0, create)
 	for at, words := range map[trace.Time]string{
-		2.5e6: "open u", 3e6: "Wrong answer:\n“there is no u”", 4e6: "open v", 6e6: "t created",
+		2.5e6: "open u", 3e6: "Wrong answer:\nthere is no u", 4e6: "open v", 6e6: "t is created",
 	} {
 		stage, _ := wordsAt(f.Trace(), at, view.Model{Illegal: map[trace.EventID]bool{wrong: true}})
 		assert.Contains(t, stage, words)
@@ -69,7 +69,7 @@ func TestStageAndLanesGiveOneNumberForWhatStillLasts(t *testing.T) {
 	f.event(5e6, trace.Command, "", "", "heal", 0, trace.NoEvent)
 	f.process(5e6, trace.Resume, "B")
 	stage, lanes := wordsAt(f.Trace(), 3.5e6, view.Model{})
-	for _, words := range []string{"Cut off 2.5 s", "Paused 1.5 s"} {
+	for _, words := range []string{"cut off 2.5 s", "paused 1.5 s"} {
 		assert.Contains(t, stage, words)
 		assert.Contains(t, lanes, strings.ToLower(words))
 	}

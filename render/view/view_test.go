@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"tabletop/assets"
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
+	"tabletop/internal/colors"
 	"tabletop/render/draw"
 	"tabletop/render/draw/drawtest"
 	"tabletop/render/player"
@@ -123,7 +123,7 @@ func dump(l *draw.List) string {
 	var b strings.Builder
 	color := func(name string, c draw.Color) {
 		if c.Opacity != 0 {
-			fmt.Fprintf(&b, " %s=%s", name, assets.Names()[c.Token])
+			fmt.Fprintf(&b, " %s=%s", name, colors.Table[c.Token].Name)
 			if c.Opacity != 255 {
 				fmt.Fprintf(&b, "/%d%%", (int(c.Opacity)*100+127)/255)
 			}
@@ -222,7 +222,7 @@ func TestHit(t *testing.T) {
 	for _, p := range layout.Places {
 		require.Equal(t, p.Node, m.Hit(layout, p.At).Node)
 	}
-	require.Equal(t, view.Target{Message: trace.NoEvent}, m.Hit(layout, draw.Point{X: 800, Y: 20}))
+	require.Equal(t, view.Target{Message: trace.NoEvent}, m.Hit(layout, draw.Point{X: 700, Y: 380}))
 	var l draw.List
 	m.Stage(&l, layout)
 	label := slices.IndexFunc(l.Ops, func(op draw.Op) bool { return op.String == "I lead term 4" })

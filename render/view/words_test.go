@@ -50,13 +50,13 @@ func TestTroubleFindsRoom(t *testing.T) {
 		var l draw.List
 		m.Stage(&l, layout)
 		assert.Empty(t, drawtest.Unreadable(&l, size), c)
-		assert.Regexp(t, "(?is)paused.*(stale|I lead term 1)", written(&l), c)
+		assert.Regexp(t, "(?is)paused.*(stale|leads term 1)", written(&l), c)
 		clicked := map[string]bool{}
 		for _, op := range l.Ops {
-			if op.Kind != draw.RectOp || op.Rect.Dy() > 6 {
+			if op.Kind != draw.RectOp || op.Rect.Dy() > 26 {
 				continue
 			}
-			if send := m.QueuedAt(layout, op.Rect.Min); send != trace.NoEvent {
+			if send := m.QueuedAt(layout, op.Rect.Min.Add(op.Rect.Dx()/2, op.Rect.Dy()/2)); send != trace.NoEvent {
 				clicked[tr.Node(tr.Events[send].Peer).Name] = true
 			}
 		}

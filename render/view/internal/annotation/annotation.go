@@ -83,6 +83,9 @@ func flowInto(area draw.Rect, all []Annotation) (f flow) {
 	return f
 }
 
+// Fit reports whether all annotations fit into an area, in their longest wordings or in shorter ones.
+func Fit(area draw.Rect, all []Annotation) bool { return flowInto(area, all).rest == nil }
+
 // Set draws annotations in lines, centred vertically in area. Earlier annotations have priority. Set returns those that
 // did not fit.
 func Set(p *part.Pen, area draw.Rect, align draw.Align, all []Annotation) (rest []Annotation) {

@@ -2,6 +2,7 @@
 package clientcard
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -43,6 +44,7 @@ func Draw(b *canvas.Board, c *viewmodel.Client, place Place, rows []Row) part.Sh
 		rows = append(rows, Remark(c.Process.String(), part.Alarm))
 	}
 	for _, row := range rows {
+		row.Needed = slices.ContainsFunc(row.Subjects, b.About)
 		card.Told = append(card.Told, row.Told)
 	}
 	shape, told := b.Pen.Client(place.Box, place.Room, card)

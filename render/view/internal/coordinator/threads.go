@@ -2,6 +2,7 @@ package coordinator
 
 import (
 	"cmp"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -75,7 +76,7 @@ func (c *Picture) drawThreads(spot *grouplayout.Spot) {
 	// Both threads have a next step. Highlight both steps, because the outcome depends on which comes first.
 	if len(h.next) == 2 {
 		both := paint.Union(l.box(requestThread, len(h.done)), l.box(gossipThread, len(h.done)))
-		shape = part.Region(both)
+		shape = part.Region(both.Grow(1))
 	}
 	c.Board.Drew(query.Subject{Kind: query.RaceSubject, Node: spot.Node}, shape)
 }
@@ -84,7 +85,7 @@ func (c *Picture) drawThreads(spot *grouplayout.Spot) {
 func (c *Picture) drawLane(column draw.Rect, of thread, purpose string, idle bool) {
 	c.pen.Well(column, part.Quiet, part.Held)
 	head := draw.Box(column.Min.X, column.Min.Y+1, column.Dx(), part.LineHeight)
-	c.pen.Write(head, part.Strong(part.Plain).Centred(), string(of))
+	c.pen.Write(head, part.Strong(part.Plain).Centred(), string(of), strings.TrimSuffix(string(of), " thread"))
 	if idle {
 		below := draw.Rect{Min: column.Min.Add(6, paint.RowHeight+8), Max: column.Max.Add(-6, 0)}
 		c.pen.Paragraph(below, plain().Centred(), purpose)

@@ -63,7 +63,7 @@ func WithTerm(e query.Entry) query.Entry {
 
 // Dropped returns an entry that a node has removed from its log.
 func Dropped(e query.Entry) part.Value {
-	return part.Value{Index: strconv.FormatUint(e.Index, 10), Words: e.Name, State: part.Absent, Struck: true}
+	return part.Value{Index: strconv.FormatUint(e.Index, 10), Words: e.Name, State: part.Absent, Struck: true, Tight: true}
 }
 
 // Lacked returns the place of a committed entry that is missing from a node's log.

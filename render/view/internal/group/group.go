@@ -108,10 +108,14 @@ func (g *Picture) PaintLegend() { g.states.DrawLegend() }
 
 func (g *Picture) payload(m *viewmodel.Message) payload.Payload {
 	content := payload.Of(g.Board, m.Send, g.Plan.Values == grouplayout.ValuesAlone)
-	carried := content.Payload(g.pen.Area.Dx())
+	room := g.pen.Area.Dx()
+	if len(g.Plan.Members) > 3 && g.Plan.Kind == grouplayout.Rows { // The label has to fit between the nodes.
+		room = max(76, 0.66*g.Plan.Walls.Dx())
+	}
+	carried := content.Payload(room)
 	// The author's words go with the label, because a callout could seem to belong to another arrow.
 	if words, quoted := eventtext.StopsWords(g.Frame, m.Send); quoted {
-		carried.Lines = part.Words(words, g.pen.Area.Dx())
+		carried.Lines = part.Words(words, room)
 	} else {
 		carried.Note = words
 	}

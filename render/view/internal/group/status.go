@@ -43,8 +43,8 @@ func (g *Picture) writeStatuses() {
 		if n.Stranger() {
 			all = []annotation.Annotation{muted(eventtext.Opinion(n))}
 		}
-		if g.namesCard(spot) {
-			all = slices.Insert(all, 0, strong(n.Name))
+		if named := append([]annotation.Annotation{strong(n.Name)}, all...); g.namesCard(spot) && annotation.Fit(spot.Status, named) {
+			all = named
 		}
 		rest := annotation.Set(g.pen, spot.Status, spot.Align, all)
 		if rest != nil && !spot.More.Empty() && g.pen.Free(paint.Inset(spot.More, 2)) {

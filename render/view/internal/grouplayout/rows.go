@@ -39,7 +39,7 @@ func (p *Plan) rows() bool {
 	switch bare := p.Kind == Bare && n <= 3; {
 	case p.upright():
 		radius = min(radius, 34)
-		left, right = margin+radius+4, margin+radius+size.X*0.19
+		left, right = margin+radius+4, margin+radius+size.X*0.2
 		if bare {
 			right = size.X - margin - radius - 30
 		}
@@ -147,7 +147,7 @@ func side(row, rows int) float32 {
 func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
 	const gapLeast = 140
 	right, beside := p.Size.X-margin, s.At.X+s.Radius+14
-	high := min(pitch-6, 136)
+	high := min(pitch-min(6, pitch/25), 136)
 	if p.TallState {
 		high = min(pitch-4, 140)
 		if p.upright() {

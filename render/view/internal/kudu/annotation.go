@@ -80,11 +80,14 @@ func (k *Picture) drawUnreadOfMasters() {
 	}
 }
 
+// serverInbox is the size of a tablet server's inbox, which has to fit beside the lowest row.
+var serverInbox = draw.Point{X: 22, Y: 18}
+
 // drawUnreadOfServers draws the inbox of each paused tablet server, and returns their boxes.
 func (k *Picture) drawUnreadOfServers() (inboxes []draw.Rect) {
 	for _, server := range k.Layout.Servers {
-		left := draw.Point{X: server.Box.Min.X - traffic.InboxWidth - 3, Y: paint.Centre(server.Box).Y}
-		inboxes = append(inboxes, k.traffic.DrawUnread(k.Frame.Node(server.Node), left, server.Box.Dy()))
+		left := draw.Point{X: server.Box.Min.X - serverInbox.X - 3, Y: paint.Centre(server.Box).Y}
+		inboxes = append(inboxes, k.traffic.DrawUnread(k.Frame.Node(server.Node), left, serverInbox.Y))
 	}
 	return inboxes
 }

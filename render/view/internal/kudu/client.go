@@ -2,7 +2,6 @@ package kudu
 
 import (
 	"cmp"
-	"slices"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -24,7 +23,7 @@ func (k *Picture) drawClient(c content.Client) {
 		if k.Layout.View == query.TimelineView { // The timeline shows the answers.
 			rows = nil
 		}
-		rows = append(rows, k.workloadOf(c)...)
+		rows = append(k.workloadOf(c), rows...)
 	case c.Invoke == trace.NoEvent && c.HasWorkload():
 		rows = []clientcard.Row{clientcard.Remark(eventtext.KeepsWorking, part.Quiet)}
 	case c.Locations != nil && !c.ShowsTold():
@@ -43,7 +42,7 @@ func (k *Picture) drawClient(c content.Client) {
 // outcome of the client's latest request.
 func (k *Picture) answersOf(c content.Client) (rows []clientcard.Row) {
 	if c.Told != nil && (c.ShowsTold() || k.Layout.Writing) {
-		rows = []clientcard.Row{clientcard.Answer(c.Told, false, eventtext.Says(c.Told), "OK")}
+		rows = []clientcard.Row{clientcard.Answer(c.Told, false, eventtext.Says(c.Told))}
 		if c.Guesses() {
 			rows[0].Told = part.Told{Heading: "only guesses", Wordings: []string{paint.Quoted("It is mine.")}, State: part.Held}
 		}
@@ -76,8 +75,7 @@ func (k *Picture) outcomeOf(c content.Client) (clientcard.Row, bool) {
 	return clientcard.Answer(c.Client, failed, wordings...), true
 }
 
-// withLocations adds the locations of tablets that a client has cached. They come last, and so are kept longest, if the
-// stop points at the client's memory.
+// withLocations adds the locations of tablets that a client has cached.
 func (k *Picture) withLocations(c content.Client, rows []clientcard.Row) []clientcard.Row {
 	memory := shelf{Picture: k, node: c.ID, kind: trace.Memory}
 	cache := clientcard.Row{Told: part.Told{Heading: "its cache", Tone: part.Soft, State: part.Held}}
@@ -91,9 +89,6 @@ func (k *Picture) withLocations(c content.Client, rows []clientcard.Row) []clien
 	}
 	if cache.Values != nil {
 		cache.Wordings = nil
-	}
-	if slices.ContainsFunc(cache.Subjects, k.Board.About) {
-		return append(rows, cache)
 	}
 	return append([]clientcard.Row{cache}, rows...)
 }

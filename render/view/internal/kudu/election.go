@@ -30,11 +30,12 @@ func (k *Picture) drawElection() {
 	if words == "" || len(k.Layout.Masters) == 0 || isOnBallot {
 		return
 	}
+	const leastWidth = 126
 	space := k.Layout.Space
 	if k.Layout.Writing && !k.Layout.Upright {
 		space.Max.X = k.Layout.Masters[0].BallotLabel.Max.X
 	}
-	remark := part.NewRemark(words, ink, space.Dx()-12)
+	remark := part.NewRemark(words, ink, max(leastWidth, space.Dx()-12))
 	if box := k.placeVerdict(remark.Size()); k.pen.Free(box) {
 		k.pen.Remark(box, remark)
 	}
@@ -141,6 +142,9 @@ func (k *Picture) ballotWordings(m content.Master, ballot content.Ballot) []stri
 	switch {
 	case ballot == content.Granted && m.ID == e.Candidate && k.tallyReplacesOwnVote():
 		tally, _ := k.verdict()
+		if e.Won && e.Votes >= e.Needed {
+			return []string{tally, fmt.Sprintf("elected: %d of %d votes", e.Votes, e.Voters), "elected"}
+		}
 		return []string{
 			tally,
 			fmt.Sprintf("%s, %d needed", trace.Counted(e.Votes, "vote"), e.Needed),

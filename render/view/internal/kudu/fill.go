@@ -72,20 +72,26 @@ const (
 	placeholderLine       = 16
 )
 
-// fill draws a shelf's contents into an area. It calls collect once for each level of detail, until the items that
-// collect adds fit.
-func (s *shelf) fill(area draw.Rect, collect func()) {
+// fit collects a shelf's contents once for each level of detail, until they fit into an area. It returns their lines.
+func (s *shelf) fit(area draw.Rect, collect func()) (top, bottom [][]entry) {
 	s.width = area.Dx()
-	room := max(1, int(area.Dy()/leastPitch))
-	var top, bottom [][]entry
 	for level := inFull; level <= countsOnly; level++ {
 		s.detail, s.top, s.bottom, s.placeholder = level, nil, nil, ""
 		collect()
 		top, bottom = breakLines(s.top, s.width), breakLines(s.bottom, s.width)
-		if len(top)+len(bottom) <= room && !slices.ContainsFunc(s.top, s.tooWide) {
+		if len(top)+len(bottom) <= linesIn(area) && !slices.ContainsFunc(s.top, s.tooWide) {
 			break
 		}
 	}
+	return top, bottom
+}
+
+func linesIn(area draw.Rect) int { return max(1, int(area.Dy()/leastPitch)) }
+
+// fill draws a shelf's contents into an area, in as much detail as fits.
+func (s *shelf) fill(area draw.Rect, collect func()) {
+	top, bottom := s.fit(area, collect)
+	room := linesIn(area)
 	bottom = bottom[:min(len(bottom), max(room-min(1, len(top)), 0))]
 	if left := room - len(bottom); len(top) > left {
 		top = s.mostNeeded(top, left)

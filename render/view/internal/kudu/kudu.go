@@ -60,10 +60,7 @@ func (k *Picture) Paint() {
 	k.drawFigure()
 	k.traffic.DrawFaultyWays()
 	inboxes := k.drawUnreadOfServers()
-	for _, w := range writers {
-		k.drawWriter(w)
-		k.traffic.Writers = append(k.traffic.Writers, w.way)
-	}
+	k.drawWriters(writers)
 	k.drawMasters()
 	for _, c := range k.World.Clients {
 		k.drawClient(c)

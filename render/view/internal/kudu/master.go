@@ -138,7 +138,7 @@ func (k *Picture) believedLeader(m content.Master) []string {
 	if leader, follows := m.BelievedLeader(); follows && leader != m.ID {
 		return []string{"follows " + eventtext.Name(k.Frame.Trace(), leader), "follows"}
 	}
-	return []string{"knows no leader", "no leader"}
+	return []string{"knows no leader", "follows nobody"}
 }
 
 func (k *Picture) asksForVotes(n trace.NodeID) bool {
@@ -182,6 +182,10 @@ func (k *Picture) drawStuckTask(m content.Master, place *layout.Master) {
 		item.Words = "needs a copy"
 	}
 	message := part.Message{Lines: []part.Value{item, {Words: obstacleOf(m.Stuck)}}, Tone: part.Alarm}
+	if message.Size().X > k.Layout.Space.Dx()-8 {
+		item.About = nil
+		message.Lines = append([]part.Value{item}, part.Words(obstacleOf(m.Stuck), k.Layout.Space.Dx()-8)...)
+	}
 	size := message.Size()
 	box := draw.Box(place.Box.Max.X+4, place.Box.Max.Y-size.Y, size.X, size.Y)
 	if k.Layout.Upright {

@@ -158,7 +158,7 @@ func (s *shelf) addFullReports(r content.FullReports) {
 	if r.Count == 0 {
 		wordings = []string{"no full report"}
 	} else if r.OneTerm {
-		wordings = slices.Insert(wordings, 0, fmt.Sprintf("full reports in term %d", r.Term))
+		wordings = slices.Insert(wordings, 0, fmt.Sprintf("full reports in term %d", r.Term), fmt.Sprintf("reports in term %d", r.Term))
 	}
 	item := part.Value{State: part.Held, Tone: part.Soft, Stretch: true, NewLine: true}
 	for _, words := range wordings {

@@ -91,7 +91,7 @@ func (k *Picture) wordsOf(m *viewmodel.Message) string {
 	case refusal.Reason == label.HigherTerm:
 		words = "the term is " + strconv.FormatUint(refusal.Term, 10)
 	case m.Form == viewmodel.Report:
-		words = t.Node(m.Event.Node).Name + ": " + reportName(t, m)
+		words = t.Node(m.Event.Node).Name + ": " + eventtext.ReportName(t, m.Send)
 	case m.Form == viewmodel.Heartbeat && m.Event.Term != 0 && t.Node(m.Event.Node).Kind == trace.Master:
 		words = "I lead " + paint.TermWords(uint64(m.Event.Term))
 	}
@@ -165,22 +165,10 @@ func (k *Picture) locations(tablets []vocab.TabletInfo) (lines []part.Value) {
 	return lines
 }
 
-// reportName returns the name of a kind of report. Registering is done with a full report, if the server has tablets.
-func reportName(t *trace.Trace, m *viewmodel.Message) string {
-	switch kind := vocab.KindOf(t, m.Event); {
-	case kind == vocab.EmptyReport:
-		return "heartbeat"
-	case kind == vocab.Register && len(vocab.ContentOf(t, m.Send).Tablets) > 0:
-		return vocab.FullReport.String()
-	default:
-		return kind.String()
-	}
-}
-
 // report returns the label of a tablet server's report, with the reported tablets if there is room for them.
 func (k *Picture) report(m *viewmodel.Message, tablets []vocab.TabletInfo) part.Value {
 	t := k.Frame.Trace()
-	server, what := t.Node(m.Event.Node).Name, reportName(t, m)
+	server, what := t.Node(m.Event.Node).Name, eventtext.ReportName(t, m.Send)
 	switch isOfOne := len(tablets) == 1; {
 	case isOfOne && k.World.Versions:
 		what += ", " + tablets[0].Version.String()

@@ -1,6 +1,8 @@
 package kudu
 
 import (
+	"slices"
+
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
@@ -50,25 +52,37 @@ func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
 func (s *shelf) draw(box draw.Rect, look part.Shelf, addSections, addItems func()) (rest draw.Rect, hasSections bool) {
 	size := s.Layout.Master(s.node).Size
 	for title := titleFor(box, look); size == layout.CloseUp && !s.Frame.Logged && title <= part.NoTitle; title++ {
-		if pitch := s.arrangeSections(title.Inside(box), addSections); pitch > 0 {
+		pitch := s.arrangeSections(title.Inside(box), addSections)
+		if pitch > 0 && (s.arrangement < crowded || title == part.NoTitle) {
 			s.Board.Drew(s.subject(), s.pen.Shelf(box, look, title))
 			return s.drawSections(title.Inside(box), pitch), true
 		}
 	}
-	title := titleFor(box, look)
-	if s.width = title.Inside(box).Dx(); s.Frame.Logged && !s.Board.About(s.subject()) {
-		addItems()
-		if len(s.top)+len(s.bottom) == 0 && s.placeholder == "" {
-			return draw.Rect{}, false
-		}
+	title := s.titleThatLeavesRoom(box, look, addItems)
+	isEmpty := len(s.top)+len(s.bottom) == 0 && s.placeholder == ""
+	if isEmpty && s.Frame.Logged && !s.Board.About(s.subject()) {
+		return draw.Rect{}, false
 	}
 	s.Board.Drew(s.subject(), s.pen.Shelf(box, look, title))
 	s.fill(title.Inside(box), addItems)
 	return draw.Rect{}, false
 }
 
-// titleFor returns the fullest heading for which a shelf has room. It does not depend on the shelf's contents, so that
-// those do not move when more are added.
+// titleThatLeavesRoom returns the fullest heading that costs a shelf's contents none of their words.
+func (s *shelf) titleThatLeavesRoom(box draw.Rect, look part.Shelf, addItems func()) part.ShelfTitle {
+	top, bottom := s.fit(part.NoTitle.Inside(box), addItems)
+	best, lines := max(s.detail, sharedLines), min(len(top)+len(bottom), linesIn(part.NoTitle.Inside(box)))
+	for title := titleFor(box, look); title < part.NoTitle; title++ {
+		top, bottom = s.fit(title.Inside(box), addItems)
+		fits := len(top)+len(bottom) <= linesIn(title.Inside(box)) || lines <= linesIn(title.Inside(box))
+		if s.detail <= best && fits && !slices.ContainsFunc(s.top, func(e entry) bool { return e.Width() > s.width }) {
+			return title
+		}
+	}
+	return part.NoTitle
+}
+
+// titleFor returns the fullest heading for which a shelf is large enough.
 func titleFor(box draw.Rect, look part.Shelf) part.ShelfTitle {
 	const high, wide, roomy, leastForIcon = 200, 140, 68, 120
 	switch {

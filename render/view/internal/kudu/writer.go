@@ -9,7 +9,6 @@ import (
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/traffic"
 	"tabletop/render/view/internal/viewmodel"
 )
 
@@ -46,30 +45,44 @@ func (k *Picture) arrowOf(w viewmodel.Writer, client trace.NodeID, down float32)
 	arrives := w.State != viewmodel.Searching && server.Runs() && k.World.Links.Reaches(client, w.Server)
 	short := float32(1)
 	if !arrives {
-		short = traffic.InboxWidth + 9
+		short = serverInbox.X + 9
 	} else if server.HasBacklog() {
-		short = traffic.InboxWidth + 4
+		short = serverInbox.X + 4
 	}
 	way := k.Layout.WriterWay(k.Layout.Client(client), k.Layout.Server(w.Server), down, short)
 	return writerArrow{Writer: w, way: way, arrives: arrives}
 }
 
-func (k *Picture) drawWriter(w writerArrow) {
-	const questionRadius = 9
+// drawWriters draws all lines before their ends, so that no line crosses the end of another.
+func (k *Picture) drawWriters(writers []writerArrow) {
+	for _, w := range writers {
+		k.drawWritersLine(w)
+		k.traffic.Writers = append(k.traffic.Writers, w.way)
+	}
+	for _, w := range writers {
+		k.drawWritersEnd(w)
+	}
+}
+
+func (k *Picture) drawWritersLine(w writerArrow) {
 	tone, line, mark := k.mark(w.Tablet).Tone(), part.Bold, legend.Writes
 	if w.State != viewmodel.Writing || !w.arrives {
 		line, mark = part.Ahead, legend.StuckWrites
 	}
-	tip, right := w.way[len(w.way)-1], draw.Point{X: 1}
 	k.pen.Marks.Add(mark)
 	k.pen.Line(line, tone, w.way[:len(w.way)-1]...)
-	k.pen.Take(paint.Around(tip.Add(-part.HeadLength/2, 0), part.HeadLength+8, part.HeadLength+2))
 	k.pen.Avoid(w.way...)
+}
+
+func (k *Picture) drawWritersEnd(w writerArrow) {
+	const questionRadius = 9
+	tip, right := w.way[len(w.way)-1], draw.Point{X: 1}
+	k.pen.Take(paint.Around(tip.Add(-part.HeadLength/2, 0), part.HeadLength+8, part.HeadLength+2))
 	if w.State == viewmodel.Searching {
 		k.pen.Number("?", tip.Add(-part.HeadLength/2, 0), questionRadius, part.Alarm)
 		return
 	}
-	k.pen.Head(tip, right, tone)
+	k.pen.Head(tip, right, k.mark(w.Tablet).Tone())
 	if !w.arrives {
 		k.pen.Barrier(tip.Add(2, 0), right)
 	}

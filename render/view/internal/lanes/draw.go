@@ -311,7 +311,9 @@ func (f *laneFrame) hide() {
 
 // future returns the part of all lanes that lies behind a place.
 func (f *laneFrame) future(from float32) draw.Rect {
-	return f.column(max(f.left, min(from, f.right)), f.right)
+	box := f.column(max(f.left, min(from, f.right)), f.right)
+	box.Max.Y = max(box.Max.Y, f.area.Max.Y) // The tags of the last lane may reach below it.
+	return box
 }
 
 // column returns the part of all lanes that lies between two places.

@@ -71,7 +71,7 @@ type Entry struct{ Shape, Meaning string }
 func (m Mark) Entry() Entry {
 	return [marks]Entry{
 		Leader:       {"Dark disc with a crown", "believes that it leads"},
-		Follower:     {"Light disc", "a node that runs, and does not lead"},
+		Follower:     {"Light disc", "a node that runs"},
 		Learner:      {"Small disc", "receives the log, but has no vote"},
 		PreCandidate: {"Dashed gold ring", "asks whether it would win an election"},
 		Candidate:    {"Gold ring", "a candidate"},

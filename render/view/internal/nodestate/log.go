@@ -100,7 +100,7 @@ func (p *Painter) drawLog(s grouplayout.Spot, log query.Log, columns []column) {
 	for _, c := range columns {
 		box := slotOf(s, c, columns)
 		if !c.earlier && !c.later {
-			nameAt := draw.Point{X: paint.Centre(box).X, Y: box.Max.Y - lowEntry/2}
+			nameAt := draw.Point{X: paint.Centre(box).X, Y: box.Max.Y - max(lowEntry, box.Dy()/2+2)/2}
 			p.AddSlot(canvas.Slot{Node: s.Node, Kind: canvas.EntrySlot, Index: c.index}, nameAt)
 		}
 		isHere := func(e query.Entry) bool { return e.Index == c.index }
@@ -157,6 +157,7 @@ func (p *Painter) drawEntry(n trace.NodeID, box draw.Rect, e query.Entry, c colu
 		v = depict.Entry(e)
 		v.Above = paint.TermWords(e.Term)
 	}
+	v.Tight = true
 	switch {
 	case p.Disk(n).Pending(e.Index):
 		p.Pen.Marks.Add(legend.Unsynced)

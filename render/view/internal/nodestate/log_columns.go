@@ -12,10 +12,10 @@ import (
 )
 
 const (
-	entryGap = 6
+	entryGap = 4
 	// These are heights of a log entry's box. A box at least twoLineEntry high shows the term above the entry's name.
 	// No box is taller than tallEntry.
-	lowEntry, twoLineEntry, tallEntry = part.ValueHeight, 35, 42
+	lowEntry, twoLineEntry, tallEntry = part.ValueHeight, 33, 42
 	widestEntry                       = 210
 	mostEntries                       = 12
 )
@@ -56,7 +56,8 @@ func (p *Painter) columnsOf(logs []query.Log, widest float32) []column {
 			if v.Above = paint.TermWords(e.Term); p.Disk(n).Pending(e.Index) {
 				v.Icon = part.Disk
 			}
-			wide := min(widestEntry, v.Width()+4)
+			v.Tight = true
+			wide := min(widestEntry, v.Width()+min(14, widest/40))
 			c.box.Max.X = max(c.box.Max.X, min(wide, widest))
 			c.isSubject = c.isSubject || p.About(entry(n, e))
 			if e.Committed {

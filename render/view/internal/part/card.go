@@ -121,7 +121,10 @@ func (p *Pen) Shelf(box draw.Rect, s Shelf, title ShelfTitle) Shape {
 func (p *Pen) Well(box draw.Rect, tone Tone, state State) Shape {
 	style, _ := p.surface(tone, state)
 	corner := min(shelfCorner, box.Dy()/3.5)
-	if state == Held && !p.Hall { // In a hall, the tint alone would not be seen.
+	switch isOnStage := p.groundAt(paint.Centre(box)) == stageColor; {
+	case state == Held && tone == Quiet && isOnStage: // A well has almost the colour of the stage.
+		style.Fill = draw.Solid(cardColor)
+	case state == Held && !p.Hall: // In a hall, the tint alone would not be seen.
 		style = draw.Style{Fill: style.Fill}
 	}
 	p.list.Rect(box, corner, style)

@@ -1,6 +1,8 @@
 package part
 
 import (
+	"slices"
+
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
 )
@@ -9,7 +11,7 @@ import (
 type Client struct {
 	Names []string // Names are the wordings of its name, the longest first.
 	Life  Life
-	Told  []Told // If not all fit, the earlier ones are left out.
+	Told  []Told // If not all fit, the earlier ones are left out, and first those that are not Needed.
 }
 
 // Told is one answer that a client has got, the request that it waits for, or what it remembers.
@@ -20,6 +22,7 @@ type Told struct {
 	Sign     Icon
 	Tone     Tone
 	State    State // State is Held for an answer, Absent for one that is awaited, and Bare for a remark.
+	Needed   bool
 }
 
 // ClientHead is the height of a client's card that has only its name.
@@ -34,9 +37,10 @@ const (
 // placedTold is an answer with its words broken into lines.
 type placedTold struct {
 	Told
-	index int
-	lines []string
-	box   draw.Rect
+	index      int
+	hasHeading bool
+	lines      []string
+	box        draw.Rect
 }
 
 func (t Told) text() Text {
@@ -46,31 +50,29 @@ func (t Told) text() Text {
 	return Strong(t.Tone)
 }
 
-// within breaks an answer into lines for a size. It reports false if the answer is still too high in its shortest form.
-func (t Told) within(size draw.Point) (placed placedTold, fits bool) {
-	for _, heading := range []string{t.Heading, ""} {
+// fit breaks an answer into lines for a size. It reports false if the answer is too large even in its shortest form.
+func (t *placedTold) fit(size draw.Point) bool {
+	for _, t.hasHeading = range []bool{t.Heading != "", false} {
+		room := size.X - 2*toldPadding
+		if !t.hasHeading && t.Sign != NoIcon {
+			room -= iconSize
+		}
 		for i := range max(1, len(t.Wordings)) {
-			placed = placedTold{Told: t}
-			placed.Heading = heading
-			room := size.X - 2*toldPadding
-			if heading == "" && t.Sign != NoIcon {
-				room -= iconSize
-			}
 			if i < len(t.Wordings) {
-				placed.lines = t.text().WrapAtPunctuation(t.Wordings[i], room)
+				t.lines = t.text().WrapAtPunctuation(t.Wordings[i], room)
 			}
-			placed.box = draw.Box(0, 0, size.X, placed.height(size.X))
-			if placed.box.Dy() <= size.Y && t.text().Widest(placed.lines) <= room+toldPadding {
-				return placed, true
+			t.box = draw.Box(0, 0, size.X, t.height(size.X))
+			if t.box.Dy() <= size.Y && t.text().Widest(t.lines) <= room+toldPadding {
+				return true
 			}
 		}
 	}
-	return placed, false
+	return false
 }
 
 func (t placedTold) height(width float32) float32 {
 	height := float32(len(t.lines))*TightLine + 8
-	if t.Heading != "" {
+	if t.hasHeading {
 		height += TightLine + 2
 	}
 	switch {
@@ -87,40 +89,75 @@ func (t placedTold) valueIsInline(width float32) bool {
 	return len(t.Values) == 1 && len(t.lines) == 1 && t.text().Width(t.lines[0])+t.Values[0].Width()+2*toldPadding <= width
 }
 
-// below arranges the answers from top to bottom in an area, and leaves out the earlier ones if they do not all fit.
-func (c Client) below(area draw.Rect) (all []placedTold) {
-	room := area.Dy()
-	for i := len(c.Told) - 1; i >= 0; i-- {
-		placed, fits := c.Told[i].within(draw.Point{X: area.Dx(), Y: room})
-		if !fits {
-			break
-		}
-		placed.index, room = i, room-placed.box.Dy()-clientGap
-		all = append([]placedTold{placed}, all...)
+// fitting arranges as many answers as fit. Arrange places some answers, and reports whether they all fit.
+func (c Client) fitting(arrange func([]placedTold) bool) (all []placedTold) {
+	for i, t := range c.Told {
+		all = append(all, placedTold{Told: t, index: i})
 	}
-	for i := range all {
-		all[i].box = draw.Box(area.Min.X, area.Min.Y, area.Dx(), all[i].box.Dy())
-		area.Min.Y += all[i].box.Dy() + clientGap
+	for len(all) > 0 && !arrange(all) && len(all) > 1 {
+		spare := slices.IndexFunc(all, func(t placedTold) bool { return !t.Needed })
+		if spare < 0 && slices.ContainsFunc(all, func(t placedTold) bool { return t.Heading != "" }) {
+			for i := range all {
+				all[i].Heading = ""
+			}
+			continue
+		}
+		all = slices.Delete(all, max(0, spare), max(0, spare)+1)
 	}
 	return all
 }
 
-// beside arranges the last answers from left to right in an area.
-func (c Client) beside(area draw.Rect) (all []placedTold) {
-	const leastWidth, widest = 112, 230
-	count := min(len(c.Told), max(1, int(area.Dx()/leastWidth)))
-	pitch := min(widest, (area.Dx()+clientGap)/float32(max(1, count)))
-	if values := c.Told[len(c.Told)-1].Values; FlowHeight(pitch-2*toldPadding, "", values) > ValueHeight+flowGap {
-		count, pitch = 1, area.Dx()+clientGap
+// below arranges the answers from top to bottom in an area. The last one chooses its wording first.
+func (c Client) below(area draw.Rect) []placedTold {
+	return c.fitting(func(all []placedTold) bool {
+		room, allFit := area.Dy(), true
+		for i := range slices.Backward(all) {
+			allFit = all[i].fit(draw.Point{X: area.Dx(), Y: room}) && allFit
+			room -= all[i].box.Dy() + clientGap
+		}
+		top := area.Min.Y
+		for i := range all {
+			all[i].box = draw.Box(area.Min.X, top, area.Dx(), all[i].box.Dy())
+			top = all[i].box.Max.Y + clientGap
+		}
+		return allFit
+	})
+}
+
+// beside arranges the answers from left to right in an area. Each has a width in proportion to what it says.
+func (c Client) beside(area draw.Rect) []placedTold {
+	const leastWidth, mostSpare = 104, 16
+	return c.fitting(func(all []placedTold) bool {
+		var wanted float32
+		for _, t := range all {
+			wanted += t.wantedWidth()
+		}
+		left, room, allFit := area.Min.X, area.Dx()-clientGap*float32(len(all)-1), true
+		for i := range all {
+			width := min(room*all[i].wantedWidth()/wanted, all[i].wantedWidth()+mostSpare)
+			isWideEnough := width >= min(leastWidth, all[i].wantedWidth())
+			allFit = all[i].fit(draw.Point{X: width, Y: area.Dy() + 6}) && isWideEnough && allFit
+			all[i].lines = all[i].lines[:min(len(all[i].lines), max(1, int(area.Dy()/(TightLine-1))))]
+			all[i].box = draw.Box(left, area.Min.Y, width, area.Dy())
+			left += width + clientGap
+		}
+		return allFit
+	})
+}
+
+// wantedWidth returns the width at which an answer takes two lines, or one line below its heading.
+func (t Told) wantedWidth() (width float32) {
+	const longLine = 130
+	for _, v := range t.Values {
+		width += v.Width() + flowGap
 	}
-	for i := len(c.Told) - count; i < len(c.Told); i++ {
-		placed, _ := c.Told[i].within(draw.Point{X: pitch - clientGap, Y: area.Dy() + 6})
-		placed.lines = placed.lines[:min(len(placed.lines), max(1, int(area.Dy()/(TightLine-1))))]
-		placed.index, placed.box = i, draw.Box(area.Min.X, area.Min.Y, pitch-clientGap, area.Dy())
-		all = append(all, placed)
-		area.Min.X += pitch
+	if len(t.Wordings) > 0 {
+		width += t.text().Widest(t.text().WrapAtPunctuation(t.Wordings[0], longLine))
 	}
-	return all
+	if t.Heading == "" && t.Sign != NoIcon {
+		width += iconSize
+	}
+	return max(width, Label(Plain).Width(t.Heading)+iconSize+4) + 2*toldPadding
 }
 
 // Client draws a client's card, and returns its shape and those of its answers. An answer that was left out has an empty
@@ -175,7 +212,7 @@ func (p *Pen) told(t placedTold) Shape {
 	if t.Sign != NoIcon {
 		p.Icon(t.Sign, draw.Point{X: t.box.Max.X - toldPadding - 4, Y: paint.Centre(line).Y}, iconSize-1, ground)
 	}
-	if t.Heading != "" {
+	if t.hasHeading {
 		heading := line
 		heading.Max.X -= iconSize + 4
 		p.Write(heading, Label(Plain).in(t.text().ink), t.Heading, "")

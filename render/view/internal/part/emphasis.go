@@ -32,7 +32,7 @@ func shapeOf(box draw.Rect, corner float32, tone Tone, state State) Shape {
 
 // Emphasize draws the halo that marks the subject. The dashes of an absent thing stay dashes.
 func (p *Pen) Emphasize(s Shape) {
-	const band, aroundRegion = 3.6, 2.5
+	const band, aroundRegion = 3.6, 1.5
 	p.Marks.Add(legend.Subject)
 	if s.corner == 0 {
 		s.Box, s.corner = s.Box.Grow(aroundRegion), shelfCorner
@@ -50,6 +50,14 @@ func (p *Pen) Emphasize(s Shape) {
 	if s.over != nil {
 		s.over()
 	}
+}
+
+// Faded returns an operation of a display list with its colours faded to an opacity, from 0 to 1.
+func Faded(op draw.Op, opacity float32) draw.Op {
+	for _, c := range []*draw.Color{&op.Style.Fill, &op.Style.Stroke, &op.Style.Hatch, &op.Style.Dots, &op.Text.Color} {
+		c.Opacity = uint8(float32(c.Opacity) * opacity)
+	}
+	return op
 }
 
 // Lift draws what lies under a value that travels to its place: a card with a halo, and a line back to where it comes

@@ -121,7 +121,7 @@ func (p *Pen) Value(box draw.Rect, v Value) Shape {
 		shape = Region(box)
 	}
 	if v.Wrong {
-		shape.over = func() { p.Badge(Cross, draw.Point{X: box.Max.X - 3, Y: box.Min.Y + 2}, 6.5, Alarm) }
+		shape.over = func() { p.Badge(Cross, draw.Point{X: box.Max.X - 3, Y: box.Min.Y + 5}, 6.5, Alarm) }
 		shape.over()
 	}
 	return shape

@@ -12,6 +12,7 @@ import (
 
 	"tabletop/assets"
 	"tabletop/engine/trace"
+	"tabletop/internal/colors"
 	"tabletop/render/draw"
 	"tabletop/render/draw/drawtest"
 	"tabletop/render/slide"
@@ -67,7 +68,8 @@ func faintLines(l *draw.List) (all []string) {
 		for _, op := range l.Ops {
 			isLine := op.Kind == draw.PolylineOp || op.Kind == draw.PolygonOp && op.Style.Fill.Opacity < 128
 			ink := palette.Of(uint8(op.Style.Stroke.Token))
-			onColour := op.Style.Stroke.Token == draw.Ink || op.Style.Stroke.Token == draw.White
+			// These are icons on a badge, and the band behind the line of a wall.
+			onColour := slices.Contains([]draw.Token{draw.Ink, draw.White, draw.Panel, colors.AlarmTint}, op.Style.Stroke.Token)
 			if !isLine || ink.A == 0 || onColour {
 				continue
 			}

@@ -23,19 +23,19 @@ func TestStopsAgreeWithTheirCaptions(t *testing.T) {
 		has, lacks []string
 	}{
 		{"kudu-basics", 3, []string{"orders", "1", "2"}, []string{"full report"}},
-		{"kudu-basics", 5, []string{"ts-2 leads it"}, nil},
-		{"kudu-basics", 8, []string{"thinks that ts-3 is alive", "down"}, []string{"no news", "✓ 10 rows written"}},
+		{"kudu-basics", 5, []string{"ts-2 leads"}, nil},
+		{"kudu-basics", 8, []string{"thinks that ts-3 is alive", "crashed"}, []string{"no news", "✓ 10 rows written"}},
 		{"hard-soft", 4, []string{"?"}, nil},
 		{"hard-soft", 5, []string{"full report"}, []string{"no news", "?"}},
 		{"recover-dead-master", 3, []string{"voted for", "M1, in term 1", "lost"}, nil},
-		{"recover-dead-master", 9, []string{"no table-1", "✗ Wrong answer:", "“there is no table-1”"}, nil},
+		{"recover-dead-master", 9, []string{"no table-1", "Wrong answer:", "there is no table-1"}, nil},
 		{"one-to-three", 3, []string{"M2: no vote", "log entries", "empty"}, nil},
-		{"one-to-three", 4, []string{"✓ M2 added"}, []string{"M2: no vote"}},
+		{"one-to-three", 4, []string{"M2 added"}, []string{"M2: no vote"}},
 		{"kudu-1353", 9, []string{"waits: rename orders"}, []string{"OK"}},
 		{"kudu-1353-recorded", 6, []string{"t1 ✓", "t1: full report", "events"}, nil},
 		{"failover", 6, []string{"connect: not waited for"}, nil},
 		{"failover", 7, []string{"full report"}, []string{"?"}},
-		{"failover", 9, []string{"✓ invoices created", "no invoices"}, nil},
+		{"failover", 9, []string{"invoices is created", "no invoices"}, nil},
 		{"alter-delete-through-failover", 3, []string{"orders v1", "v0"}, nil},
 		{"alter-delete-through-failover", 7, []string{"no tables", "orders v1", "delete orders", "deleted"}, nil},
 		{"why-replicate", 2, []string{"x = 1", "on its disk, out of reach"}, nil},
@@ -50,11 +50,11 @@ func TestStopsAgreeWithTheirCaptions(t *testing.T) {
 		{"cassandra-17461", 4, []string{"has not heard of node4", "replicas: node2, node3, itself"}, []string{"drops some"}},
 		{"cassandra-17461", 5, []string{"believes node4 is down"}, []string{"has not heard of node4", "2 promises, 2 needed"}},
 		{"cassandra-17461", 6, []string{"replicas: node2, node3, node4"}, nil},
-		{"kudu-basics", 7, []string{"ask ts-2", "5 rows"}, nil},
-		{"kudu-3266", 9, []string{"left over"}, nil},
-		{"kudu-1353", 2, []string{"“Full report”"}, []string{"register"}},
-		{"kudu-1353", 5, []string{"I lead it", "not told"}, nil},
-		{"kudu-3266-log", 5, []string{"follows none", "term 6"}, nil},
+		{"kudu-basics", 7, []string{"its cache 1 ts-2", "5 rows"}, nil},
+		{"kudu-3266", 9, []string{"from when it led"}, nil},
+		{"kudu-1353", 2, []string{"ts-1: full report"}, []string{"register"}},
+		{"kudu-1353", 5, []string{"I lead", "not told"}, nil},
+		{"kudu-3266-log", 5, []string{"follows nobody", "term 6"}, nil},
 		{"first-start", 1, nil, []string{"negotiate"}},
 		{"first-start", 2, []string{"M2: id known"}, []string{"negotiate"}},
 		{"cassandra-17461", 9, []string{"1 promise, 2 needed", "timed out"}, []string{"believes node4 is down"}},
@@ -66,7 +66,7 @@ func TestStopsAgreeWithTheirCaptions(t *testing.T) {
 	} {
 		l := lessonNamed(t, c.scene)
 		words := l.frame(c.stop, desktop).words()
-		assert.Subset(t, words, c.has, "%s, stop %d", c.scene, c.stop)
+		l.frame(c.stop, desktop).assertSays(t, c.has, "%s, stop %d", c.scene, c.stop)
 		for _, wrong := range c.lacks {
 			assert.NotContains(t, words, wrong, "%s, stop %d", c.scene, c.stop)
 		}
@@ -106,8 +106,8 @@ func TestAMessageThatLogsTellToBeDroppedEndsInACross(t *testing.T) {
 		isNamed := func(n view.Place) bool { return l.Story.Trace.Node(n.Node).Name == name }
 		node := p.Places[slices.IndexFunc(p.members(), isNamed)]
 		return slices.ContainsFunc(p.Ops, func(op draw.Op) bool {
-			isCrossPlate := op.Kind == draw.CircleOp && op.Style.Fill.Token == draw.Background && op.At != node.At
-			return isCrossPlate && distance(op.At, node.At) < node.Radius+25
+			isCross := op.Kind == draw.CircleOp && op.Style.Fill.Token == draw.Alarm
+			return isCross && distance(op.At, node.At) < node.Radius+25
 		})
 	}
 	assert.True(t, crossed("node3"))

@@ -36,13 +36,13 @@ func TestACloseUpDrawsWhatTheCaptionDependsOn(t *testing.T) {
 	}{
 		{"soft-state", "default", 3, "live servers: 0 known", "ts-1 is alive"},
 		{"soft-state", "default", 6, "ts-3 is alive", "lost"},
-		{"kudu-1353-stuck-alter", "default", 10, "in term 1 (now 3)", "send alter"},
+		{"kudu-1353-stuck-alter", "default", 10, "in old term 1", "send alter"},
 		{"kudu-1353-stuck-alter", "followers-read", 8, "send alter", "unknown"},
 		{"kudu-1374", "before", 6, "unknown", "send alter"},
 		{"kudu-422-masters", "default", 5, "tablets", "voters (2 needed)"},
 		{"kudu-422-masters", "default", 6, "voters (2 needed)", "memory"},
-		{"create-through-failover", "default", 7, "only guesses:", "was told by M2:"},
-		{"create-through-failover", "result-cache", 6, "was told by M2:", "unknown"},
+		{"create-through-failover", "default", 7, "only guesses", "M2 said"},
+		{"create-through-failover", "result-cache", 6, "M2 said", "unknown"},
 	} {
 		l := playOnce(t, sceneNamed(t, c.scene), scenes.Options{Variant: c.variant})
 		words := l.frame(c.stop, desktop).words()

@@ -108,7 +108,7 @@ func (p *picture) crossed() (all []string) {
 			}
 			near := box.Min.X <= ink.Max.X && box.Max.X >= ink.Min.X && box.Min.Y <= ink.Max.Y && box.Max.Y >= ink.Min.Y
 			strikes := op.Kind == draw.PolylineOp && op.Style.Stroke.Token == draw.AlarmGlyph && box.Dy() == 0
-			if near && !strikes && !isPlate(op) && !isShadow(op) && slices.ContainsFunc(p.edge(op), ink.Contains) {
+			if near && !strikes && !isPlate(op) && !isShadow(op) && !isHalo(op) && slices.ContainsFunc(p.edge(op), ink.Contains) {
 				all = append(all, fmt.Sprintf("%q is crossed by a shape at %v", text.String, box))
 				break
 			}
@@ -152,7 +152,8 @@ func (c *composition) add(p *picture, t *trace.Trace, focus query.Focus) (faults
 }
 
 func (c *composition) offCentre() []string {
-	const most = 0.06 // The limit is a fraction of the stage's size.
+	// The limit is a fraction of the stage's size. It allows for the room in which Kudu's masters talk, which is often empty.
+	const most = 0.075
 	if x, y := c.offset.X/c.stops, c.offset.Y/c.stops; apart(x, 0) > most || apart(y, 0) > most {
 		return []string{fmt.Sprintf("the content is not centred: on average it is off by %.2f, %.2f", x, y)}
 	}

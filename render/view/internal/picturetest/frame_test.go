@@ -3,6 +3,10 @@ package picturetest
 import (
 	"fmt"
 	"math"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
 
 	"tabletop/render/draw"
 	"tabletop/render/draw/drawtest"
@@ -48,6 +52,14 @@ func (p *picture) words() (all []string) {
 		all = append(all, op.String)
 	}
 	return all
+}
+
+// assertSays checks that each of some phrases is in the picture, on one line or on several.
+func (p *picture) assertSays(t *testing.T, phrases []string, where ...any) {
+	t.Helper()
+	for _, phrase := range phrases {
+		assert.Contains(t, strings.Join(p.words(), " "), phrase, where...)
+	}
 }
 
 func distance(a, b draw.Point) float32 {

@@ -24,10 +24,7 @@ func TestAnElectionShowsWhoVotedAndHowManyAreNeeded(t *testing.T) {
 		"crash M2\nwipe M2\nrestart M2\ncrash M1" + after:      {"No leader: 1 vote, 2 needed", "has no vote", "empty"},
 		"crash M1\nstop ready leader within 10s\npoint leader": {"is elected: 2 votes, 2 needed", "no answer"},
 	} {
-		words := stageWords(afterScript(t, script))
-		for _, part := range want {
-			assert.Contains(t, words, part, script)
-		}
+		pictureOf(afterScript(t, script), desktop).assertSays(t, want, script)
 	}
 	assert.NotRegexp(t, "vote|needed|No leader", stageWords(afterScript(t, "crash M2"+after)), "the leader has its majority")
 }
@@ -43,7 +40,7 @@ func TestEveryElectedMasterHasAMajorityOfBallots(t *testing.T) {
 			if e.Kind == trace.Elected && e.Group == m.Group {
 				seek(m, trace.EventID(id))
 				m.About = new(trace.EventID(id))
-				assert.Regexp(t, `is elected:.\d+ votes?, \d+.needed`, stageWords(m), "%s, event %d", l.name(), id)
+				assert.Regexp(t, `is elected:.\d+ votes?,.\d+.needed|elected:.\d+ of \d+ votes`, stageWords(m), "%s, event %d", l.name(), id)
 				elections++
 			}
 		}
@@ -56,7 +53,7 @@ func TestLogsShowALostMajorityOnlyOnceItIsLost(t *testing.T) {
 	m := l.model()
 	assert.NotRegexp(t, "vote|No leader|empty", stageWords(l.toStop(m, 1)))
 	restarted := stageWords(l.toStop(m, 3))
-	assert.Regexp(t, `has no vote\|m1\|empty`, restarted)
+	assert.Regexp(t, `m1\|restarted\|(has )?no vote\|Disk\|empty`, restarted)
 	assert.NotContains(t, restarted, "No leader")
 	assert.Regexp(t, `its disk was lost.*votes for itself.*no answer.*No leader: 1 vote, 2 needed`, stageWords(l.toStop(m, 8)))
 }
@@ -65,9 +62,9 @@ func TestAClientShowsTheLocationsThatItKeeps(t *testing.T) {
 	const down = "crash M1\ncrash M2\ncrash M3\n"
 	knows := stageWords(afterScript(t,
 		"write-row orders\nwait 1s\n"+down+"write-row orders\nstop answered write orders OK within 5s"))
-	assert.Regexp(t, `Client\|1\|→ ts-\d\|2\|→ ts-\d\|3\|→ ts-\d\|✓ 1 row written`, knows)
+	assert.Regexp(t, `Client\|(its cache\|)?1\|ts-\d\|2\|ts-\d\|3\|ts-\d\|1 row written`, knows)
 	neverAsked := stageWords(afterScript(t, down+"may-time-out write-row orders\nstop answered write orders TimedOut within 60s"))
-	assert.NotContains(t, neverAsked, "→")
+	assert.NotContains(t, neverAsked, "its cache")
 	assert.Contains(t, neverAsked, "no master found")
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/colors"
 	"tabletop/render/draw"
 	"tabletop/render/draw/drawtest"
 )
@@ -31,7 +32,7 @@ func (p *picture) writerLine(t *testing.T, tablet uint32) []draw.Point {
 }
 
 func (p *picture) barriers() []draw.Op {
-	return p.opsWhere(func(op draw.Op) bool { return op.Style.Stroke == draw.Solid(draw.Alarm) && op.Style.Width == 3.5 })
+	return p.opsWhere(func(op draw.Op) bool { return op.Style.Stroke == draw.Solid(draw.Alarm) && op.Style.Width == 3 })
 }
 
 func TestAReplicaCountsOnlyIfItAndItsLeaderHearEachOther(t *testing.T) {
@@ -78,7 +79,7 @@ func TestAWallStopsOnlyTheWritesThatItStops(t *testing.T) {
 		p := pictureOf(liveAfter(t, cut+"; wait 3s"), liveDesktop)
 		assert.Equal(t, passes, slices.Equal(healthy, p.writerLine(t, 1)), cut)
 		assert.Equal(t, passes, len(p.barriers()) == 0, cut)
-		assert.Equal(t, passes, slices.Contains(p.words(), "clients pass"), cut)
+		assert.Equal(t, passes, slices.Contains(p.words(), "clients are not cut off"), cut)
 	}
 }
 
@@ -118,11 +119,11 @@ func TestTheArrowOfACopyKeepsOffTheServersNames(t *testing.T) {
 	for _, stage := range liveStages {
 		p := pictureOf(m, stage)
 		arrows := p.opsWhere(func(op draw.Op) bool {
-			return op.Kind == draw.PolylineOp && op.Style.Stroke == draw.Solid(draw.Text) && op.Count > 10
+			return op.Kind == draw.PolylineOp && op.Style.Stroke == draw.Solid(colors.Accent) && op.Count > 10
 		})
 		require.Len(t, arrows, 2, stage)
 		for _, arrow := range arrows {
-			assert.Less(t, p.bounds(arrow).Max.X, p.placeOf(t, "down").X-4, stage)
+			assert.Less(t, p.bounds(arrow).Max.X, p.placeOf(t, "crashed").X-4, stage)
 		}
 	}
 }
@@ -133,9 +134,9 @@ func TestAClosedDiskBesideAnOpenOneSaysWhetherItIsTheSame(t *testing.T) {
 
 	// Only a tablet's leader changes while M3 is down.
 	m := liveAfter(t, "crash M3; lead ts-3 of orders #1; wait 4s")
-	assert.Len(t, pictureOf(m, liveDesktop).textsOf("catalog"), 3)
+	assert.Len(t, pictureOf(m, liveDesktop).textsOf("orders"), 3)
 	m.Selected = m.Cursor.Trace().Lookup("M1")
 	text := liveText(m)
-	assert.Contains(t, text, "M2 same as M1")
-	assert.Contains(t, text, "M3 orders")
+	assert.Contains(t, text, "M2 Disk same as M1")
+	assert.Contains(t, text, "M3 crashed Disk orders")
 }

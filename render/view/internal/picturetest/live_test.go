@@ -14,6 +14,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/player"
 	"tabletop/render/view"
+	"tabletop/render/view/internal/part"
 	"tabletop/scenes"
 )
 
@@ -130,11 +131,11 @@ func TestAMarkIsThereOnlyWhileItIsTrue(t *testing.T) {
 		{"evicted", replaced, "restart ts-2; wait 5s"},
 		{"tombstone", replaced + "; restart ts-2; wait 5s", "crash ts-3; wait 25s"},
 		{"no spare server", replaced + "; crash ts-3; wait 25s", "restart ts-3; wait 1s"},
-		{"ts-4: register", "crash M2; wait 1s; restart M2; wait 1.2s", "wait 4s"},
+		{"ts-4: full report", "crash M2; wait 1s; restart M2; wait 1.2s", "wait 4s"},
 		{"ts-4 ?", "crash M1; wait 1.6s", "wait 2.5s"},
 		{"ts-4 ✓", "crash M1; wait 4s", "wait 4s"},
 		{"ts-4: full report", "crash M1; wait 4s", "wait 4s"},
-		{"refuses: it heard the leader recently", "cut M1 M2; wait 3s", "heal; wait 5s"},
+		{"still trusts the leader", "cut M1 M2; wait 3s", "heal; wait 5s"},
 		{"M1 → ts-1 cut", "cut M1 ts-1; wait 1s", "cut ts-1 M1; wait 1s"},
 		{"table-1 created", "create-table table-1; wait 2s", "wait 6s"},
 	} {
@@ -169,7 +170,7 @@ func TestAStaleAnswerStandsBesideWhatItContradicts(t *testing.T) {
 	m := liveAfter(t, staleAnswer)
 	for _, stage := range liveStages {
 		text := strings.Join(pictureOf(m, stage).words(), " ")
-		for _, words := range []string{"orders no table-1", "Wrong answer: “there is no table-1”", "“table-1 is created.”"} {
+		for _, words := range []string{"orders no table-1", "Wrong answer: there is no table-1", "table-1 is created"} {
 			assert.Contains(t, text, words, stage)
 		}
 	}
@@ -207,13 +208,14 @@ func TestAClickOpensOneMasterAndMovesNoNode(t *testing.T) {
 		m.Selected = m.Cursor.Trace().Lookup("M2")
 		open := pictureOf(m, stage)
 		assert.Equal(t, closed.Places, open.Places)
-		assert.NotContains(t, closed.words(), "orders")
+		assert.NotContains(t, closed.words(), "same as M2")
+		assert.Contains(t, open.words(), "same as M2")
 		assert.True(t, open.OnShelf(m.Selected, open.placeOf(t, "orders")))
 	}
 }
 
 func TestAPartitionIsOneWallThatIsHitAsACutLink(t *testing.T) {
-	isWall := func(op draw.Op) bool { return op.Style.Width == 8 && op.Style.Dash != (draw.Dash{}) }
+	isWall := func(op draw.Op) bool { return op.Style.Width == part.WallWidth-1 && op.Style.Dash != (draw.Dash{}) }
 	for _, cut := range []string{"split M1", "split M2", "split M1 M2 M3", "split M1 ts-1 ts-2", "isolate ts-2",
 		"isolate client"} {
 		m := liveAfter(t, cut+"; wait 100ms")
@@ -236,8 +238,8 @@ func TestAHighlightKeepsTheDashesOfANodeThatIsDown(t *testing.T) {
 	for name, dashed := range map[string]bool{"M2": true, "ts-3": true, "M3": false, "ts-4": false} {
 		m.Pointed = m.Cursor.Trace().Lookup(name)
 		ops := pictureOf(m, liveDesktop).Ops
+		require.True(t, isHalo(ops[len(ops)-2]), name)
 		highlight := ops[len(ops)-1].Style
-		assert.Greater(t, highlight.Width, float32(2), name)
 		assert.Equal(t, dashed, highlight.Dash != draw.Dash{}, name)
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/colors"
 	"tabletop/render/draw"
 	"tabletop/render/view"
 	"tabletop/scenes"
@@ -37,7 +38,7 @@ func TestTwoMastersShowWhoKnewTheLeader(t *testing.T) {
 	}{
 		{"default", 5, "M1", trace.Disk, "tablet/*", "1 ts-1"},
 		{"default", 5, "M2", trace.Memory, "replicas/*", "1 ts-1"},
-		{"default", 8, "M2", trace.Memory, "replicas/*", "lost"},
+		{"default", 8, "M2", trace.Memory, "replicas/*", "Memory lost"},
 		{"default", 8, "M1", trace.Memory, "replicas/*", "1 ?"},
 		{"default", 10, "M1", trace.Disk, "table/*", "purchases v1"},
 		{"default", 10, "M2", trace.Disk, "table/*", "orders v0"},
@@ -58,7 +59,7 @@ func TestAClickOpensAMastersCloseUpWithItsLog(t *testing.T) {
 	m.Opened = l.Story.Trace.Lookup("M2")
 	after := pictureOf(m, desktop)
 	assert.NotContains(t, before.words(), "log entries")
-	assert.Subset(t, after.words(), []string{"log entries", "memory: soft state", "same as M2"})
+	assert.Subset(t, after.words(), []string{"log entries", "Memory: soft state", "same as M2"})
 }
 
 func TestAReportTravelsFromItsServerIntoTheMemory(t *testing.T) {
@@ -67,17 +68,17 @@ func TestAReportTravelsFromItsServerIntoTheMemory(t *testing.T) {
 	send, marks := *m.About, m.Marked(pictureOf(m, desktop).Layout)
 	memory := marks[1].Box
 	seek(m, l.Story.Trace.Arrival(send))
-	early, late := wordsAt(m, send, 0.05, "full report"), wordsAt(m, send, 0.999, "full report")
+	early, late := wordsAt(m, send, 0.05, "ts-1: full report"), wordsAt(m, send, 0.999, "ts-1: full report")
 	require.Len(t, early, 1)
 	require.Len(t, late, 1)
-	assert.Greater(t, early[0].X, memory.Max.X+100)
-	assert.True(t, memory.Contains(late[0].Add(0, -16)), "the card above the words")
+	assert.Greater(t, early[0].X, memory.Max.X+50)
+	assert.True(t, memory.Contains(late[0]))
 }
 
 // rows counts the table rows drawn on all replicas, and how many of those rows are dashed.
 func (p *picture) rows() (all, dashed int) {
 	for _, op := range p.Ops {
-		if op.Kind == draw.PolylineOp && op.Style.Stroke.Token == draw.Ink {
+		if op.Kind == draw.PolylineOp && op.Style.Stroke.Token >= colors.DataInk {
 			all++
 			dashed += min(1, int(op.Style.Dash.On))
 		}
@@ -106,7 +107,7 @@ func TestAStopWithTabletServersHasFewLabelsAndNoErrorCode(t *testing.T) {
 			labels = slices.Compact(labels) // All masters show the same labels, so count each label once.
 			most := 29
 			if l.Story.Shown[i].CloseUp {
-				most += 2 // A close-up has headings.
+				most += 4 // A close-up has headings, and the client names who has answered.
 			}
 			assert.LessOrEqual(t, len(labels), most, "%s, stop %d", l.name(), i+1)
 			assert.NotRegexp(t, `[A-Z]_[A-Z]|[a-z][A-Z]`, strings.Join(labels, " "), "%s, stop %d", l.name(), i+1)

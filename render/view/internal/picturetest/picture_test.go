@@ -54,22 +54,22 @@ func TestDecisiveStopsTellTheirPointWithoutTheCaption(t *testing.T) {
 		stop  int
 		words []string
 	}{
-		{"kudu-basics", 7, []string{"5 rows", "✓ 10 rows written"}},
-		{"kudu-server-dies", 8, []string{"✗ write timed out at tablet 2", "2 rows", "1 of 3"}},
+		{"kudu-basics", 7, []string{"5 rows", "10 rows written"}},
+		{"kudu-server-dies", 8, []string{"write timed out at tablet 2", "2 rows", "1 of 3"}},
 		{"soft-state", 2, []string{"orders", "lost", "crashed"}},
-		{"soft-state", 4, []string{"✗ cannot create:", "0 of 3 servers known"}},
+		{"soft-state", 4, []string{"cannot create:", "0 of 3 servers known"}},
 		{"soft-state", 5, []string{"full report"}},
-		{"kudu-1353", 7, []string{"?", "full reports in term 1", "not used", "lost"}},
-		{"kudu-1353", 8, []string{"no news", "full reports in term 1"}},
-		{"kudu-1353", 10, []string{"✗ rename timed out", "nowhere to send", "purchases v1", "tablet of orders"}},
-		{"kudu-3266", 8, []string{"✗ Wrong answer:", "stale: term 1", "no table-1", "Is there a table-1?",
-			"was told by B:", "“table-1 is created.”"}},
+		{"kudu-1353", 7, []string{"?", "reports in term 1", "not used", "lost"}},
+		{"kudu-1353", 8, []string{"heartbeat", "reports in term 1"}},
+		{"kudu-1353", 10, []string{"rename timed out", "nowhere to send", "purchases v1", "tablet of orders"}},
+		{"kudu-3266", 8, []string{"Wrong answer:", "stale leads term 1", "no table-1", "Is there a table-1?",
+			"B said", "table-1 is created"}},
 		{"paxos-basics", 8, []string{"promise; I accepted", "must propose", "red"}},
 		{"cassandra-17461", 7,
 			[]string{"asks node2 and node3", "believes node4 is down", "not asked", "not read yet: I am up", "bob"}},
 	} {
 		l := lessonNamed(t, c.scene)
-		assert.Subset(t, l.frame(c.stop, desktop).words(), c.words, "%s, stop %d", c.scene, c.stop)
+		l.frame(c.stop, desktop).assertSays(t, c.words, "%s, stop %d", c.scene, c.stop)
 	}
 }
 
@@ -115,7 +115,7 @@ func TestALostMessageIsSeenToBeLost(t *testing.T) {
 			continue
 		}
 		seek(m, trace.EventID(id))
-		assert.Len(t, wordsAt(m, e.Cause, 0.4, "propose"), len(wordsAt(m, e.Cause, 0.8, "propose"))+1)
+		assert.Len(t, wordsAt(m, e.Cause, 0.4, "propose red"), len(wordsAt(m, e.Cause, 0.8, "propose red"))+1)
 		assert.Contains(t, pictureOf(m, desktop).words(), "lost")
 		return
 	}

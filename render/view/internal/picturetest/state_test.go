@@ -92,7 +92,7 @@ func TestNamesRolesAndTermsAreTheEngines(t *testing.T) {
 			row := strings.Join(p.wordsWhere(inRow), "\n")
 			role := trace.Role(g.Role.V)
 			require.Contains(t, row, fmt.Sprint("term ", g.Term.V))
-			require.Equal(t, role == trace.Leader, strings.Contains(row, "“"), row)
+			require.Equal(t, role == trace.Leader, strings.Contains(row, "leads term"), row)
 			require.Equal(t, role == trace.Candidate || role == trace.PreCandidate, strings.Contains(row, "candidate"), row)
 			compared++
 		}
@@ -140,13 +140,13 @@ func TestLogEntriesAreTheEngines(t *testing.T) {
 			terms := termsOf(m, n.Node)
 			for i, op := range p.Ops {
 				index, err := strconv.ParseUint(op.String, 10, 64)
-				isIndex := err == nil && op.Text.Font == draw.MonoMedium
+				isIndex := err == nil && op.Text.Font == draw.SansMedium && p.Ops[i+1].Kind == draw.RectOp && p.Ops[i+1].Rect.Dx() < 1
 				if !isIndex || op.At.X < right || !p.inRowOf(n, op.At.Add(0, -5), p.halfRow()) {
 					continue
 				}
 				box := p.shapeBefore(i).Style
 				// The entry is struck through.
-				if box.Stroke.Opacity < 255 && box.Fill.Token == draw.None {
+				if box.Stroke.Token == draw.Hair && box.Dash.On > 0 {
 					require.True(t, slices.ContainsFunc(m.Cursor.Trace().Events[:m.Cursor.Event()+1], func(e trace.Event) bool {
 						return e.Kind == trace.Truncate && e.Node == n.Node && e.Index == index
 					}), "entry %d was dropped", index)
@@ -161,8 +161,8 @@ func TestLogEntriesAreTheEngines(t *testing.T) {
 					require.Contains(t, []draw.Token{box.Fill.Token, box.Stroke.Token}, draw.Term(term), "entry %d", index)
 				}
 				if state := m.Cursor.Node(n.Node); trace.Process(state.Process.V) != trace.Crashed {
-					require.Equal(t, index <= state.In(m.Group).Commit.V, box.Fill.Token != draw.None,
-						"entry %d is filled if committed", index)
+					require.Equal(t, index <= state.In(m.Group).Commit.V, box.Dash.On == 0,
+						"entry %d has no dashes if committed", index)
 				}
 				first, drawn[n.Node] = min(first, index), append(drawn[n.Node], index)
 				compared++

@@ -48,19 +48,19 @@ func TestAStoresStopsTellTheirPointWithoutTheCaption(t *testing.T) {
 		stop    int
 		words   []string
 	}{
-		{"one", 1, []string{"x = 1", "“x = 1 is stored.”"}},
-		{"one", 2, []string{"“x is 1.”"}},
-		{"one", 3, []string{"Crashed", "“No connection.”"}},
+		{"one", 1, []string{"x = 1", "x = 1 is stored"}},
+		{"one", 2, []string{"x is 1"}},
+		{"one", 3, []string{"crashed", "No connection"}},
 		{"three", 1, []string{"no value yet"}},
 		{"three", 2, []string{"forward x = 2", "B holds"}},
 		{"three", 3, []string{"received, not yet in effect"}},
 		{"three", 4, []string{"x = 1", "x = 2", "outdated"}},
 		{"three", 6, []string{"read index?"}},
 		{"three", 7, []string{"still leader?"}},
-		{"three", 8, []string{"Its values", "“x is 2.”"}},
+		{"three", 8, []string{"Its values", "x is 2"}},
 		{"three", 9, []string{"Clock at 50 %", "Disk will stall for 3 s", "Slow disk"}},
 		{"three", 10, []string{"Disk stalled: 2.9 s left", "not yet on disk"}},
-		{"three", 11, []string{"Power cut 2 s ago", "Suspended 2 s", "Clock stands still", "lacks 4"}},
+		{"three", 11, []string{"power cut 2 s ago", "suspended 2 s", "Clock stands still", "lacks 4"}},
 		{"three", 12, []string{"Clock 2 s behind"}},
 		{"five", 2, []string{"x = 2", "x = 3", "S5 holds"}},
 	} {
@@ -100,7 +100,7 @@ func TestAnAnnotationWithoutRoomAboveTheLogStandsAtItsNode(t *testing.T) {
 	l := etcdLesson(t, "three")
 	m := l.toStop(l.model(), 11)
 	assert.Subset(t, pictureOf(m, draw.Point{X: 1024, Y: 384}).words(),
-		[]string{"Suspended 2 s", "Clock stands still", "Slow disk"})
+		[]string{"suspended 2 s", "Clock stands still", "Slow disk"})
 }
 
 func TestAPhoneShowsTheEntriesInWhichFiveLogsDiffer(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/colors"
 	"tabletop/render/draw"
 	"tabletop/render/draw/drawtest"
 	"tabletop/render/player"
@@ -31,17 +32,21 @@ func (p *picture) wordsIn(box draw.Rect) string {
 	}), " ")
 }
 
-// outlines reports whether a box is highlighted by a bold outline or by bold corners.
+// outlines reports whether a box stands out: it has a halo, a solid colour or a loop, or is the label of a message.
 func (p *picture) outlines(box draw.Rect) bool {
-	// The tolerance is needed because the outline of a tablet report excludes the label below the report.
-	const near = 17
+	const near = 8
 	return slices.ContainsFunc(p.Ops, func(op draw.Op) bool {
-		bold := op.Style.Width >= 2 && op.Style.Fill.Opacity == 0 && op.Kind != draw.PolylineOp
-		around := p.bounds(op)
-		isCorner := op.Style.Width >= 3 && op.Kind == draw.PolylineOp && around.Min == box.Min && around.Dx() < box.Dx()/2
-		return isCorner || bold && distance(around.Min, box.Min) < near && distance(around.Max, box.Max) < near
+		fill, around := op.Style.Fill, p.bounds(op)
+		isData := fill.Token >= draw.Term(0) && fill.Token <= draw.Term(5)
+		isSolid := fill.Opacity > 0 && (isData || slices.Contains([]draw.Token{colors.Accent, colors.Soft, draw.Alarm}, fill.Token))
+		isLabel := op.Kind == draw.RectOp && op.Radius == 13 && fill.Opacity == 255
+		isLoud := op.Kind != draw.TextOp && (isHalo(op) || isSolid || isLabel)
+		// A subject that is several values in a solid colour, or an index in every log, has one of them in its corner.
+		return isLoud && distance(around.Min, box.Min) < near && box.Grow(near).Contains(around.Max)
 	})
 }
+
+func isHalo(op draw.Op) bool { return op.Style.Stroke.Opacity > 0 && op.Style.Stroke.Opacity < 128 }
 
 func (p *picture) onStage(box draw.Rect) bool {
 	return box.Min.X >= 0 && box.Min.Y >= 0 && box.Max.X <= p.Size.X && box.Max.Y <= p.Size.Y
@@ -79,7 +84,7 @@ func (p *picture) unmarked(m *view.Model) (all []string) {
 		switch words := p.wordsIn(box); {
 		case words == "" && !wordless || !strings.Contains(words, want):
 			all = append(all, fmt.Sprintf("%s: its mark holds %q", view.SubjectText(t, s), words))
-		case !p.outlines(box) && s.Kind != query.QuorumsSubject, !p.onStage(box):
+		case !p.outlines(box) && s.Kind != query.QuorumsSubject && s.Kind != query.OutageSubject, !p.onStage(box):
 			all = append(all, view.SubjectText(t, s)+": not marked on the stage")
 		case s.Words != "" && !strings.Contains(strings.Join(p.words(), " "), s.Words):
 			all = append(all, view.SubjectText(t, s)+": without its words")
@@ -143,26 +148,26 @@ func TestEveryPointOfABuiltInSceneFindsItsSubject(t *testing.T) {
 func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 	decides := map[string][]string{
 		"keeping-copies 6":          {`x = 3\|x = 4`, `leader`},
-		"raft-leader-election 3":    {`✓ vote`, `2 of 3 votes`, `I lead`},
+		"raft-leader-election 3":    {`✓ vote`, `2 of 3 votes`, `leads term`},
 		"raft-leader-election 9":    {`vote\? \(term 2\)`, `follows B`},
 		"raft-leader-election 12":   {`vote denied.*vote denied`, `1 of 3 votes`},
 		"raft-replication 2":        {`create orders.*create orders`, `lacks orders`, `is.created`},
 		"raft-replication 6":        {`lacks invoices`, `vote denied`},
-		"raft-partition 2":          {`only here`, `No answer`},
+		"raft-partition 2":          {`only here`, `No.answer`},
 		"raft-partition 5":          {`create drafts`, `dropped`},
 		"kudu-tablets 5":            {`ts-4 leads`},
 		"kudu-1034 6":               {`\d\d failed`},
 		"kudu-1034 9":               {`1 failed|✗`},
 		"kudu-server-dies 3":        {`under-replicated`},
 		"kudu-422-masters 2":        {`1 row.written`, `crashed`},
-		"kudu-422-masters 5":        {`1 vote, 2 needed`},
+		"kudu-422-masters 5":        {`1.vote,.2 needed`},
 		"kudu-3266 4":               {`stale`, `B is elected`},
-		"kudu-3266 7":               {`no table-1`, `Is there a.table-1`, `A.has.not.read.yet:.the.term.is.2`, `Wrong answer`},
+		"kudu-3266 7":               {`no table-1`, `Is there a.table-1`, `A has not read it.*the.term.is.2|(unread|not read yet).*the.term.is.2|the term is 2: A has not read it`, `Wrong answer`},
 		"soft-state 3":              {`0 of 3`},
-		"kudu-1353-stuck-alter 8":   {`no news`, `unknown`, `to do\|nothing`},
+		"kudu-1353-stuck-alter 8":   {`heartbeat`, `unknown`, `to do\|nothing`},
 		"create-through-failover 5": {`exists`},
 		"paxos-promises 11":         {`ballot 3`, `refuse to accept`},
-		"paxos-promises 15":         {`ballot 4: propose\|alice`},
+		"paxos-promises 15":         {`ballot 4: propose.alice`},
 		"cassandra-two-rings 5":     {`promised ballot 2`, `no node in common`},
 		"cassandra-echo-race 10":    {`timed out`, `1 promise, 2 needed`, `not asked`},
 	}
@@ -200,7 +205,7 @@ func TestAMemoryIsFilledWhenAReportIsRead(t *testing.T) {
 			full++
 		}
 		require.GreaterOrEqual(t, full, strings.Count(words, "full report"), "event %d", e)
-		require.NotContains(t, words, "no news", "event %d", e)
+		require.NotContains(t, words, "heartbeat", "event %d", e)
 		read := slices.ContainsFunc(tr.Events[l.Story.Stops[3].Event:e+1], func(ev trace.Event) bool {
 			return ev.Kind == trace.Note && ev.Node == m.Focus.Nodes[0] && strings.HasPrefix(tr.Text(ev.Text), "full report")
 		})
@@ -245,7 +250,7 @@ func TestWordsAboutACellStandOutsideItsMaster(t *testing.T) {
 			m := l.toStop(l.model(), stop)
 			p := pictureOf(m, stage)
 			assert.Zero(t, m.Hit(p.Layout, p.placeOf(t, callout)).Node, "%s on %v", callout, stage)
-			assert.Contains(t, strings.Join(p.words(), " "), "full reports", "the callout displaces nothing")
+			assert.Contains(t, strings.Join(p.words(), " "), "reports", "the callout displaces nothing")
 		}
 	}
 }

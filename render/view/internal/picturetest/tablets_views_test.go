@@ -90,7 +90,7 @@ func TestARequestHasItsIDOnlyWhereMastersKeepResults(t *testing.T) {
 func TestAnAnswerFadesAtAStopAboutSomethingElse(t *testing.T) {
 	inkOfAnswer := func(l *lesson) draw.Token {
 		texts := l.frame(1, desktop).texts()
-		i := slices.IndexFunc(texts, func(op draw.Op) bool { return op.String == "✓ 12 rows written" })
+		i := slices.IndexFunc(texts, func(op draw.Op) bool { return strings.HasPrefix(op.String, "12 rows") })
 		require.GreaterOrEqual(t, i, 0)
 		return texts[i].Text.Color.Token
 	}

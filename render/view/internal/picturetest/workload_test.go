@@ -1,6 +1,7 @@
 package picturetest
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -17,19 +18,19 @@ wait 1.1s
 `
 
 func TestThePictureKeepsTheOperationsOfAWorkloadApart(t *testing.T) {
-	wordsAfter := func(script string) []string {
-		return pictureOf(afterScript(t, oneLeaderOnEachServer+script), desktop).words()
+	wordsAfter := func(script string) string {
+		return strings.Join(pictureOf(afterScript(t, oneLeaderOnEachServer+script), desktop).words(), " ")
 	}
 	healthy := wordsAfter("stop answered write orders OK")
-	assert.Subset(t, healthy, []string{"keeps writing", "✓ 1 row written"})
+	assert.Contains(t, healthy, "keeps writing 1 row written")
 
 	timedOut := wordsAfter("pause ts-1\nstop answered write orders TimedOut")
-	assert.Subset(t, timedOut, []string{"keeps writing", "waits for ts-1", "✗ write timed out at tablet 1"})
+	assert.Contains(t, timedOut, "keeps writing waits for ts-1 write timed out at tablet 1")
 
 	// The workload's writes succeed, but their result must not appear on the arrow of the refused request to open the
 	// table.
 	refused := wordsAfter("crash M1 M2 M3\nwait 3s\nmark m\nstop received client connection refused since m")
-	assert.NotContains(t, refused, "✓ 1 row written")
+	assert.NotContains(t, refused, "1 row written")
 }
 
 func TestAWriteThatTimedOutIsDrawnAtThePausedServer(t *testing.T) {

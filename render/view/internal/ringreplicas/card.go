@@ -49,7 +49,7 @@ func (r *Picture) writeHead(n *viewmodel.Node, head draw.Rect) {
 	coordinates := func(client viewmodel.Client) bool { return clientcard.Coordinator(&client) == n.ID }
 	switch trouble, isAway := depict.Trouble(n); {
 	case isAway:
-		annotation.Set(r.pen, head, draw.Left, []annotation.Annotation{annotation.Of(trouble, "✗")})
+		annotation.Set(r.pen, head, draw.Left, []annotation.Annotation{annotation.Of(trouble, "off")})
 	case slices.ContainsFunc(r.Frame.Clients, coordinates):
 		r.pen.Write(head, part.Label(part.Quiet), "coordinator", "")
 	}

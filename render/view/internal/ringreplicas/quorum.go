@@ -116,6 +116,13 @@ func (r *Picture) labelQuorum(q quorum, span draw.Rect) {
 	width := paint.Ceil(style.Width(words)) + chip + 8
 	top := r.Plan.Spots[0].Box.Min.Y - part.ValueHeight - 18
 	box := draw.Box(r.pen.Within(paint.Centre(span).X-width/2, width), top, width, part.ValueHeight)
+	for _, aside := range []float32{0, -24, 24, -48, 48} { // Keep off the heads of the clients' arrows.
+		moved := draw.Box(r.pen.Within(box.Min.X+aside, width), top, width, box.Dy())
+		if r.pen.Free(moved) && !r.pen.Crossed(moved) {
+			box = moved
+			break
+		}
+	}
 	r.pen.Clear(box)
 	r.pen.Take(box)
 	r.Board.Drew(query.Subject{Kind: query.QuorumsSubject}, part.Shape{Box: box, Loud: true})

@@ -52,37 +52,37 @@ func (r *Router) isBlocked(way Way, q request) bool {
 	return false
 }
 
-// berth returns how far a path keeps from a corner that lies in some direction. Paths that leave one side further towards
-// that corner keep further away, so that they go around it side by side.
-func (q request) berth(direction draw.Point) float32 {
-	const least, fan, otherLane = 11, 26, 9
+// lane returns, from 0 to 1, how far out a path goes around a corner that lies in some direction. Paths that leave one side
+// further towards that corner keep further away, so that they go around it side by side.
+func (q request) lane(corner draw.Point) float32 {
+	const besideAnother = 0.16
 	p := q.from
-	if q.b < q.a && q.to.outward != (draw.Point{}) || p.outward == (draw.Point{}) {
+	if q.b < q.a {
 		p = q.to
 	}
-	switch clockwise := direction.X*p.outward.Y-direction.Y*p.outward.X > 0; {
-	case q.from.outward == (draw.Point{}) || q.to.outward == (draw.Point{}):
-		if q.a < q.b {
-			return least + otherLane
-		}
-		return least
-	case clockwise:
-		return least + fan*p.order
+	switch isClockwise := corner.X*p.outward.Y-corner.Y*p.outward.X > 0; {
+	case q.isBetweenCards() && isClockwise:
+		return p.order
+	case q.isBetweenCards():
+		return 1 - p.order
+	case q.a < q.b:
+		return besideAnother
 	}
-	return least + fan*(1-p.order)
+	return 0
 }
 
 // waypoints returns the points around an obstacle at which a path may turn.
 func (q request) waypoints(o obstacle) (all []draw.Point) {
-	const diagonal = math.Sqrt2 / 2
+	// There is more room beside things than above and below them.
+	const beside, lanesBeside, above, lanesAbove, diagonal = 11, 56, 6, 22, math.Sqrt2 / 2
 	middle := paint.Centre(o.box)
 	for _, d := range []draw.Point{{X: -1, Y: -1}, {X: 1, Y: -1}, {X: 1, Y: 1}, {X: -1, Y: 1}} {
-		berth := q.berth(d)
-		if !o.round { // Less room is left above and below things than beside them.
-			all = append(all, middle.Add(d.X*(o.box.Dx()/2+berth), d.Y*(o.box.Dy()/2+0.6*berth)))
+		across, down := o.box.Dx()/2+beside+lanesBeside*q.lane(d), o.box.Dy()/2+above+lanesAbove*q.lane(d)
+		if !o.round {
+			all = append(all, middle.Add(d.X*across, d.Y*down))
 			continue
 		}
-		radius := 1.1*o.box.Dx()/2 + berth
+		radius := across + o.box.Dx()/20
 		all = append(all, middle.Add(d.X*radius*diagonal, d.Y*radius*diagonal), middle.Add((d.X+d.Y)/2*radius, (d.Y-d.X)/2*radius))
 	}
 	return all
@@ -103,18 +103,30 @@ func (r *Router) detour(q request) Way {
 	if corners == nil {
 		return nil
 	}
-	// A path that reaches a side along that side turns only once, where it is level with the port.
+	// Between two cards, a path runs parallel to their sides. Slanting ones would cross their neighbours.
 	for _, p := range []port{q.from, q.to} {
 		next := corners[1]
 		level := p.out((next.X-p.at.X)*p.outward.X + (next.Y-p.at.Y)*p.outward.Y)
-		isAlongSide := paint.Distance(level, p.at) < paint.Distance(level, next) && paint.Distance(level, p.at) > headRoom
 		isFree := isClear(paint.Segment{From: level, To: next}) && isClear(paint.Segment{From: corners[0], To: level})
-		if len(corners) > 2 && isAlongSide && isFree {
+		if len(corners) > 2 && q.isBetweenCards() && paint.Distance(level, p.at) > headRoom && isFree {
 			corners[0] = level
+			if len(corners) > 3 && (paint.Segment{From: next, To: corners[2]}).Distance(level) < 1 { // It would turn back.
+				corners = slices.Delete(corners, 1, 2)
+			}
 		}
 		slices.Reverse(corners)
 	}
-	return RoundedBy(60, slices.Concat([]draw.Point{q.from.at}, corners, []draw.Point{q.to.at})...)
+	widest := float32(60)
+	if q.isBetweenCards() {
+		widest = 24
+	}
+	corners = slices.Concat([]draw.Point{q.from.at}, corners, []draw.Point{q.to.at})
+	for _, radius := range []float32{widest, 24} { // A wide curve may cut the corner of an obstacle.
+		if way := RoundedBy(radius, corners...); !r.isBlocked(way, q) {
+			return way
+		}
+	}
+	return RoundedBy(headRoom, corners...)
 }
 
 // shortest returns the shortest chain of clear segments from the first of the points to the second, or nil. It is

@@ -123,6 +123,10 @@ type request struct {
 	fences   []Way // fences are paths that this one must not cross.
 }
 
+func (q request) isBetweenCards() bool {
+	return q.from.outward != draw.Point{} && q.to.outward != draw.Point{}
+}
+
 func (r *Router) request(from, to trace.NodeID, reply bool) request {
 	q := request{a: r.index(from), b: r.index(to), reply: reply}
 	q.from, q.to = r.port(q.a, q.b, true), r.port(q.b, q.a, false)
@@ -217,8 +221,7 @@ func (r *Router) slot(own, other int) (slot, slots int) {
 		return (own - i + count) % count
 	}
 	for i := range r.Ends {
-		isOtherClient := r.Ends[i].Outer == 0 && r.Ends[own].Outer == 0 && r.Ends[i].Inner == r.Ends[own].Inner
-		if i == own || r.side(own, i) != side || isOtherClient && i != other {
+		if i == own || r.side(own, i) != side {
 			continue
 		}
 		slots++
@@ -307,7 +310,7 @@ func (r *Router) trimmed(way Way, q request) Way {
 // Aimed is like Way, for a message that comes from a value inside its sender, or changes one inside its receiver. The path
 // then begins or ends at that value, if the value is next to the side that the path meets. An empty box is no value.
 func (r *Router) Aimed(from, to trace.NodeID, reply bool, source, target draw.Rect) Way {
-	const nearSide = 30
+	const nearSide = 20
 	q := r.request(from, to, reply)
 	aim := func(p *port, value draw.Rect) Way {
 		edge := paint.Centre(value).Add(p.outward.X*(value.Dx()/2+1), p.outward.Y*(value.Dy()/2+1))

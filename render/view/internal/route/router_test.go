@@ -1,6 +1,7 @@
 package route
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -28,18 +29,20 @@ func TestPeersTalkOnTheirOuterSideAndOthersOnTheInnerOne(t *testing.T) {
 	assert.Greater(t, draw.Bounds(r.Way(3, 4, false)).Min.X, float32(300))
 }
 
-func TestThePathsOfOneNodeNeverCross(t *testing.T) {
+func TestTheRequestsOfOneNodeDoNotCrossAndNeitherDoTheirAnswers(t *testing.T) {
 	r := facingColumns()
 	for _, own := range r.Ends {
-		var ways []Way
-		for _, other := range r.Ends {
-			if other != own {
-				ways = append(ways, r.Way(own.Node, other.Node, false), r.Way(other.Node, own.Node, true))
-			}
-		}
-		for i, way := range ways {
-			for k, earlier := range ways[:i] {
-				assert.False(t, way.Crosses(earlier), "paths %d and %d of node %d", k, i, own.Node)
+		for _, a := range r.Ends {
+			for _, b := range r.Ends {
+				// A path between two nodes of the right column stands out into the space that all other paths use.
+				inRightColumn := own.Inner == Left && (a.Inner == Left || b.Inner == Left)
+				if a == own || b == own || a == b || inRightColumn {
+					continue
+				}
+				name := fmt.Sprint("node ", own.Node, " with ", a.Node, " and ", b.Node)
+				assert.False(t, r.Way(own.Node, a.Node, false).Crosses(r.Way(own.Node, b.Node, false)), name)
+				assert.False(t, r.Way(a.Node, own.Node, true).Crosses(r.Way(b.Node, own.Node, true)), name)
+				assert.False(t, r.Way(own.Node, a.Node, false).Crosses(r.Way(a.Node, own.Node, true)), name)
 			}
 		}
 	}

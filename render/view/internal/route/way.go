@@ -111,7 +111,7 @@ func Rounded(points ...draw.Point) Way { return RoundedBy(30, points...) }
 // RoundedBy is like Rounded, with a limit for the radius of the corners.
 func RoundedBy(radius float32, points ...draw.Point) Way {
 	const segments = 10
-	points = slices.Compact(points)
+	points = slices.Compact(slices.Clone(points))
 	w := Way{points[0]}
 	for i := 1; i+1 < len(points); i++ {
 		corner := points[i]

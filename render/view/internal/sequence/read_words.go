@@ -8,6 +8,7 @@ import (
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/payload"
 )
 
@@ -18,6 +19,8 @@ func (r *reader) labelOf(send trace.EventID) string {
 	switch kind := vocab.KindOf(t, e); {
 	case e.Kind == trace.Answer && isFetch(t, vocab.RequestOf(t, send)):
 		return "copy of a tablet"
+	case kind.IsReport():
+		return eventtext.ReportName(t, send)
 	case e.Kind == trace.Heartbeat && r.checksRead(send):
 		return "“Do I still lead?”"
 	case e.Kind == trace.Heartbeat:

@@ -11,6 +11,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 )
 
 // Picture is a finished frame, in the pixels of the stage.
@@ -75,10 +76,7 @@ func (s shape) draw(l *draw.List, offset draw.Point, opacity float32) {
 	if opacity <= 0 {
 		return
 	}
-	op := s.op
-	for _, c := range []*draw.Color{&op.Style.Fill, &op.Style.Stroke, &op.Style.Hatch, &op.Style.Dots, &op.Text.Color} {
-		c.Opacity = uint8(float32(c.Opacity) * opacity)
-	}
+	op := part.Faded(s.op, opacity)
 	if op.Count > 0 {
 		op.First = len(l.Points)
 	}

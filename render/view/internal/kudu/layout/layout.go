@@ -245,12 +245,16 @@ func clientRow(n trace.NodeID, box draw.Rect) Client {
 // peerRoom returns the width or the height that is kept free on the outer side of the masters, where they talk to each
 // other.
 func peerRoom(r Request, upright bool) float32 {
-	const above, narrowest, widest = 34, 58, 124
+	const above, low, narrowest, widest = 34, 360, 58, 124
 	switch {
 	case len(r.Masters) < 2:
 		return 0
+	case upright && r.Area.Dy() < low:
+		return above / 3
 	case upright:
 		return above
+	case r.Writing:
+		return narrowest
 	case r.Servers > 0:
 		return max(narrowest, min(0.09*r.Area.Dx(), widest))
 	}

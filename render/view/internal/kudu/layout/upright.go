@@ -13,7 +13,7 @@ const ballotStrip = 30
 
 // upright puts the masters side by side at the top. Below them are the tablet servers, and the clients at the bottom.
 func (l *Layout) upright(r Request) {
-	const lowest, roomy, ample, highest, highestAlone = 104, 150, 215, 260, 220 // heights of a master's box
+	const lowest, roomy, ample, highest, highestAlone = 93, 150, 215, 260, 220 // heights of a master's box
 	// the row height at which a message's label fits beside each server
 	const labelledRow = 30
 	area := r.Area

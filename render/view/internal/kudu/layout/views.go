@@ -112,7 +112,7 @@ func (l *Layout) grid(r Request) {
 			m.figureAbove()
 			l.addSlim(m)
 		}
-		l.Space = between(area.Min.X, area.Min.Y+slimHeight, area.Min.X+0.38*area.Dx(), area.Max.Y)
+		l.Space = between(area.Min.X, area.Min.Y+slimHeight, area.Min.X+0.39*area.Dx(), area.Max.Y)
 		l.Matrix = between(l.Space.Max.X, l.Space.Min.Y+ballotStrip, area.Max.X, area.Max.Y)
 		l.writersAtBottom(r.Clients, area)
 		return

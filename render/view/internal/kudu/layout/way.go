@@ -88,7 +88,7 @@ func (l *Layout) masterIndex(n trace.NodeID) int {
 
 // Paths implements route.Map. It describes the layout to the router, and needs the rows of the servers to be known.
 func (l *Layout) Paths() *route.Router {
-	const furthest = 170
+	const furthest, usualAnswers = 170, 48
 	if l.router != nil {
 		return l.router
 	}
@@ -103,9 +103,11 @@ func (l *Layout) Paths() *route.Router {
 	}
 	for _, c := range l.Clients {
 		clients = append(clients, route.End{Node: c.Node, Box: c.Box, Inner: c.side, Also: c.also})
-		if c.Room != c.Box && !l.Writing {
-			r.Blocks = append(r.Blocks, c.Room)
+		grown := c.Room
+		if l.Writing { // Its card is seldom full, and it stands where all paths pass.
+			grown.Max.Y = min(grown.Max.Y, c.Box.Max.Y+usualAnswers)
 		}
+		r.Blocks = append(r.Blocks, grown)
 	}
 	var rows draw.Rect
 	for _, s := range l.Servers {

@@ -12,7 +12,7 @@ import (
 // server for each tablet.
 
 // writerAnswers is the most height that the answers of a writing client take, below its name.
-const writerHeight, writerAnswers = part.ClientHead, 120
+const writerHeight, writerAnswers = part.ClientHead, 150
 
 // LeastForWriting is like [Least], for a run with a write workload. It ignores the cluster's size, so that the picture
 // keeps its scale when the viewer adds nodes.
@@ -34,7 +34,7 @@ func (l *Layout) sidewaysForWriting(r Request) {
 	whole := min(r.Area.Dx(), widest)
 	area := paint.Around(paint.Centre(r.Area), whole, r.Area.Dy())
 	area.Min.X += peerRoom(r, false)
-	masters, servers := max(0.3*whole, min(290, 0.35*whole)), 0.27*whole
+	masters, servers := 0.34*whole, 0.275*whole
 	if r.Tablets > fewTablets {
 		servers = 0.32 * whole
 	}
@@ -42,7 +42,7 @@ func (l *Layout) sidewaysForWriting(r Request) {
 	l.Matrix = between(l.Space.Max.X, area.Min.Y, area.Max.X, area.Max.Y)
 	l.masterRows(r, between(area.Min.X, area.Min.Y, l.Space.Min.X, area.Max.Y))
 
-	width, x := min(116, max(64, 0.38*l.Space.Dx())), l.Space.Min.X+0.56*l.Space.Dx()
+	width, x := min(116, max(64, 0.38*l.Space.Dx())), l.Space.Min.X+0.58*l.Space.Dx()
 	l.writersInSpace(r.Clients, x, width)
 	for i := range l.Masters {
 		label := &l.Masters[i].BallotLabel
@@ -54,7 +54,7 @@ func (l *Layout) sidewaysForWriting(r Request) {
 func (l *Layout) writersInSpace(clients []trace.NodeID, x, width float32) {
 	pitch := l.Space.Dy() / float32(len(clients))
 	for i, n := range clients {
-		top := l.Space.Min.Y + float32(i)*pitch + max(0, pitch-writerAnswers)/2
+		top := l.Space.Min.Y + float32(i)*pitch + max(0, pitch-writerHeight-writerAnswers)*0.7
 		l.addWriter(n, draw.Point{X: x, Y: top + writerHeight/2}, width)
 	}
 }
@@ -71,8 +71,8 @@ func (l *Layout) uprightForWriting(r Request) {
 }
 
 func (l *Layout) writersAtBottom(clients []trace.NodeID, area draw.Rect) {
-	const forAnswers = 62
-	width := min(112, l.Space.Dx()-30)
+	forAnswers := min(writerAnswers-16, (l.Space.Dy()-ballotStrip)/float32(len(clients))-writerHeight)
+	width := min(112, l.Space.Dx()-48)
 	for i, n := range clients {
 		below := float32(len(clients)-i) * (writerHeight + forAnswers)
 		l.addWriter(n, draw.Point{X: area.Min.X + width/2, Y: area.Max.Y - below + writerHeight/2}, width)
