@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/colors"
 	"tabletop/replay/report"
 )
 
@@ -96,11 +97,11 @@ func timeOfDay(stamp string) string {
 
 // fills has the background colour and the text colour for each tone of the chart's bars.
 var fills = map[report.Tone][2]string{
-	report.ToneCalm:    {"#EEF1F5", "#4A5568"},
-	report.ToneLeads:   {"#BFE8D8", "#10151F"},
-	report.ToneTrouble: {"#FFE3A3", "#10151F"},
-	report.ToneOut:     {"#3B4457", "#FFFFFF"},
-	report.ToneHarm:    {"#B93C0B", "#FFFFFF"},
+	report.ToneCalm:    {"var(--raise)", "var(--muted)"},
+	report.ToneLeads:   {"var(--gold)", "var(--ink)"},
+	report.ToneTrouble: {"var(--alarm-tint)", "var(--alarmtext)"},
+	report.ToneOut:     {"var(--muted)", "var(--white)"},
+	report.ToneHarm:    {"var(--alarm)", "var(--white)"},
 }
 
 func (p *page) chart(c *report.Chart) {
@@ -122,7 +123,7 @@ func (p *page) chart(c *report.Chart) {
 		}
 		p.raw("</tr></table></td></tr>")
 	}
-	p.raw(`<tr><td></td><td><table style="width:100%;table-layout:fixed;color:#4A5568"><tr>`)
+	p.raw(colors.OnPaper(`<tr><td></td><td><table style="width:100%;table-layout:fixed;color:var(--muted)"><tr>`))
 	for i, align := range []string{"left", "center", "right"} {
 		p.raw(`<td style="text-align:` + align + `">`)
 		p.text(c.Axis[i])
@@ -148,7 +149,8 @@ func (p *page) bar(bar report.Bar) {
 
 func (p *page) cell(width int, fill [2]string, words string) {
 	p.raw(fmt.Sprintf(`<td style="width:%.1f%%;height:15pt;padding:0;text-indent:3pt;overflow:hidden;white-space:nowrap;`+
-		`background:%s;color:%s">`, 100*float64(max(0, width))/report.ChartWidth, fill[0], fill[1]))
+		`background:%s;color:%s">`, 100*float64(max(0, width))/report.ChartWidth,
+		colors.OnPaper(fill[0]), colors.OnPaper(fill[1])))
 	p.text(words)
 	p.raw("</td>")
 }

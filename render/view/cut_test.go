@@ -127,7 +127,7 @@ func TestDegreesOfKnowledge(t *testing.T) {
 		{trace.Crash, "", "crashed 1 s ago, inferred", "crashed, inferred", "C crashes."},
 		{trace.Crash, trace.ShutDown, "shut down 1 s ago", "shut down", "C shuts down."},
 		{trace.Pause, "", "paused 1 s, inferred", "paused 1 s, inferred", "C is paused."},
-		{trace.Pause, trace.Doubtful + ", ± 8 ms", "Perhaps paused 1 s", "perhaps paused 1 s", "C is paused (or silent for another reason, ± 8 ms)."},
+		{trace.Pause, trace.Doubtful + ", ± 8 ms", "silent 1 s", "perhaps paused 1 s", "C is paused (or silent for another reason, ± 8 ms)."},
 	} {
 		f := &fixture{Builder: trace.NewBuilder(trace.Header{Origin: trace.Origin{Known: true}}), node: map[string]trace.NodeID{}}
 		f.group = f.Group("")

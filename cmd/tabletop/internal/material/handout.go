@@ -9,6 +9,7 @@ import (
 	"io"
 
 	"tabletop/assets"
+	"tabletop/internal/colors"
 	"tabletop/render/export"
 	"tabletop/render/slide"
 	"tabletop/scenes/handout"
@@ -35,7 +36,8 @@ func (l *Lesson) WriteHandout(w io.Writer) (err error) {
 	for _, grounds := range l.Story.Grounds {
 		content.Lines = append(content.Lines, grounds.Lines)
 	}
-	err = template.Must(template.New("print").Parse(printTemplate)).ExecuteTemplate(w, "head", l.Run.Scene.Heading())
+	err = template.Must(template.New("print").Parse(colors.OnPaper(printTemplate))).
+		ExecuteTemplate(w, "head", l.Run.Scene.Heading())
 	if err != nil {
 		return err
 	}

@@ -17,6 +17,7 @@ import (
 
 	"tabletop/assets"
 	"tabletop/engine/trace"
+	"tabletop/internal/colors"
 	"tabletop/render/export"
 	"tabletop/render/slide"
 	"tabletop/scenes"
@@ -266,5 +267,5 @@ func WriteTalkHandout(w io.Writer, c *scenes.PackedCourse, all []Slide) error {
 	// The URL is safe, because readImage built it.
 	image := func(i *scenes.CardImage) template.URL { return template.URL(i.URL) }
 	talk := template.New("talk").Funcs(template.FuncMap{"picture": picture, "image": image})
-	return template.Must(talk.Parse(printTemplate+talkTemplate)).Execute(w, page)
+	return template.Must(talk.Parse(colors.OnPaper(printTemplate)+talkTemplate)).Execute(w, page)
 }

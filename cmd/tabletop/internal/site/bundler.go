@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"github.com/evanw/esbuild/pkg/api"
+
+	"tabletop/internal/colors"
 )
 
 // oldestBrowsers are the oldest browsers that docs/install.md promises to support. esbuild rewrites newer syntax for
@@ -84,6 +86,9 @@ func (b bundler) resolve(args api.OnResolveArgs) (api.OnResolveResult, error) {
 func (b bundler) load(args api.OnLoadArgs) (api.OnLoadResult, error) {
 	if args.Path == runtimeScript {
 		return api.OnLoadResult{Contents: new(string(b.runtime))}, nil
+	}
+	if args.Path == colorStyle {
+		return api.OnLoadResult{Contents: new(colors.StyleSheet()), Loader: api.LoaderCSS}, nil
 	}
 	text, err := fs.ReadFile(b.sources, args.Path)
 	return api.OnLoadResult{Contents: new(string(text)), Loader: api.LoaderDefault}, err

@@ -165,6 +165,8 @@ func mediaType(name string) (string, bool) {
 		return "application/zip", true
 	case ".txt":
 		return "text/plain; charset=utf-8", true
+	case ".ttf":
+		return "font/ttf", true
 	case ".gz":
 		return "application/gzip", true
 	case ".png":

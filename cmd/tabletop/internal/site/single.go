@@ -142,7 +142,8 @@ func (s *single) page(open Opening) (string, error) {
 		allowed = append(allowed, "'sha256-"+base64.StdEncoding.EncodeToString(sum[:])+"'")
 		return "<" + tag + attributes + ">" + content + "</" + tag + ">"
 	}
-	page := open.withHeading(text)
+	// The simulator is in the same file, and brings the fonts.
+	page := strings.Replace(open.withHeading(text), `<link rel="stylesheet" href="`+fontStyle+`">`, "", 1)
 	page = regexp.MustCompile(`<link rel="stylesheet" href="([^"]+)">`).ReplaceAllStringFunc(page, func(link string) string {
 		return inline("style", "", string(s.Files[strings.Split(link, `"`)[3]]))
 	})

@@ -20,6 +20,9 @@ const (
 	pageDir       = "wasm/page"
 	bootScript    = pageDir + "/boot.js"
 	workerScript  = pageDir + "/worker.js"
+	themeScript   = pageDir + "/theme.js"
+	colorStyle    = pageDir + "/colors.css"
+	fontStyle     = pageDir + "/fonts.css"
 	authorScript  = pageDir + "/author/drafts.js"
 	authorStyle   = pageDir + "/author/mistakes.css"
 	runtimeScript = "wasm_exec.js"
@@ -41,8 +44,8 @@ type Page struct {
 	job job
 }
 
-// Assemble builds the page from its sources and its compiled programs. The fonts are embedded in the WebAssembly, so
-// only their licences are added as files.
+// Assemble builds the page from its sources and its compiled programs. All fonts are embedded in the WebAssembly.
+// Inter is added as files too, because the first screen does not wait for that.
 func Assemble(sources fs.FS, programs wasmbuild.Programs) (*Page, error) {
 	p := &Page{Inline: map[string][]byte{}, Author: map[string][]byte{}, Files: map[string][]byte{
 		"main.wasm": programs.Main, "worker.wasm": programs.Worker, runtimeScript: programs.Runtime, sceneList: []byte("[]\n"),
@@ -58,7 +61,9 @@ func Assemble(sources fs.FS, programs wasmbuild.Programs) (*Page, error) {
 		return nil, fmt.Errorf("build the page: %w", err)
 	}
 	maps.Copy(p.Files, scripts)
-	for _, pattern := range []string{"index.html", "assets/fonts/*.txt", pageDir + "/*.svg", pageDir + "/*.css", workerScript} {
+	for _, pattern := range []string{
+		"index.html", "assets/fonts/*.txt", "assets/fonts/inter-*.ttf", pageDir + "/*.svg", pageDir + "/*.css", workerScript,
+	} {
 		names, _ := fs.Glob(sources, pattern) // The patterns are well-formed.
 		if len(names) == 0 {
 			return nil, fmt.Errorf("build the page: %s is missing", pattern)
@@ -80,6 +85,10 @@ func Assemble(sources fs.FS, programs wasmbuild.Programs) (*Page, error) {
 		}
 	}
 	b.inline = true
+	// A module would run after the first paint, so an article would first appear in the wrong theme.
+	if p.Files[themeScript], err = b.bundle(themeScript); err != nil {
+		return nil, fmt.Errorf("build the page: %w", err)
+	}
 	for _, name := range []string{bootScript, workerScript} {
 		if p.Inline[name], err = b.bundle(name); err != nil {
 			return nil, fmt.Errorf("build the page: %w", err)

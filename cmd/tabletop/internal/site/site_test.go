@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"compress/gzip"
 	"encoding/json"
-	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -128,24 +127,27 @@ func TestPackedFilesAreTheFiles(t *testing.T) {
 	}
 }
 
-// The page's CSS colours must equal those that the stage is drawn with.
-func TestTokens(t *testing.T) {
-	css, err := os.ReadFile("../../../../wasm/page/tokens.css")
-	require.NoError(t, err)
-	dark, light, found := strings.Cut(string(css), "[data-theme=light]{")
+func TestThePageHasTheColoursOfThePictures(t *testing.T) {
+	css := strings.ToUpper(get(testSite(t, ""), "/wasm/page/tokens.css").Body.String())
+	dark, light, found := strings.Cut(css, "[DATA-THEME=LIGHT]{")
 	require.True(t, found)
-	light, rest, _ := strings.Cut(light, "}")
-	_, early, found := strings.Cut(rest, ":root:not([data-theme]){")
-	require.True(t, found)
-	early, _, _ = strings.Cut(early, "}")
-	assert.Subset(t, strings.Fields(light), strings.Fields(early), "the first paint has the light theme's colours")
 	for i, name := range assets.Names() {
-		if value := assets.Hex(assets.Dark()[i]); strings.Contains(dark, "--"+name+":") {
-			assert.Contains(t, dark, fmt.Sprintf("--%s:%s;", name, value))
+		if name != "" && assets.Dark()[i].A != 0 {
+			declaration := "--" + strings.ToUpper(name) + ": ?"
+			assert.Regexp(t, declaration+assets.Hex(assets.Dark()[i]), dark)
+			assert.Regexp(t, declaration+assets.Hex(assets.Light()[i]), light)
 		}
-		if value := assets.Hex(assets.Light()[i]); strings.Contains(light, "--"+name+":") {
-			assert.Contains(t, light, fmt.Sprintf("--%s:%s;", name, value))
-		}
+	}
+}
+
+func TestStyleSheetsTakeTheirColoursFromTheTable(t *testing.T) {
+	sheets, err := filepath.Glob("../../../../wasm/page/*.css")
+	require.NoError(t, err)
+	require.NotEmpty(t, sheets)
+	for _, sheet := range append(sheets, "../material/print.html", "../../../../render/postmortem/postmortem.css") {
+		css, err := os.ReadFile(sheet)
+		require.NoError(t, err)
+		assert.Empty(t, regexp.MustCompile(`[: ,(]#[0-9A-Fa-f]{6}\b`).FindAllString(string(css), -1), sheet)
 	}
 }
 

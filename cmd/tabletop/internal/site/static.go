@@ -59,7 +59,7 @@ func (p *Page) static(address Address) (map[string][]byte, error) {
 	// download them again when only a lesson has changed.
 	page, programsVersion := files["index.html"], version(programs)
 	files["index.html"] = bytes.Replace(page, []byte("<html "), fmt.Appendf(nil, `<html data-programs="%s" `, programsVersion), 1)
-	kept := slices.DeleteFunc(slices.Sorted(maps.Keys(files)), func(name string) bool { return strings.HasPrefix(name, "assets/") })
+	kept := slices.DeleteFunc(slices.Sorted(maps.Keys(files)), func(name string) bool { return isLicence(name) })
 	var digests []string
 	for _, name := range kept {
 		sum := sha256.Sum256(files[name])
@@ -84,6 +84,10 @@ func (p *Page) static(address Address) (map[string][]byte, error) {
 		}
 	}
 	return files, nil
+}
+
+func isLicence(name string) bool {
+	return strings.HasPrefix(name, "assets/") && strings.HasSuffix(name, ".txt")
 }
 
 // version is a short hash of some files.

@@ -30,14 +30,17 @@ func (k *Picture) drawElection() {
 	if words == "" || len(k.Layout.Masters) == 0 || isOnBallot {
 		return
 	}
-	const leastWidth = 126
+	const leastWidth, narrowest = 126, 88
 	space := k.Layout.Space
 	if k.Layout.Writing && !k.Layout.Upright {
 		space.Max.X = k.Layout.Masters[0].BallotLabel.Max.X
 	}
-	remark := part.NewRemark(words, ink, max(leastWidth, space.Dx()-12))
-	if box := k.placeVerdict(remark.Size()); k.pen.Free(box) {
-		k.pen.Remark(box, remark)
+	for _, width := range []float32{max(leastWidth, space.Dx()-12), narrowest} {
+		remark := part.NewRemark(words, ink, width)
+		if box := k.placeVerdict(remark.Size()); k.pen.Free(box) {
+			k.pen.Remark(box, remark)
+			return
+		}
 	}
 }
 

@@ -100,11 +100,11 @@ func TestAnEntryMovesIntoItsPlaceInTheLog(t *testing.T) {
 	for e := &l.Story.Trace.Events[send]; m.State().Log(e.Peer, e.Group).Last < e.Index; {
 		seek(m, m.Cursor.Event()+1)
 	}
-	at := wordsAt(m, send, 0.999, "create orders")
+	at := wordsAt(m, send, 0.999, "create orders")[1:] // The first is on the client's card.
 	require.Greater(t, len(at), 2, "in two logs, and in messages")
 	there := func(p draw.Point) bool { return distance(p, at[1]) < 2 }
 	assert.True(t, slices.ContainsFunc(at[2:], there))
-	assert.False(t, slices.ContainsFunc(wordsAt(m, send, 0.3, "create orders")[2:], there))
+	assert.False(t, slices.ContainsFunc(wordsAt(m, send, 0.3, "create orders")[3:], there))
 }
 
 func TestALostMessageIsSeenToBeLost(t *testing.T) {
