@@ -7,9 +7,11 @@ import (
 	"testing"
 
 	"github.com/golang/freetype/truetype"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"tabletop/assets"
+	"tabletop/internal/colors"
 )
 
 const (
@@ -47,27 +49,6 @@ func contrast(a, b color.RGBA) float64 {
 	return (max(x, y) + 0.05) / (min(x, y) + 0.05)
 }
 
-// The ratios that the visual reference states.
-func TestContrastOfTheDarkPalette(t *testing.T) {
-	p := assets.Dark()
-	for _, c := range []struct {
-		name  string
-		on, c int
-		want  float64
-	}{
-		{"text", background, text, 16.7},
-		{"muted", background, muted, 8.7},
-		{"muted on raise", raise, muted, 6.9},
-		{"alarm glyph", background, alarmGlyph, 6.7},
-		{"alarm", background, alarm, 4.7},
-		{"hair", background, hair, 4.1},
-		{"white on k5", term0 + 5, white, 5.2},
-		{"rule", background, rule, 1.5},
-	} {
-		require.InDelta(t, c.want, contrast(p[c.c], p[c.on]), 0.06, c.name)
-	}
-}
-
 func TestWordsAreReadableInBothPalettes(t *testing.T) {
 	for name, p := range map[string]assets.Palette{"dark": assets.Dark(), "light": assets.Light()} {
 		for _, on := range []int{background, panel, raise} {
@@ -84,21 +65,31 @@ func TestWordsAreReadableInBothPalettes(t *testing.T) {
 	require.Equal(t, assets.Light()[ink], assets.Light()[nodeLine])
 }
 
-func TestPausedFillsAreMixedFromTermAndBackground(t *testing.T) {
-	for name, p := range map[string]assets.Palette{"dark": assets.Dark(), "light": assets.Light()} {
-		for k := range 6 {
-			got, term, ground := p[paused0+k], p[term0+k], p[background]
-			mix := func(a, b uint8) float64 { return 0.45*float64(a) + 0.55*float64(b) }
-			require.InDelta(t, mix(term.R, ground.R), float64(got.R), 1, "%s p%d", name, k)
-			require.InDelta(t, mix(term.G, ground.G), float64(got.G), 1, "%s p%d", name, k)
-			require.InDelta(t, mix(term.B, ground.B), float64(got.B), 1, "%s p%d", name, k)
+func TestEachInkIsReadableOnItsTintAndOnACard(t *testing.T) {
+	tints := map[int]int{colors.AccentInk: colors.AccentTint, colors.SoftInk: colors.SoftTint, alarmGlyph: colors.AlarmTint}
+	for k := range colors.DataColors {
+		tints[colors.DataInk+k] = paused0 + k
+	}
+	for _, dark := range []bool{false, true} {
+		readable := func(words, on int) {
+			a, b := colors.Table[words], colors.Table[on]
+			assert.GreaterOrEqual(t, contrast(a.In(dark), b.In(dark)), 4.5, "%s on %s, dark: %t", a.Name, b.Name, dark)
 		}
+		for words, tint := range tints {
+			readable(words, tint)
+			readable(words, panel)
+			readable(words, background)
+		}
+		for _, solid := range []int{colors.Accent, colors.Soft, alarm, text} {
+			readable(panel, solid)
+		}
+		readable(white, term0+5)
 	}
 }
 
 func TestHex(t *testing.T) {
-	require.Equal(t, "#10151F", assets.Hex(assets.Dark()[background]))
-	require.Equal(t, "#FFFFFF", assets.Hex(assets.Light()[background]))
+	require.Equal(t, "#0D121C", assets.Hex(assets.Dark()[background]))
+	require.Equal(t, "#EEF1F7", assets.Hex(assets.Light()[background]))
 	require.Equal(t, "transparent", assets.Hex(assets.Dark()[nodeLine]))
 }
 

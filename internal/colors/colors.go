@@ -64,7 +64,7 @@ var Table = [Count]Color{
 	{"k1", 0xF0A81E, 0xF0A81E},
 	{"k2", 0x2FBE92, 0x2FBE92},
 	{"k3", 0xDE8DBB, 0xDE8DBB},
-	{"k4", 0xC9C22A, 0xE3DA45},
+	{"k4", 0xE0D42E, 0xE3DA45},
 	{"k5", 0x0072B2, 0x1478BC},
 
 	// Their tints.

@@ -85,7 +85,7 @@ func (c *Picture) drawThreads(spot *grouplayout.Spot) {
 func (c *Picture) drawLane(column draw.Rect, of thread, purpose string, idle bool) {
 	c.pen.Well(column, part.Quiet, part.Held)
 	head := draw.Box(column.Min.X, column.Min.Y+1, column.Dx(), part.LineHeight)
-	c.pen.Write(head, part.Strong(part.Plain).Centred(), string(of), strings.TrimSuffix(string(of), " thread"))
+	c.pen.Write(head, part.Strong(part.Plain).Centred(), string(of), strings.Fields(string(of))[0])
 	if idle {
 		below := draw.Rect{Min: column.Min.Add(6, paint.RowHeight+8), Max: column.Max.Add(-6, 0)}
 		c.pen.Paragraph(below, plain().Centred(), purpose)

@@ -44,8 +44,8 @@ func (p *Plan) coordinator() bool {
 
 func (p *Plan) uprightCoordinator() {
 	// forTheRest is the height needed outside the coordinator's box, for the clients, the replicas and the messages.
-	const forTheRest = 270
-	high := max(coordinatorHigh-40, min(coordinatorHigh-16, p.Size.Y-forTheRest))
+	const forTheRest = 250
+	high := max(coordinatorHigh-40, min(coordinatorHigh-4, p.Size.Y-forTheRest))
 	top := pillHigh + 16 + p.Size.Y*0.06
 	p.addCoordinator(draw.Box(p.Size.X*0.1, paint.Round(top), p.Size.X*0.8, high))
 	p.replicaRow()

@@ -17,6 +17,7 @@ func (p *Plan) rows() bool {
 	} else if p.wide() && p.Kind == Rows {
 		// Give the legend its own line. Inside a row, it would seem to describe that row's node.
 		p.Legend = between(size.X*0.3, size.Y-line-2, size.X-margin, size.Y-2)
+		p.Walls.Max.Y = p.Legend.Min.Y - 6
 		area.Max.Y -= line
 	}
 	// The legend goes in the free corner below the rightmost node.
@@ -199,7 +200,7 @@ func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
 	if high < 72 {
 		s.Status.Min.Y, s.Status.Max.Y, s.Panel.Max.Y = top, top+line, bottom
 	}
-	if !p.wide() && high >= 130 && !p.TallState {
+	if !p.wide() && high >= 120 && !p.TallState {
 		s.Status.Max.Y += 26
 	}
 	s.Panel.Min.Y = s.Status.Max.Y

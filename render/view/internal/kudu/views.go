@@ -54,7 +54,7 @@ func (k *Picture) drawTimeline() {
 func (k *Picture) registerTablets() {
 	const margin = 3
 	for number, column := range k.Matrix.TabletColumns() {
-		column = draw.Rect{Min: column.Min.Add(-margin, -2), Max: column.Max.Add(margin, margin)}
+		column = draw.Rect{Min: column.Min.Add(-margin, 2), Max: column.Max.Add(margin, margin)}
 		k.Board.DrewIn(tabletSubject(number), column)
 	}
 }
@@ -78,7 +78,8 @@ func (k *Picture) drawCountdown(s query.Subject, row draw.Rect, wait vocab.Silen
 	size := draw.Point{X: width, Y: 2*radius + 2*ring + 2*part.LineHeight + 6}
 	edge := draw.Box(row.Min.X, row.Min.Y, 1, row.Dy())
 	left, name := max(0, wait.Deadline-k.Frame.Now()), k.Frame.Trace().Node(s.Node).Name
-	box := subject.Beside(k.pen, edge, size)
+	const spare = 8 // Its halo needs room too.
+	box := subject.Beside(k.pen, edge, size.Add(2*spare, 2*spare)).Grow(-spare)
 	if !k.pen.Free(box) { // On a small stage the dial does not fit, so write only the text.
 		k.callOut(row, secondsLeft(left)+" left for "+name)
 		k.Board.DrewIn(s, row)

@@ -27,8 +27,7 @@ func (p *Painter) drawCountdown(subject query.Subject, area draw.Rect, left floa
 	track = paint.Around(paint.Centre(track), track.Dx(), min(track.Dy(), trackHigh))
 	p.Pen.Gauge(track, left, fill)
 	p.Pen.Take(track)
-	whole := paint.Union(heading, track)
-	p.DrewIn(subject, draw.Rect{Min: whole.Min.Add(-2, 2), Max: whole.Max.Add(2, 3)})
+	p.DrewIn(subject, track)
 }
 
 // drawTimeout draws the remainder of a member's election timeout as a bar. It reports false if the timer is not

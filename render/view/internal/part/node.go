@@ -32,14 +32,18 @@ func (p *Pen) Node(at draw.Point, radius float32, n Node) Shape {
 		body *= 0.8
 	}
 	style, ink := p.disc(n)
+	timed := n.HasTimer && n.Life != Gone
+	if timed && n.Role == trace.Candidate { // Its timer is its gold ring.
+		style.Stroke, style.Width = draw.Solid(wireColor), hairline
+	}
 	shape := Shape{Box: draw.Ring(at, body), corner: body, dashed: n.Life == Gone}
 	if n.Role != trace.Follower && n.Life != Gone { // The halo would not be seen against a dark disc or a gold ring.
 		shape = Shape{Box: draw.Ring(at, body+3), corner: body + 3}
 	}
 	p.list.Circle(at, body, style)
-	if n.HasTimer && n.Life != Gone {
+	if timed {
 		p.Marks.Add(legend.Timer)
-		p.Ring(at, radius, n.TimeLeft, Quiet)
+		p.timer(at, radius, n)
 		shape = Shape{Box: draw.Ring(at, radius+2), corner: radius + 2}
 	}
 	p.writeName(at, body, n.Name, ink)
@@ -126,13 +130,26 @@ func (p *Pen) writeName(at draw.Point, body float32, name string, ink draw.Token
 	p.Put(at.Add(0, 0.36*text.size), text, name)
 }
 
+// timer draws a node's election timeout. That of a candidate is gold, on a pale gold track.
+func (p *Pen) timer(at draw.Point, radius float32, n Node) {
+	if n.Role == trace.Candidate {
+		p.ring(at, radius, n.TimeLeft, goldColor, draw.Fade(goldColor, 0.4))
+		return
+	}
+	p.Ring(at, radius, n.TimeLeft, Quiet)
+}
+
 // Ring draws a time that runs out, as an arc on a track. Left is the part that remains, and radius the outer one.
 func (p *Pen) Ring(at draw.Point, radius, left float32, tone Tone) {
+	p.ring(at, radius, left, tone.palette().solid, draw.Solid(lineColor))
+}
+
+func (p *Pen) ring(at draw.Point, radius, left float32, color draw.Token, track draw.Color) {
 	width := max(bold, min(0.13*radius, 6))
 	radius -= width / 2
-	p.list.Circle(at, radius, draw.Style{Stroke: draw.Solid(lineColor), Width: width})
+	p.list.Circle(at, radius, draw.Style{Stroke: track, Width: width})
 	if left > 0 {
-		p.list.Arc(at, radius, 1-min(left, 1), 1, p.rounded(tone.palette().solid, width))
+		p.list.Arc(at, radius, 1-min(left, 1), 1, p.rounded(color, width))
 	}
 }
 

@@ -20,6 +20,9 @@ var (
 	across  = draw.Point{X: 554, Y: 390}
 )
 
+// lowPhone is the stage in a window of 390×664.
+var lowPhone = draw.Point{X: 390, Y: 432}
+
 // picture is one drawn frame with its layout. Its coordinates are those before magnification by scale.
 type picture struct {
 	draw.List

@@ -101,13 +101,13 @@ func (p *picture) coveredHeads() (all []string) {
 	return all
 }
 
-func TestMessagesKeepClearOfEachOtherAndOfThirdNodes(t *testing.T) {
+func TestMessagesAndWordsKeepClearOfEachOtherAndOfThirdNodes(t *testing.T) {
 	arrows := 0
 	for _, l := range listedLessons(t) {
 		for stop := 1; stop <= len(l.Story.Stops); stop++ {
-			for _, stage := range []draw.Point{desktop, upright} {
+			for _, stage := range []draw.Point{desktop, upright, lowPhone} {
 				p := l.frame(stop, stage)
-				l.assertNone(t, stop, stage, p.crossings(), p.behindNodes(), p.coveredHeads())
+				l.assertNone(t, stop, stage, p.crossings(), p.behindNodes(), p.coveredHeads(), p.covered(), p.inTheMargin())
 				arrows += len(p.arrows())
 			}
 		}

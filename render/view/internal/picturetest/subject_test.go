@@ -160,7 +160,7 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"kudu-1034 9":               {`1 failed|✗`},
 		"kudu-server-dies 3":        {`under-replicated`},
 		"kudu-422-masters 2":        {`1 row.written`, `crashed`},
-		"kudu-422-masters 5":        {`1.vote,.2 needed`},
+		"kudu-422-masters 5":        {`1.vote,.2.needed`},
 		"kudu-3266 4":               {`stale`, `B is elected`},
 		"kudu-3266 7":               {`no table-1`, `Is there a.table-1`, `A has not read it.*the.term.is.2|(unread|not read yet).*the.term.is.2|the term is 2: A has not read it`, `Wrong answer`},
 		"soft-state 3":              {`0 of 3`},

@@ -52,7 +52,8 @@ func (t *Painter) aimAnswer(trip *route.Trip) {
 			continue
 		}
 		var source draw.Rect
-		if c.Wrong() {
+		// An arrow from the table would pass through the sender's inbox.
+		if c.Wrong() && !t.showsInboxOf(trip.Event.Node) {
 			table := vocab.Table.Key(eventtext.Operation(t.Frame, c.Invoke).Object)
 			source = t.Board.Only(query.Subject{Kind: query.CellSubject, Node: trip.Event.Node, Shelf: trace.Memory, Name: table})
 		}

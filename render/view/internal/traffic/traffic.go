@@ -75,7 +75,11 @@ func (t *Painter) DrawMessages() {
 		}
 	}
 	slices.SortStableFunc(labelled, func(a, b *route.Trip) int {
-		return cmp.Or(t.layerOf(a.Message)-t.layerOf(b.Message), rank(a.Message, f.Selected)-rank(b.Message, f.Selected))
+		return cmp.Or(
+			t.layerOf(a.Message)-t.layerOf(b.Message),
+			rank(a.Message, f.Selected)-rank(b.Message, f.Selected),
+			cmp.Compare(a.Way.Length(), b.Way.Length()), // A short path has fewer places for a label.
+		)
 	})
 	room, order := mostLabels, t.readingOrder(labelled)
 	for _, trip := range labelled {

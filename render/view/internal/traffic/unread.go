@@ -1,8 +1,10 @@
 package traffic
 
 import (
+	"slices"
 	"strconv"
 
+	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/paint"
@@ -24,6 +26,11 @@ func (t *Painter) DrawUnread(n *viewmodel.Node, left draw.Point, mostHeight floa
 	p.Inbox(box, len(n.Unread))
 	t.Board.Unread = append(t.Board.Unread, canvas.Unread{Send: n.Unread[0], Box: box})
 	return box
+}
+
+func (t *Painter) showsInboxOf(n trace.NodeID) bool {
+	events := t.Frame.Trace().Events
+	return slices.ContainsFunc(t.Board.Unread, func(inbox canvas.Unread) bool { return events[inbox.Send].Peer == n })
 }
 
 // UnreadWords says how many messages wait for a node.

@@ -251,6 +251,8 @@ func peerRoom(r Request, upright bool) float32 {
 		return 0
 	case upright && r.Area.Dy() < low:
 		return above / 3
+	case upright && r.Servers > 0:
+		return above * 2 / 3
 	case upright:
 		return above
 	case r.Writing:

@@ -18,8 +18,8 @@ func (l *Layout) upright(r Request) {
 	const labelledRow = 30
 	area := r.Area
 	area.Min.Y += peerRoom(r, true)
-	clients := float32(len(r.Clients)) * (clientHeight + padding)
-	height := min(highestAlone, max(area.Dy()-180, min(roomy, area.Dy()-150)))
+	clients := float32(len(r.Clients)) * (clientRowHeight(r) + padding)
+	height := min(highestAlone, max(area.Dy()-160, min(roomy, area.Dy()-150)))
 	switch {
 	case len(r.Masters) == 0:
 		height = 0
@@ -60,10 +60,20 @@ func (l *Layout) serversBesideSpace(r Request, area draw.Rect) {
 	l.Matrix = between(l.Space.Max.X, l.Space.Min.Y+strip, area.Max.X, l.Space.Max.Y)
 }
 
+// clientRowHeight returns the height of a client's card below the servers. A low stage has room for only one line in it.
+func clientRowHeight(r Request) float32 {
+	const lowStage, oneLine = 330, 36
+	if r.Area.Dy() < lowStage {
+		return oneLine
+	}
+	return clientHeight
+}
+
 func (l *Layout) clientsBelowServers(r Request, area draw.Rect) {
+	height := clientRowHeight(r)
 	for i, n := range r.Clients {
-		top := l.Matrix.Max.Y + padding + float32(i)*(clientHeight+padding)
-		l.Clients = append(l.Clients, clientRow(n, between(l.Space.Max.X, top, area.Max.X, top+clientHeight)))
+		top := l.Matrix.Max.Y + padding + float32(i)*(height+padding)
+		l.Clients = append(l.Clients, clientRow(n, between(l.Space.Max.X, top, area.Max.X, top+height)))
 	}
 }
 
