@@ -11,7 +11,7 @@ import (
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/subject"
+	"tabletop/render/view/internal/traffic"
 	"tabletop/render/view/internal/viewmodel"
 )
 
@@ -57,25 +57,18 @@ func (all Flows) DrawArrows(b *canvas.Board) {
 
 // DrawLabels writes each flow's label on its arrow, away from the end at which several arrows meet.
 func (all Flows) DrawLabels(b *canvas.Board) {
+	var ways []route.Way
+	for _, f := range all {
+		ways = append(ways, f.way)
+	}
+	labels := traffic.Among(b, ways)
 	for _, f := range all {
 		label := part.Message{Lines: []part.Value{{Words: f.Words}}, Tone: tone(f.Fate)}
-		width, height := label.Size().X, label.Size().Y
-		parts := []float32{0.45, 0.35, 0.55, 0.25, 0.65, 0.75}
+		along := float32(0.45)
 		if b.Trace().Node(f.Node).Kind == trace.TabletServer {
-			parts = append([]float32{(width/2 + 8) / f.way.Length()}, parts...)
+			along = 0
 		}
-		var box draw.Rect
-		for _, along := range parts {
-			at, _ := f.way.At(f.way.Length() * along)
-			box = draw.Box(b.Pen.Within(at.X-width/2, width), at.Y-height/2, width, height)
-			if b.Pen.Free(box) {
-				break
-			}
-		}
-		if !b.Pen.Free(box) {
-			middle, _ := f.way.At(f.way.Length() / 2)
-			box = subject.Beside(b.Pen, draw.Rect{Min: middle, Max: middle}, draw.Point{X: width, Y: height})
-		}
+		box, _ := labels.Settle(traffic.Label{Way: f.way, Size: label.Size()}, along, true)
 		b.Drew(f.Subject, b.Pen.Message(box, label))
 		b.Pen.Take(box)
 	}

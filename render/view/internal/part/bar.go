@@ -16,6 +16,9 @@ func (p *Pen) Bar(box draw.Rect, tone Tone, state State) Shape {
 	return shapeOf(box, max(1, corner), tone, Held)
 }
 
+// Unhatch clears a part of a paused bar, so that words can be read there.
+func (p *Pen) Unhatch(box draw.Rect) { p.list.Rect(box, valueCorner/2, filled(cardColor)) }
+
 // Shade tints a part of a chart.
 func (p *Pen) Shade(box draw.Rect, tone Tone) {
 	p.list.Rect(box, min(valueCorner/2, box.Dx()/2), draw.Style{Fill: draw.Fade(tone.palette().solid, 0.1)})

@@ -23,6 +23,9 @@ const (
 	numberRadius               = 8.5
 )
 
+// MessageCorner is the radius of a label's corners.
+const MessageCorner = messageHeight / 2
+
 // Words returns the lines of a label no wider than room.
 func Words(text string, room float32) (lines []Value) {
 	for _, line := range Strong(Plain).WrapAtPunctuation(text, room-2*messagePadding) {
@@ -68,7 +71,7 @@ func (m Message) Size() draw.Point {
 func (p *Pen) Message(box draw.Rect, m Message) Shape {
 	state, size := Held, m.pillSize()
 	pill := draw.Box(paint.Centre(box).X-size.X/2, box.Min.Y, size.X, size.Y)
-	corner := float32(messageHeight / 2)
+	corner := float32(MessageCorner)
 	p.Marks.Add(legend.Message)
 	if m.Note != "" {
 		below := draw.Point{X: paint.Centre(box).X, Y: pill.Max.Y + LineHeight/2 + 1}

@@ -137,6 +137,22 @@ func (p *Pen) ClearAround(at draw.Point, radius float32) {
 	p.list.Circle(at, radius, filled(p.groundAt(at)))
 }
 
+// Hides reports whether a box would lie over words, a node, a badge or another label.
+func (p *Pen) Hides(box draw.Rect) bool {
+	return slices.ContainsFunc(p.list.Ops, func(op draw.Op) bool {
+		switch op.Kind {
+		case draw.TextOp:
+			size, width := op.Text.Size, Text{font: op.Text.Font, size: op.Text.Size}.Width(op.String)
+			return paint.Overlap(box, draw.Box(op.At.X-width*float32(op.Text.Align)/2, op.At.Y-size, width, 1.3*size))
+		case draw.CircleOp:
+			return paint.Overlap(box, draw.Ring(op.At, op.Radius))
+		case draw.RectOp:
+			return op.Radius == MessageCorner && paint.Overlap(box, op.Rect)
+		}
+		return false
+	})
+}
+
 // Veil dims a box, such as the part of a chart that lies in the future.
 func (p *Pen) Veil(box draw.Rect) {
 	p.list.Rect(box, 0, draw.Style{Fill: draw.Fade(p.groundAt(paint.Centre(box)), 0.55)})

@@ -3,11 +3,13 @@ package picturetest
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/colors"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/part"
@@ -101,6 +103,42 @@ func (p *picture) coveredHeads() (all []string) {
 	return all
 }
 
+// strayLabels returns a complaint for each label of a message that no arrow or line leads to.
+func (p *picture) strayLabels() (all []string) {
+	const near = 20
+	lines := p.opsWhere(func(op draw.Op) bool { return op.Kind == draw.PolylineOp && op.Style.Stroke.Token != draw.Rule })
+	for _, op := range p.Ops {
+		touches := func(line draw.Op) bool {
+			way := route.Way(p.Points[line.First:][:line.Count])
+			for along := float32(0); along < way.Length() && way.Length() > near; along += 4 {
+				if at, _ := way.At(along); op.Rect.Grow(near).Contains(at) {
+					return true
+				}
+			}
+			return false
+		}
+		isLabel := op.Kind == draw.RectOp && op.Radius == part.MessageCorner && op.Style.Fill.Token != colors.Shadow
+		if !isLabel || slices.ContainsFunc(lines, touches) {
+			continue
+		}
+		if words := p.wordsIn(op.Rect); !strings.Contains(words, "nowhere") { // That task is never sent.
+			all = append(all, fmt.Sprintf("%q has no arrow", words))
+		}
+	}
+	return all
+}
+
+func TestALabelStaysWithItsArrowOnSmallStagesToo(t *testing.T) {
+	details, exported := draw.Point{X: 860, Y: 395}, draw.Point{X: 960, Y: 432}
+	for _, l := range listedLessons(t) {
+		for stop := 1; stop <= len(l.Story.Stops); stop++ {
+			for _, stage := range []draw.Point{desktop, lowPhone, across, details, exported} {
+				l.assertNone(t, stop, stage, l.frame(stop, stage).strayLabels())
+			}
+		}
+	}
+}
+
 func TestMessagesAndWordsKeepClearOfEachOtherAndOfThirdNodes(t *testing.T) {
 	arrows := 0
 	for _, l := range listedLessons(t) {
@@ -129,6 +167,9 @@ func TestTheChecksOfMessagesCatchBadPaths(t *testing.T) {
 	middle, toward := first.way.At(first.way.Length() / 2)
 	pen.Line(part.Path, part.Accent, middle.Add(-3*toward.Y, 3*toward.X+0.1), middle.Add(3*toward.Y, -3*toward.X))
 	assert.Len(t, p.crossings(), 1)
+
+	pen.Message(draw.Box(p.Size.X-100, p.Size.Y-50, 80, 26), part.Message{Lines: part.Words("stray", 80)})
+	assert.Len(t, p.strayLabels(), 1)
 
 	pen.Line(part.Path, part.Accent, p.Places[0].At, p.Places[2].At)
 	assert.Contains(t, fmt.Sprint(p.behindNodes()), "passes through the card")

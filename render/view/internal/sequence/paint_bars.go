@@ -89,7 +89,7 @@ func (p *painter) labelBar(b bar) {
 		return
 	}
 	if b.kind == pausedBar { // Clear the hatching behind the letters.
-		p.pen.Well(paint.Inset(at(best), -1), part.Plain, part.Held)
+		p.pen.Unhatch(paint.Inset(at(best), -1))
 	}
 	p.write(text, at(best), p.textOf(n))
 }

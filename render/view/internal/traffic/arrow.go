@@ -1,6 +1,8 @@
 package traffic
 
 import (
+	"slices"
+
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
@@ -92,6 +94,12 @@ func (t *Painter) follow(trip *route.Trip, tone part.Tone) {
 			a.gone = a.way.Nearest(trip.At)
 		}
 	}
+}
+
+func (t *Painter) coversHead(box draw.Rect) bool {
+	return slices.ContainsFunc(t.ways, func(way route.Way) bool {
+		return box.Grow(part.HeadLength / 2).Contains(way[len(way)-1])
+	})
 }
 
 const crossRadius = 8

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/route"
@@ -35,6 +36,9 @@ func (l Label) around(p *part.Pen, at draw.Point) draw.Rect {
 	return draw.Box(p.Within(at.X-l.Size.X/2, l.Size.X), paint.Round(top), l.Size.X, l.Size.Y)
 }
 
+// Among returns a painter that can only settle labels, on arrows that somebody else has drawn.
+func Among(b *canvas.Board, arrows []route.Way) *Painter { return &Painter{Board: b, ways: arrows} }
+
 // Moving returns the box of a label that has travelled the fraction done of its path.
 func (t *Painter) Moving(l Label, done float32) draw.Rect {
 	return l.around(t.Board.Pen, l.along(done))
@@ -44,6 +48,24 @@ func (t *Painter) Moving(l Label, done float32) draw.Rect {
 // message's path, from 0 to 1. Settle avoids other messages' paths, where the label would seem to belong to them. If
 // needed is true, it always returns a box.
 func (t *Painter) Settle(l Label, done float32, needed bool) (box draw.Rect, found bool) {
+	p := t.Board.Pen
+	box, found = t.bestOnWay(l, done, p.Free)
+	if found || !needed {
+		return box, found
+	}
+	// Far from its arrow, a label would seem to be another node's. So it may rather lie over an empty part of a card.
+	hidesNothing := func(box draw.Rect) bool { return !p.Hides(box) && !t.coversHead(box) }
+	if box, found = t.bestOnWay(l, done, hidesNothing); found {
+		return box, true
+	}
+	at := l.along(done)
+	box = subject.Beside(p, draw.Rect{Min: at, Max: at}, l.Size)
+	p.Line(part.Wire, part.Accent, paint.Nearest(box, at), at)
+	return box, true
+}
+
+// bestOnWay returns the box on a label's path that is nearest to the preferred position, of those that are allowed.
+func (t *Painter) bestOnWay(l Label, done float32, allowed func(draw.Rect) bool) (box draw.Rect, found bool) {
 	const onOtherWay = 40
 	p, least := t.Board.Pen, float32(1e6)
 	// All but the last two offsets keep the label on its path. Those two move it clear of the path, as a last resort.
@@ -58,7 +80,7 @@ func (t *Painter) Settle(l Label, done float32, needed bool) (box draw.Rect, fou
 				continue
 			}
 			tried := l.around(p, l.along(max(0, min(done+shift, 1))).Add(aside.X, aside.Y))
-			if !p.Free(paint.Inset(tried, -1)) {
+			if !allowed(paint.Inset(tried, -1)) {
 				continue
 			}
 			if t.onOtherWay(tried, l.Way) {
@@ -68,10 +90,6 @@ func (t *Painter) Settle(l Label, done float32, needed bool) (box draw.Rect, fou
 				box, least, found = tried, cost, true
 			}
 		}
-	}
-	if !found && needed {
-		at := l.along(done)
-		return subject.Beside(p, draw.Rect{Min: at, Max: at}, l.Size), true
 	}
 	return box, found
 }

@@ -251,7 +251,7 @@ func peerRoom(r Request, upright bool) float32 {
 		return 0
 	case upright && r.Area.Dy() < low:
 		return above / 3
-	case upright && r.Servers > 0:
+	case upright && r.Servers > 0 && len(r.CloseUp) > 0:
 		return above * 2 / 3
 	case upright:
 		return above

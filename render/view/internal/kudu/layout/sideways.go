@@ -68,7 +68,9 @@ func widths(r Request, whole float32) (masters, space, right float32) {
 		right = min(216, max(144, 0.26*whole))
 	case r.Servers > 0:
 		const roomyMasters = 350 // Once the masters are this wide, further width goes to the tablet servers first.
-		right = max(0.33*whole, min(210, 0.4*whole), min(0.42*whole, whole-space-roomyMasters))
+		stage := r.Area.Dx()
+		right = max(0.34*stage, min(210, 0.4*whole), min(0.42*whole, whole-space-roomyMasters))
+		space = min(220, max(leastSpace, 0.4*stage-125))
 	case len(r.Clients) > 0:
 		masters, right = 430, min(172, max(128, 0.22*whole))
 	default:
