@@ -85,6 +85,12 @@ export class Scrubber {
 
   /** @param {number} x */
   dragTo(x) {
+    // The stop in sight may have no segment of its own, so the scrubber comes first.
+    const within = this.box.isConnected ? shareOf(this.box, x) : -1;
+    if (within >= 0 && within <= 1) {
+      this.go(within);
+      return;
+    }
     const segments = /** @type {HTMLElement[]} */ ([...this.bar.querySelectorAll("[data-stop]")]);
     const segment = segments.findLast((one) => one.getBoundingClientRect().left <= x) ?? segments[0];
     const stop = segment ? Number(segment.dataset.stop) : this.inSight;

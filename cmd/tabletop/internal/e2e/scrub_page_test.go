@@ -24,23 +24,39 @@ func (p person) scrub(share float64) {
 	p.until(fmt.Sprintf(`Math.abs(document.querySelector("#scrubber").ariaValueNow - %f) <= 1`, 100*share))
 }
 
-func TestAStepIsDraggedThroughByMouseAndByTouch(t *testing.T) {
+func TestAStepIsDraggedThrough(t *testing.T) {
+	t.Parallel()
+	stops := runOf(t, "kudu-3266").Stops
+	p := learner(t, "#scene=kudu-3266&at=5", 1280, 720)
+	end := p.state()
+	p.scrub(0.85)
+	late := p.state()
+	p.scrub(0.45)
+	early := p.state()
+	assert.IsIncreasing(t, []int{int(stops[3].Event), early.Event, late.Event, end.Event})
+	p.sees("#caption", stops[4].Watch)
+	p.run(chromedp.KeyEvent(kb.ArrowRight)) // After a drag, the arrow keys must still step.
+	p.sees("#caption", stops[4].Caption)
+	p.until(`location.hash.endsWith("at=5")`)
+	p.quiet()
+}
+
+func TestTheBarOfStopsIsDraggedAlongByMouseAndByTouch(t *testing.T) {
 	t.Parallel()
 	stops := runOf(t, "kudu-3266").Stops
 	for _, size := range [][2]int64{{1280, 720}, {390, 844}} {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
 			p := learner(t, "#scene=kudu-3266&at=5", size[0], size[1])
-			end := p.state()
-			p.scrub(0.85)
-			late := p.state()
-			p.scrub(0.45)
-			early := p.state()
-			assert.True(t, int(stops[3].Event) < early.Event && early.Event < late.Event && late.Event < end.Event, "%d, %d, %d",
-				early.Event, late.Event, end.Event)
-			p.sees("#caption", stops[4].Watch)
-			p.run(chromedp.KeyEvent(kb.ArrowRight)) // After a drag, the arrow keys must still step.
-			p.sees("#caption", stops[4].Caption)
-			p.until(`location.hash.endsWith("at=5")`)
+			middleOf := func(stop int) (at [2]float64) {
+				p.run(chromedp.Evaluate(fmt.Sprintf(`(r => [r.x + r.width / 2, r.y + r.height / 2])`+
+					`(document.querySelector('#stops [data-stop="%d"]').getBoundingClientRect())`, stop), &at))
+				return at
+			}
+			p.stroke(middleOf(5), middleOf(4), middleOf(3), middleOf(2))
+			p.until(`document.querySelector("#scrubber").ariaValueText.includes("of the way to stop 2")`)
+			assert.Equal(t, 1, p.state().Step)
+			p.run(chromedp.KeyEvent(kb.ArrowRight))
+			p.sees("#caption", stops[1].Caption)
 			p.quiet()
 		})
 	}
