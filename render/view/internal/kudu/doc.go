@@ -1,7 +1,7 @@
 // Package kudu paints a Kudu cluster. Package content decides what is shown, and package layout where it goes.
 //
-// Every node is a box that contains the node's data. A thick line joins the masters' disks, and a similar line joins
-// the replicas of each tablet. Colours identify tablets, never terms.
+// Every node is a card that contains the node's data. The masters talk to each other on their outer side, and to clients
+// and tablet servers on their inner side. A line joins the replicas of each tablet. Colours identify tablets, never terms.
 //
 // # Adding to the picture
 //
@@ -15,7 +15,7 @@
 //     frametext.
 //  4. A row in picturetest/live_test.go checks that the label comes and goes.
 //
-// A new symbol also needs an entry in package legend, and a call of Pen.Take so that labels avoid it. A master in
+// Draw with the parts of package part. A new symbol belongs there, and also needs an entry in package legend. A master in
 // close-up has its own positions and words, in the two files closeup.go. A matrix.Matrix is cached between frames, so
 // add whatever its positions depend on to its cacheKey.
 //
