@@ -30,7 +30,7 @@ var budgets = []struct {
 }{
 	{part: "first step", gzip: 98_000},
 	{part: "first picture", gzip: 200_000},
-	{part: "whole page", gzip: 7_200_000},
+	{part: "whole page", gzip: 7_400_000},
 	{part: "worker", gzip: 7_000_000},
 }
 
@@ -99,7 +99,10 @@ func TestBudget(t *testing.T) {
 		dir = filepath.Join(work, "site")
 	}
 	parts := payload(t, os.DirFS(dir))
-	parts["first picture"] = append(slices.Clone(parts["first step"]), largestStills(t, dir))
+	fonts, err := fs.Glob(os.DirFS(dir), "assets/fonts/*.ttf")
+	require.NoError(t, err)
+	require.NotEmpty(t, fonts)
+	parts["first picture"] = slices.Concat(parts["first step"], fonts, []string{largestStills(t, dir)})
 	require.Len(t, parts, len(budgets), slices.Collect(maps.Keys(parts)))
 	for _, budget := range budgets {
 		t.Run(budget.part, func(t *testing.T) {

@@ -62,7 +62,7 @@ func Assemble(sources fs.FS, programs wasmbuild.Programs) (*Page, error) {
 	}
 	maps.Copy(p.Files, scripts)
 	for _, pattern := range []string{
-		"index.html", "assets/fonts/*.txt", "assets/fonts/inter-*.ttf", pageDir + "/*.svg", pageDir + "/*.css", workerScript,
+		"index.html", "assets/fonts/*.txt", "assets/fonts/inter-[456]00.ttf", pageDir + "/*.svg", pageDir + "/*.css", workerScript,
 	} {
 		names, _ := fs.Glob(sources, pattern) // The patterns are well-formed.
 		if len(names) == 0 {
