@@ -23,7 +23,8 @@ func (k *Picture) drawMasters() {
 		place, disc := k.Layout.Master(m.ID), depict.Node(m.Node)
 		k.Board.Drew(query.Subject{Kind: query.NodeSubject, Node: m.ID}, k.pen.Card(place.Box, disc.Life))
 		// The timer is drawn only once heartbeats stay away, because a ring that filled twice a second would distract.
-		if isKnown := !k.Frame.Finding() && !m.Stranger(); isKnown && m.Runs() && !m.Leads() && m.MissesLeader() {
+		isKnown := !k.Frame.Finding() && !m.Stranger()
+		if isKnown && m.Runs() && !m.Leads() && m.MissesLeader() {
 			disc.HasTimer, disc.TimeLeft = m.Timeout >= 0, m.Timeout
 		}
 		k.pen.Node(place.At, place.Radius, disc)
@@ -79,6 +80,8 @@ func (k *Picture) troubles(m content.Master) []annotation.Annotation {
 		tag = annotation.Of(part.Says(paint.Unstarted, part.Quiet), "spare")
 	case m.Process == trace.Crashed:
 		tag = annotation.Of(trouble, "down")
+	case isAway && k.Layout.Upright && k.Layout.Master(m.ID).Size == layout.Folded: // Only the bare word fits.
+		tag = annotation.Of(part.Says(trouble.Words, part.Plain), "paused")
 	case isAway:
 		tag = annotation.Of(trouble, "paused")
 	case k.World.Links.CutOff(k.Frame.State, m.ID):

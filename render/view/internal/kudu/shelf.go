@@ -51,9 +51,10 @@ func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
 // not show. For the same reason, a shelf of which they show nothing is left out.
 func (s *shelf) draw(box draw.Rect, look part.Shelf, addSections, addItems func()) (rest draw.Rect, hasSections bool) {
 	size := s.Layout.Master(s.node).Size
-	for title := titleFor(box, look); size == layout.CloseUp && !s.Frame.Logged && title <= part.NoTitle; title++ {
+	for title := titleFor(box, look); size == layout.CloseUp && !s.Frame.Logged && title <= part.IconOnCorner; title++ {
+		// A subtitle gives way to the contents, but the shelf's name is worth crowding them for.
 		pitch := s.arrangeSections(title.Inside(box), addSections)
-		if pitch > 0 && (s.arrangement < crowded || title == part.NoTitle) {
+		if pitch > 0 && (s.arrangement < crowded || title != part.WithSubtitle) {
 			s.Board.Drew(s.subject(), s.pen.Shelf(box, look, title))
 			return s.drawSections(title.Inside(box), pitch), true
 		}
@@ -72,14 +73,14 @@ func (s *shelf) draw(box draw.Rect, look part.Shelf, addSections, addItems func(
 func (s *shelf) titleThatLeavesRoom(box draw.Rect, look part.Shelf, addItems func()) part.ShelfTitle {
 	top, bottom := s.fit(part.NoTitle.Inside(box), addItems)
 	best, lines := max(s.detail, sharedLines), min(len(top)+len(bottom), linesIn(part.NoTitle.Inside(box)))
-	for title := titleFor(box, look); title < part.NoTitle; title++ {
+	for title := titleFor(box, look); title < part.IconOnCorner; title++ {
 		top, bottom = s.fit(title.Inside(box), addItems)
 		fits := len(top)+len(bottom) <= linesIn(title.Inside(box)) || lines <= linesIn(title.Inside(box))
 		if s.detail <= best && fits && !slices.ContainsFunc(s.top, func(e entry) bool { return e.Width() > s.width }) {
 			return title
 		}
 	}
-	return part.NoTitle
+	return part.IconOnCorner
 }
 
 // titleFor returns the fullest heading for which a shelf is large enough.
@@ -93,7 +94,7 @@ func titleFor(box draw.Rect, look part.Shelf) part.ShelfTitle {
 	case box.Dx() >= leastForIcon:
 		return part.IconAtLeft
 	}
-	return part.NoTitle
+	return part.IconOnCorner
 }
 
 func (s *shelf) subject() query.Subject {

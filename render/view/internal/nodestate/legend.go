@@ -1,7 +1,6 @@
 package nodestate
 
 import (
-	"cmp"
 	"slices"
 
 	"tabletop/engine/trace/query"
@@ -75,7 +74,7 @@ func (p *Painter) DrawLegend() {
 
 // drawSample draws a symbol of the legend.
 func (p *Painter) drawSample(k key, box draw.Rect) {
-	sample := part.Value{Tone: cmp.Or(p.lastTone, part.Quiet), State: part.Pending}
+	sample := part.Value{Tone: part.Quiet, State: part.Pending} // A colour would stand for one term.
 	switch k.mark {
 	case legend.Quorum:
 		p.Pen.Loop(paint.Outline([]draw.Point{paint.Centre(box)}, sampleHigh/2), part.Quiet, !k.dashed)

@@ -27,7 +27,6 @@ type Painter struct {
 
 	// termsInside is true if log entries show their term after their name, because there is no space above it.
 	termsInside bool
-	lastTone    part.Tone  // lastTone is the colour of the entry or value that was drawn last, which the legend takes.
 	ring        query.Ring // ring caches the result of ViewedRing.
 }
 
@@ -62,9 +61,6 @@ func (p *Painter) write(box draw.Rect, s part.Text, wordings ...string) float32 
 
 // drawValue draws a value that a stop can point at. One that has a colour becomes solid when it is the subject.
 func (p *Painter) drawValue(box draw.Rect, v part.Value, s query.Subject) {
-	if v.Tone.IsData() {
-		p.lastTone = v.Tone
-	}
 	if p.PointsAt(s) {
 		v = v.AsSubject()
 	}

@@ -62,6 +62,7 @@ const (
 	WithSubtitle ShelfTitle = iota
 	TitleAbove
 	IconAtLeft
+	IconOnCorner // IconOnCorner takes no room from the contents.
 	NoTitle
 )
 
@@ -103,7 +104,13 @@ func (p *Pen) Shelf(box draw.Rect, s Shelf, title ShelfTitle) Shape {
 	if title == IconAtLeft && box.Dy() < 2*shelfHeading {
 		line.Min.Y, line.Max.Y = box.Min.Y, box.Max.Y
 	}
-	if title != NoTitle {
+	switch title {
+	case NoTitle:
+	case IconOnCorner:
+		corner := box.Min.Add(2, 2)
+		p.list.Circle(corner, 0.6*iconSize, filled(cardColor))
+		p.icon(s.Kind, corner, 0.9*iconSize, tone.palette().ink)
+	default:
 		p.icon(s.Kind, draw.Point{X: line.Min.X + iconSize/2, Y: paint.Centre(line).Y}, iconSize, tone.palette().ink)
 	}
 	line.Min.X += iconSize + 5

@@ -108,7 +108,8 @@ func (p *picture) crossed() (all []string) {
 			}
 			near := box.Min.X <= ink.Max.X && box.Max.X >= ink.Min.X && box.Min.Y <= ink.Max.Y && box.Max.Y >= ink.Min.Y
 			strikes := op.Kind == draw.PolylineOp && op.Style.Stroke.Token == draw.AlarmGlyph && box.Dy() == 0
-			if near && !strikes && !isPlate(op) && !isShadow(op) && !isHalo(op) && slices.ContainsFunc(p.edge(op), ink.Contains) {
+			isHarmless := strikes || isPlate(op) || isShadow(op) || isHalo(op)
+			if near && !isHarmless && slices.ContainsFunc(p.edge(op), ink.Contains) {
 				all = append(all, fmt.Sprintf("%q is crossed by a shape at %v", text.String, box))
 				break
 			}

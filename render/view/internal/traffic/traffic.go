@@ -94,7 +94,7 @@ func (t *Painter) DrawMessages() {
 }
 
 // readingOrder returns the messages of the node whose inbox the stop points at, in the order in which that node reads or
-// sends them. It returns nil unless there are several, since only then does their order matter.
+// sends them. Their order matters only if there are several, and one is still unread. Otherwise it returns nil.
 func (t *Painter) readingOrder(trips []*route.Trip) (order []*route.Trip) {
 	subjects := t.Frame.Subjects()
 	i := slices.IndexFunc(subjects, func(s query.Subject) bool { return s.Kind == query.InboxSubject })
@@ -114,7 +114,7 @@ func (t *Painter) readingOrder(trips []*route.Trip) (order []*route.Trip) {
 		return t.Frame.ReadAt(trip.Message)
 	}
 	slices.SortStableFunc(order, func(a, b *route.Trip) int { return cmp.Compare(handled(a), handled(b)) })
-	if len(order) < 2 {
+	if len(order) < 2 || !slices.ContainsFunc(order, t.travels) {
 		return nil
 	}
 	return order
@@ -160,7 +160,8 @@ func (t *Painter) drawLabel(trip *route.Trip, number int) bool {
 	}
 	isLost := f.Lost(trip.Message) || trip.Blocked
 	endsAtNode := f.Playback != nil && t.endsAtCrashedNode(trip) // Lost halfway, it would suggest a fault of the network.
-	if isLost && !endsAtNode && !f.Still(trip.Message) && trip.Done > 0.5 && !f.IsSubject(trip.Send) {
+	isPastHalfway := !f.Still(trip.Message) && trip.Done > 0.5
+	if isLost && !endsAtNode && isPastHalfway && !f.IsSubject(trip.Send) {
 		trip.At = Label{Way: trip.Way, Size: carried.Size()}.along(lostAt(trip))
 		p.Badge(part.Cross, trip.At, 5+5*trip.Done, part.Alarm)
 		p.Write(draw.Box(trip.At.X+14, trip.At.Y-part.LineHeight/2, 40, part.LineHeight), part.Strong(part.Alarm), "lost")

@@ -151,7 +151,7 @@ func foldedRow(box draw.Rect) Master {
 
 // closeUpColumns lays out the masters from left to right, or returns nil if the area has no close-up.
 func closeUpColumns(r Request, area draw.Rect) (all []Master) {
-	const folded, least, wide, high = 46, 100, 230, 210
+	const folded, least, wide, high = 49, 100, 230, 210
 	left := area.Min.X
 	for i, width := range share(r, area.Dx(), folded, least) {
 		box := between(left, area.Min.Y, left+width, area.Max.Y)

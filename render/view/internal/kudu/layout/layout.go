@@ -245,7 +245,7 @@ func clientRow(n trace.NodeID, box draw.Rect) Client {
 // peerRoom returns the width or the height that is kept free on the outer side of the masters, where they talk to each
 // other.
 func peerRoom(r Request, upright bool) float32 {
-	const above, low, narrowest, widest = 34, 360, 58, 124
+	const above, low, narrowest, forLabel, widest = 34, 360, 58, 92, 124
 	switch {
 	case len(r.Masters) < 2:
 		return 0
@@ -260,5 +260,5 @@ func peerRoom(r Request, upright bool) float32 {
 	case r.Servers > 0:
 		return max(narrowest, min(0.09*r.Area.Dx(), widest))
 	}
-	return max(narrowest, min(0.14*r.Area.Dx(), widest))
+	return max(forLabel, min(0.14*r.Area.Dx(), widest))
 }

@@ -61,16 +61,17 @@ func (l *Layout) clientsAboveServers(r Request, column draw.Rect) draw.Rect {
 
 // widths divides the stage's width between the masters, the free space, and the column of clients and tablet servers.
 func widths(r Request, whole float32) (masters, space, right float32) {
-	const fewTablets, leastSpace, widestSpace = 4, 124, 330
+	const fewTablets, manyTablets, leastSpace, widestSpace = 4, 16, 124, 330
 	masters, space = 440, min(220, max(leastSpace, 0.4*whole-125))
 	switch {
 	case r.Servers > 0 && r.Tablets <= fewTablets:
 		right = min(216, max(144, 0.26*whole))
 	case r.Servers > 0:
 		const roomyMasters = 350 // Once the masters are this wide, further width goes to the tablet servers first.
-		stage := r.Area.Dx()
-		right = max(0.34*stage, min(210, 0.4*whole), min(0.42*whole, whole-space-roomyMasters))
-		space = min(220, max(leastSpace, 0.4*stage-125))
+		right = max(0.33*whole, min(210, 0.4*whole), min(0.42*whole, whole-space-roomyMasters))
+		if r.Tablets > manyTablets { // The masters alone then pay for the room in which they talk.
+			right, space = max(right, 0.34*r.Area.Dx()), min(220, space+12)
+		}
 	case len(r.Clients) > 0:
 		masters, right = 430, min(172, max(128, 0.22*whole))
 	default:
