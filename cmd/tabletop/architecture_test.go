@@ -160,8 +160,9 @@ func viewSteps() (all []string) {
 		shown    = "viewmodel kudu/content "
 		placed   = "route grouplayout kudu/matrix kudu/layout "
 		worded   = "machinetext eventtext frametext statetext "
-		painting = "canvas depict annotation subject nodestate payload finding traffic highlight clientcard group coordinator ringreplicas lanes timeline kudu sequence "
-		moving   = "transition stepplan"
+		painting = "canvas depict annotation subject nodestate payload finding traffic highlight clientcard " +
+			"group coordinator ringreplicas lanes timeline kudu sequence "
+		moving = "transition stepplan"
 	)
 	for name := range strings.FieldsSeq(tools + shown + placed + worded + painting + moving) {
 		all = append(all, "render/view/internal/"+name)

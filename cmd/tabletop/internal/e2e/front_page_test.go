@@ -20,9 +20,9 @@ func TestTheFrontPageBreaksAClusterWithoutTheSimulator(t *testing.T) {
 		p.sees("#hero-act", "Cut off server A")
 		p.inSight(picture)
 		p.inSight("#hero-act")
-		assert.NotContains(t, p.text(picture), "Cut off")
+		assert.NotContains(t, p.text(picture), "cut off")
 		assert.NotRegexp(t, raftsWords, p.text("#front header"))
-		for _, drawn := range []string{"Cut off", "price = 9", "Wrong"} {
+		for _, drawn := range []string{"cut off", "price = 9", "Wrong"} {
 			p.press("#hero-act")
 			p.sees(picture, drawn)
 		}

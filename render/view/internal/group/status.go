@@ -43,7 +43,8 @@ func (g *Picture) writeStatuses() {
 		if n.Stranger() {
 			all = []annotation.Annotation{muted(eventtext.Opinion(n))}
 		}
-		if named := append([]annotation.Annotation{strong(n.Name)}, all...); g.namesCard(spot) && annotation.Fit(spot.Status, named) {
+		named := append([]annotation.Annotation{strong(n.Name)}, all...)
+		if g.namesCard(spot) && annotation.Fit(spot.Status, named) {
 			all = named
 		}
 		rest := annotation.Set(g.pen, spot.Status, spot.Align, all)

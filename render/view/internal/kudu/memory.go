@@ -82,7 +82,8 @@ func (s *shelf) markLeftOver() {
 		s.top[i].Tone = part.Quiet
 	}
 	if s.detail == inFull && s.Matrix == nil { // If there are tablet servers, their names need this line.
-		s.add(part.Value{Words: part.Label(part.Quiet).Fit(s.width, "from when it led", "old"), Tone: part.Quiet, NewLine: true, Stretch: true})
+		words := part.Label(part.Quiet).Fit(s.width, "from when it led", "old")
+		s.add(part.Value{Words: words, Tone: part.Quiet, NewLine: true, Stretch: true})
 	}
 }
 
@@ -158,7 +159,8 @@ func (s *shelf) addFullReports(r content.FullReports) {
 	if r.Count == 0 {
 		wordings = []string{"no full report"}
 	} else if r.OneTerm {
-		wordings = slices.Insert(wordings, 0, fmt.Sprintf("full reports in term %d", r.Term), fmt.Sprintf("reports in term %d", r.Term))
+		withTerm := fmt.Sprintf("reports in term %d", r.Term)
+		wordings = slices.Insert(wordings, 0, "full "+withTerm, withTerm)
 	}
 	item := part.Value{State: part.Held, Tone: part.Soft, Stretch: true, NewLine: true}
 	for _, words := range wordings {

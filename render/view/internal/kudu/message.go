@@ -36,7 +36,9 @@ func (k *Picture) payload(m *viewmodel.Message) (carried payload.Payload) {
 	}
 	carried.Lines = lines
 	isInbox := func(s query.Subject) bool { return s.Kind == query.InboxSubject && s.Node == m.Event.Peer }
-	if to := k.Frame.Node(m.Event.Peer); to != nil && slices.Contains(to.Unread, m.Send) && slices.ContainsFunc(k.Frame.Subjects(), isInbox) {
+	to := k.Frame.Node(m.Event.Peer)
+	isUnread := to != nil && slices.Contains(to.Unread, m.Send)
+	if isUnread && slices.ContainsFunc(k.Frame.Subjects(), isInbox) {
 		carried.Note = part.Label(part.Accent).Fit(room, to.Name+" has not read it", "not read yet", "unread")
 		if k.Layout.Upright && !m.OfClient { // Above the masters there is room for only one line.
 			carried.Lines, carried.Note = part.Words(k.wordsOf(m)+": "+carried.Note, room), ""

@@ -59,7 +59,7 @@ func (k *Picture) drawStep(room draw.Rect, first, second string) {
 		k.pen.WriteAndTake(beside, part.Label(part.Quiet), first+" "+second)
 		return
 	}
-	k.pen.Arrow(part.Wire, part.Quiet, draw.Point{X: room.Min.X + clear, Y: middle.Y}, draw.Point{X: room.Max.X - clear, Y: middle.Y})
+	k.pen.Arrow(part.Wire, part.Quiet, middle.Add(clear-room.Dx()/2, 0), middle.Add(room.Dx()/2-clear, 0))
 	k.pen.WriteAndTake(paint.Around(middle.Add(0, -16), room.Dx(), part.LineHeight), style, first)
 	k.pen.WriteAndTake(paint.Around(middle.Add(0, 16), room.Dx(), part.LineHeight), style, second)
 }

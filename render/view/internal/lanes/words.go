@@ -156,7 +156,8 @@ func (f *laneFrame) dimension(from, to, y float32, words string) {
 	for _, side := range []float32{-1, 1} {
 		tip := (from+to)/2 + side*(to-from)/2
 		f.pen.Line(part.Wire, part.Quiet, draw.Point{X: middle + side*w/2, Y: y}, draw.Point{X: tip, Y: y})
-		f.pen.Line(part.Wire, part.Quiet, draw.Point{X: tip - side*5, Y: y - 3}, draw.Point{X: tip, Y: y}, draw.Point{X: tip - side*5, Y: y + 3})
+		at := draw.Point{X: tip, Y: y}
+		f.pen.Line(part.Wire, part.Quiet, at.Add(-side*5, -3), at, at.Add(-side*5, 3))
 	}
 	f.pen.Clear(box)
 	f.pen.Put(draw.Point{X: paint.Round(middle), Y: y + 4}, s, words)

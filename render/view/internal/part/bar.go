@@ -51,7 +51,8 @@ func (p *Pen) Handle(box draw.Rect, text Text, value string, along draw.Point) {
 	for _, side := range []float32{-1, 1} {
 		toward := draw.Point{X: side * along.X, Y: side * along.Y}
 		tip := middle.Add(toward.X*(box.Dx()/2-size), toward.Y*(box.Dy()/2-size*0.7))
-		p.list.Polygon(filled(c.onSolid), paint.Turned(tip, toward, []draw.Point{{}, {X: -size, Y: -size * 0.7}, {X: -size, Y: size * 0.7}})...)
+		triangle := []draw.Point{{}, {X: -size, Y: -size * 0.7}, {X: -size, Y: size * 0.7}}
+		p.list.Polygon(filled(c.onSolid), paint.Turned(tip, toward, triangle)...)
 	}
 }
 

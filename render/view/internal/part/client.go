@@ -173,7 +173,8 @@ func (p *Pen) Client(box, room draw.Rect, c Client) (card Shape, answers []Shape
 	hasLaptop := Name(tone).Width(c.Names[len(c.Names)-1])+laptopSize+6 <= head.Dx()
 	if room.Max.Y > box.Max.Y {
 		top := box.Min.Y + ClientHead - clientGap
-		told = c.below(draw.Rect{Min: draw.Point{X: box.Min.X + clientPadding, Y: top}, Max: room.Max.Add(-clientPadding, -clientPadding)})
+		corner := draw.Point{X: box.Min.X + clientPadding, Y: top}
+		told = c.below(draw.Rect{Min: corner, Max: room.Max.Add(-clientPadding, -clientPadding)})
 		if len(told) > 0 {
 			head.Max.Y, box.Max.Y = box.Min.Y+ClientHead, max(box.Max.Y, told[len(told)-1].box.Max.Y+clientPadding)
 		}

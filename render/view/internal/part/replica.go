@@ -84,7 +84,7 @@ func (p *Pen) Replica(box draw.Rect, r Replica) Shape {
 	case r.State == Failed:
 		p.Icon(Cross, paint.Centre(box), min(box.Dx(), box.Dy(), 2*iconSize), Alarm)
 	case r.State == Evicted:
-		p.list.Polyline(p.stroke(wireColor, wire), draw.Point{X: box.Min.X + 3, Y: box.Max.Y - 3}, draw.Point{X: box.Max.X - 3, Y: box.Min.Y + 3})
+		p.list.Polyline(p.stroke(wireColor, wire), box.Min.Add(3, box.Dy()-3), box.Max.Add(-3, 3-box.Dy()))
 	case r.State == Unreported:
 		p.Write(box, Strong(Alarm).Centred(), "?")
 	case r.Number > 0 && !r.Blank && box.Dy() >= ReplicaSize-1:

@@ -159,7 +159,8 @@ func (p *Pen) contents(line draw.Rect, v Value, ink draw.Token, centred bool) {
 	p.Write(box, text, words)
 	if v.Struck {
 		p.Marks.Add(legend.Truncated)
-		p.list.Polyline(p.stroke(draw.AlarmGlyph, wire), draw.Point{X: box.Min.X - 2, Y: at.Y}, draw.Point{X: box.Max.X + 2, Y: at.Y})
+		p.list.Polyline(p.stroke(draw.AlarmGlyph, wire),
+			draw.Point{X: box.Min.X - 2, Y: at.Y}, draw.Point{X: box.Max.X + 2, Y: at.Y})
 	}
 	for _, r := range v.Tablets {
 		tablet(r)

@@ -28,7 +28,8 @@ func (r *Picture) drawCard(replica query.RingNode) {
 	r.writeHead(n, draw.Box(spot.Panel.Min.X+4, spot.Box.Min.Y+4, spot.Panel.Dx()-6, part.LineHeight))
 
 	fields := spot.Panel
-	r.Board.Drew(query.Subject{Kind: query.ShelfSubject, Node: n.ID, Shelf: trace.Disk}, r.pen.Shelf(fields, depict.Disk(false), part.NoTitle))
+	disk := r.pen.Shelf(fields, depict.Disk(false), part.NoTitle)
+	r.Board.Drew(query.Subject{Kind: query.ShelfSubject, Node: n.ID, Shelf: trace.Disk}, disk)
 	if r.Plan.Rings || len(r.ring.Quorums) == 0 {
 		r.drawRow(n, paint.Around(paint.Centre(fields), fields.Dx(), min(fields.Dy(), 64)))
 		return

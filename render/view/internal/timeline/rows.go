@@ -40,7 +40,8 @@ func (f *frame) arrangeRows() (placed []placedRow) {
 
 func (f *frame) drawRows(rows []placedRow) {
 	if len(rows) == 0 {
-		f.pen.Write(f.plot, part.Label(part.Quiet).Sized(f.textSize).Centred(), "Each request of a client will appear here.", "Requests will appear here.")
+		f.pen.Write(f.plot, part.Label(part.Quiet).Sized(f.textSize).Centred(),
+			"Each request of a client will appear here.", "Requests will appear here.")
 		return
 	}
 	for _, r := range rows {

@@ -68,7 +68,8 @@ func (s *sandbox) try(text string, thenWait trace.Time) {
 
 func (s *sandbox) picture(area draw.Rect) *draw.List {
 	var list draw.List
-	s.Draw(part.NewPen(&list, draw.Rect{}), area, s.cluster.Now(), func(t vocab.TabletName) part.Replica { return part.Replica{Number: t.Number} })
+	mark := func(t vocab.TabletName) part.Replica { return part.Replica{Number: t.Number} }
+	s.Draw(part.NewPen(&list, draw.Rect{}), area, s.cluster.Now(), mark)
 	return &list
 }
 

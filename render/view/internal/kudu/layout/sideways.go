@@ -37,7 +37,8 @@ func (l *Layout) clientColumn(clients []trace.NodeID, column draw.Rect) {
 	pitch := (column.Dy() + gap) / float32(len(clients))
 	for i, n := range clients {
 		room := draw.Box(column.Min.X, column.Min.Y+float32(i)*pitch, column.Dx(), pitch-gap)
-		l.Clients = append(l.Clients, Client{Node: n, Box: draw.Box(room.Min.X, room.Min.Y, room.Dx(), head), Room: room, side: route.Left})
+		box := draw.Box(room.Min.X, room.Min.Y, room.Dx(), head)
+		l.Clients = append(l.Clients, Client{Node: n, Box: box, Room: room, side: route.Left})
 	}
 }
 
@@ -53,7 +54,8 @@ func (l *Layout) clientsAboveServers(r Request, column draw.Rect) draw.Rect {
 		return column
 	}
 	for _, n := range r.Clients {
-		l.Clients = append(l.Clients, clientRow(n, draw.Box(column.Min.X, column.Min.Y, min(column.Dx(), widestClient), clientHeight)))
+		box := draw.Box(column.Min.X, column.Min.Y, min(column.Dx(), widestClient), clientHeight)
+		l.Clients = append(l.Clients, clientRow(n, box))
 		column.Min.Y += clientHeight + padding
 	}
 	return column
