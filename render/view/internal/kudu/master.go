@@ -33,8 +33,9 @@ func (k *Picture) drawMasters() {
 		case m.Stranger():
 			k.pen.WriteWrapped(paint.Union(place.Disk, place.Memory), part.Label(part.Quiet), eventtext.Opinion(m.Node))
 		default:
-			k.drawStatus(m, place)
+			rest := k.drawStatus(m, place)
 			k.drawShelves(m, place)
+			k.continueStatus(m, place, rest)
 		}
 	}
 	if len(k.Layout.Masters) > 0 && k.Layout.Masters[0].Disk.Empty() && k.Layout.View != "" && !k.Layout.Upright {
@@ -51,8 +52,8 @@ func (k *Picture) mastersHeading() string {
 	return "Masters"
 }
 
-// drawStatus draws the tags at a master's disc, as many as fit.
-func (k *Picture) drawStatus(m content.Master, place *layout.Master) {
+// drawStatus draws the tags at a master's disc, and returns those that do not fit.
+func (k *Picture) drawStatus(m content.Master, place *layout.Master) (rest []annotation.Annotation) {
 	tags := k.troubles(m)
 	if m.Started && m.Process != trace.Crashed {
 		tags = append(tags, k.role(m)...)
@@ -62,9 +63,18 @@ func (k *Picture) drawStatus(m content.Master, place *layout.Master) {
 		tags = append(tags, annotation.Of(name))
 	}
 	if place.Align == draw.Left {
-		annotation.Set(k.pen, place.Status, place.Align, tags)
-	} else {
-		annotation.SetFromTop(k.pen, place.Status, place.Align, tags)
+		return annotation.Set(k.pen, place.Status, place.Align, tags)
+	}
+	return annotation.SetFromTop(k.pen, place.Status, place.Align, tags)
+}
+
+// continueStatus draws a master's remaining tags in place of its shelves, if its logs show nothing of those.
+func (k *Picture) continueStatus(m content.Master, place *layout.Master, rest []annotation.Annotation) {
+	isDrawn := func(kind trace.Shelf) bool {
+		return !k.Board.Only(query.Subject{Kind: query.ShelfSubject, Node: m.ID, Shelf: kind}).Empty()
+	}
+	if k.Frame.Logged && !place.Disk.Empty() && !isDrawn(trace.Disk) && !isDrawn(trace.Memory) {
+		annotation.Set(k.pen, paint.Union(place.Disk, place.Memory), draw.Left, rest)
 	}
 }
 
