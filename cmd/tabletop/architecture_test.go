@@ -160,7 +160,7 @@ func viewSteps() (all []string) {
 		shown    = "viewmodel kudu/content "
 		placed   = "route grouplayout kudu/matrix kudu/layout "
 		worded   = "machinetext eventtext frametext statetext "
-		painting = "canvas depict annotation subject nodestate payload finding traffic highlight clientcard " +
+		painting = "canvas depict annotation subject nodestate payload traffic finding highlight clientcard " +
 			"group coordinator ringreplicas lanes timeline kudu sequence "
 		moving = "transition stepplan"
 	)

@@ -77,6 +77,9 @@ func (m *Model) LearnScale(stage draw.Point) float32 {
 			return shrinkage
 		}
 		least := kudulayout.Least(stage, members, servers, tablets)
+		if m.Brief != nil {
+			least = kudulayout.LeastBesideAnother(least)
+		}
 		if m.request().History.HasWriters() {
 			least = kudulayout.LeastForWriting(stage, m.tabletsView() != "")
 		}

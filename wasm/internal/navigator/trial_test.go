@@ -61,8 +61,8 @@ func TestACureDrawsBothRunsOrOneInTurn(t *testing.T) {
 	assert.Equal(t, []string{"both", "160 of 200 runs", "none in 200 runs"},
 		[]string{cure.Shown, cure.Original.Share, cure.Changed.Share})
 	assert.Contains(t, cure.Price, "read takes")
-	require.Len(t, places("✗ Wrong answer:"), 1)
-	assert.Less(t, places("✗ Wrong answer:")[0], float32(640))
+	require.Len(t, places("Wrong answer:"), 1)
+	assert.Less(t, places("Wrong answer:")[0], float32(640))
 	require.Len(t, places("“C, do I lead?”"), 1)
 	assert.Greater(t, places("“C, do I lead?”")[0], float32(640))
 	assert.Contains(t, n.session.Display.DiagramText(), "With the change:")
@@ -71,9 +71,9 @@ func TestACureDrawsBothRunsOrOneInTurn(t *testing.T) {
 	assert.Equal(t, "changed", n.Place().Cure.Shown, "the sentence stays that of the change")
 	do(t, n, previous)
 	assert.Equal(t, "original", n.Place().Cure.Shown)
-	assert.Len(t, places("✗ Wrong answer: “there is no table-1”"), 1)
+	assert.Len(t, places("Wrong answer:"), 1)
 	do(t, n, protocol.Intent{Type: "cure", Variant: "read-index"})
-	assert.Empty(t, places("✗ Wrong answer:"))
+	assert.Empty(t, places("Wrong answer:"))
 
 	do(t, n, protocol.Intent{Type: "seek", Step: new(1)})
 	assert.Nil(t, n.Place().Cure, "the run stands alone")

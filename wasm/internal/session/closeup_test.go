@@ -18,9 +18,9 @@ func drawnWords(s *Session) (words []string) {
 func TestASandboxKeepsACloseUpOpenUntilItIsClickedAgain(t *testing.T) {
 	s, click := learning(t, "sandbox-kudu"), protocol.Intent{Type: "select", Node: "M2", On: true}
 	do(t, s, click, protocol.Intent{Type: "select", Node: "ts-1"}, protocol.Intent{Type: "command", Text: "crash ts-1"})
-	assert.Contains(t, drawnWords(s), "memory: soft state")
+	assert.Contains(t, drawnWords(s), "Memory: soft state")
 	do(t, s, click)
-	assert.NotContains(t, drawnWords(s), "memory: soft state")
+	assert.NotContains(t, drawnWords(s), "Memory: soft state")
 }
 
 func TestAPreviewIsLabelledAndGoneWithTheFirstStep(t *testing.T) {

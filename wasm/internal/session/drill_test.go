@@ -127,11 +127,11 @@ func TestACheckDrawsOnlyTheNodesAndWhatItHasFound(t *testing.T) {
 		s.Display.Draw(&l)
 		var words []string
 		for _, op := range l.Ops {
-			if op.String != "" && op.String != "?" { // Each disk and memory shows a "?".
+			if op.String != "" {
 				words = append(words, op.String)
 			}
 		}
-		assert.Equal(t, append([]string{"A", "B", "C", "masters", "disk", "memory", "Client"}, found...), words)
+		assert.Equal(t, append([]string{"A", "B", "C", "Client"}, found...), words)
 		assert.Len(t, s.Display.DiagramText(), len(found))
 	}
 }

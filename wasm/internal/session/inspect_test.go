@@ -73,5 +73,5 @@ func TestMessagesAndLinksCanBeHit(t *testing.T) {
 	}
 	assert.Equal(t, map[bool]bool{false: true, true: true}, queued)
 	assert.Equal(t, "split C", v.Display.Split(draw.Point{Y: 260}, draw.Point{X: 800, Y: 260}))
-	assert.Empty(t, v.Display.Split(draw.Point{X: 200}, draw.Point{X: 200, Y: 300}))
+	assert.Empty(t, v.Display.Split(draw.Point{X: 20}, draw.Point{X: 20, Y: 300}))
 }

@@ -57,10 +57,11 @@ func TestANewTableIsDrawnOnEachDiskWhenItGetsThere(t *testing.T) {
 	assert.Empty(t, v.holders("sales"), "nobody has applied the entry")
 	v.stepUntil("M1 commits")
 	assert.Equal(t, []string{"M1"}, v.holders("sales"))
+	assert.Contains(t, drawnWords(v.Session), "tables", "the disks are in close-up")
 	v.script("1s")
 	assert.Equal(t, []string{"M1", "M2", "M3"}, v.holders("sales"))
 	v.script("crash ts-1", "5s")
-	assert.Contains(t, drawnWords(v.Session), "memory", "the close-up ends when something else is narrated")
+	assert.NotContains(t, drawnWords(v.Session), "tables", "the close-up ends when something else is narrated")
 }
 
 func TestANewColumnReachesTheMastersAndThenTheReplicas(t *testing.T) {
@@ -90,11 +91,11 @@ func TestAnEntryMovesFromItsMessageToTheDisk(t *testing.T) {
 		}
 		for _, op := range frameOf(v.Session).Ops {
 			if op.String == "create sales" && v.Display.Hit(op.At.X, op.At.Y).Node == "M3" {
-				places = append(places, -op.At.X)
+				places = append(places, op.At.X)
 			}
 		}
 	}
-	assert.True(t, slices.IsSorted(places), "it is drawn once, and moves to the left: %v", places)
+	assert.True(t, slices.IsSorted(places), "it is drawn once, and moves to the right: %v", places)
 	assert.Greater(t, len(slices.Compact(places)), 5)
 	assert.Contains(t, drawnWords(v.Session), "✓ stored")
 }
@@ -149,7 +150,7 @@ func TestATallyStandsBesideItsCandidateOnANarrowStage(t *testing.T) {
 	v.script("crash M1 ts-1", "1400ms")
 	nodes, ops := v.State().Nodes, frameOf(v.Session).Ops
 	leader := slices.IndexFunc(nodes, func(n protocol.Node) bool { return n.Role == "leader" })
-	tally := slices.IndexFunc(ops, func(op draw.Op) bool { return strings.HasPrefix(op.String, "2 votes") })
+	tally := slices.IndexFunc(ops, func(op draw.Op) bool { return strings.HasPrefix(op.String, "elected: 2") })
 	require.NotContains(t, []int{leader, tally}, -1)
 	assert.InDelta(t, nodes[leader].Y, ops[tally].At.Y, 25)
 }

@@ -68,7 +68,11 @@ func (all Flows) DrawLabels(b *canvas.Board) {
 		if b.Trace().Node(f.Node).Kind == trace.TabletServer {
 			along = 0
 		}
-		box, _ := labels.Settle(traffic.Label{Way: f.way, Size: label.Size()}, along, true)
+		onWay := traffic.Label{Way: f.way, Size: label.Size()}
+		box, found := labels.Settle(onWay, along, true)
+		if !found { // The label is what the check has found, so it may cover something.
+			box = labels.Moving(onWay, along)
+		}
 		b.Drew(f.Subject, b.Pen.Message(box, label))
 		b.Pen.Take(box)
 	}

@@ -10,7 +10,7 @@ import (
 // The view of a Paxos coordinator needs a stage of at least CoordinatorWidth by CoordinatorHeight. It has space for
 // MostBesideCoordinator other members.
 const (
-	CoordinatorWidth, CoordinatorHeight = 530, 290
+	CoordinatorWidth, CoordinatorHeight = 524, 290
 	MostBesideCoordinator               = 4
 )
 

@@ -89,7 +89,7 @@ func titleFor(box draw.Rect, look part.Shelf) part.ShelfTitle {
 	switch {
 	case look.Subtitle != "" && box.Dy() >= high && box.Dx() >= wide:
 		return part.WithSubtitle
-	case box.Dy() >= roomy:
+	case box.Dy() >= roomy && look.HasRoomForTitle(box):
 		return part.TitleAbove
 	case box.Dx() >= leastForIcon:
 		return part.IconAtLeft

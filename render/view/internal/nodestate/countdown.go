@@ -27,7 +27,8 @@ func (p *Painter) drawCountdown(subject query.Subject, area draw.Rect, left floa
 	track = paint.Around(paint.Centre(track), track.Dx(), min(track.Dy(), trackHigh))
 	p.Pen.Gauge(track, left, fill)
 	p.Pen.Take(track)
-	p.DrewIn(subject, track)
+	whole := paint.Union(heading, track)
+	p.DrewIn(subject, draw.Rect{Min: whole.Min.Add(-4, 0), Max: whole.Max.Add(4, 3)})
 }
 
 // drawTimeout draws the remainder of a member's election timeout as a bar. It reports false if the timer is not

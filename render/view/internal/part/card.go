@@ -54,6 +54,11 @@ type Shelf struct {
 
 const shelfPadding, shelfHeading = 6, 20
 
+// HasRoomForTitle reports whether the shortest of a shelf's titles fits across a box.
+func (s Shelf) HasRoomForTitle(box draw.Rect) bool {
+	return Label(Quiet).Width(s.Titles[len(s.Titles)-1]) <= box.Dx()-2*shelfPadding-2-iconSize-5
+}
+
 // ShelfTitle says how much of a shelf's heading is drawn.
 type ShelfTitle uint8
 

@@ -46,7 +46,7 @@ func (t *Painter) Moving(l Label, done float32) draw.Rect {
 
 // Settle finds a free box for the label of a message at rest. The argument done is the preferred position along the
 // message's path, from 0 to 1. Settle avoids other messages' paths, where the label would seem to belong to them. If
-// needed is true, it always returns a box.
+// needed is true, it also accepts a box away from the path, and draws a line to it.
 func (t *Painter) Settle(l Label, done float32, needed bool) (box draw.Rect, found bool) {
 	p := t.Board.Pen
 	box, found = t.bestOnWay(l, done, p.Free)
@@ -60,6 +60,9 @@ func (t *Painter) Settle(l Label, done float32, needed bool) (box draw.Rect, fou
 	}
 	at := l.along(done)
 	box = subject.Beside(p, draw.Rect{Min: at, Max: at}, l.Size)
+	if !p.Free(box) && p.Hides(box) {
+		return draw.Rect{}, false
+	}
 	p.Line(part.Wire, part.Accent, paint.Nearest(box, at), at)
 	return box, true
 }

@@ -142,11 +142,11 @@ func (s *layer) opacity(done, faded float32) float32 {
 	case s.fate == isUnpacked:
 		return 1 - within(done, 0, lifted)
 	case s.fate == appears && isText:
-		return within(faded, 0.5, 1)
+		return secondHalf
 	case s.fate == appears:
 		return firstHalf
 	case isText:
-		return 1 - within(faded, 0, 0.5)
+		return 1 - within(faded, 0, 0.4)
 	}
 	return 1 - secondHalf
 }

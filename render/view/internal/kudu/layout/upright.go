@@ -27,7 +27,7 @@ func (l *Layout) upright(r Request) {
 		beside := func(rows int) float32 {
 			return area.Dy() - clients - ballotStrip - matrixHeadings - leastRow*float32(rows)
 		}
-		height = max(lowest, min(roomy, beside(3)), min(highest, beside(min(r.Servers, 5))))
+		height = max(lowest, min(roomy, beside(max(3, min(r.Servers, 4)))), min(highest, beside(min(r.Servers, 5))))
 		height = max(min(height, ample), height-float32(r.Servers)*(labelledRow-leastRow))
 	case len(r.Clients) == 0:
 		area.Min.Y += (area.Dy() - height - 2*ballotStrip) / 2

@@ -99,6 +99,9 @@ func (l *Layout) Paths() *route.Router {
 		if l.Upright {
 			end.Inner, end.Outer = route.Bottom, route.Top
 		}
+		if l.peersInside {
+			end.Outer = 0
+		}
 		masters = append(masters, end)
 	}
 	for _, c := range l.Clients {
@@ -134,7 +137,7 @@ func (l *Layout) Paths() *route.Router {
 // LabelRoom returns the width that the label of a message between two nodes may take.
 func (l *Layout) LabelRoom(from, to trace.NodeID) float32 {
 	const least, forArrow = 120, 36
-	arePeers := l.Master(from) != nil && l.Master(to) != nil
+	arePeers := l.Master(from) != nil && l.Master(to) != nil && !l.peersInside
 	switch {
 	case arePeers && l.Upright:
 		return l.area.Dx()
