@@ -115,7 +115,9 @@ func Latest(c *viewmodel.Client) []Row {
 		return []Row{awaitedBy(c)}
 	}
 	object := func(of *viewmodel.Client) string { return eventtext.Operation(of.Frame, of.Invoke).Object }
-	if before, found := c.Before(); c.Wrong() && found && object(&before) == object(c) {
+	// A scene may let one client act under several names, and an answer to alice is not one to bob.
+	before, found := c.Before()
+	if c.Wrong() && found && object(&before) == object(c) && eventtext.Caller(&before) == eventtext.Caller(c) {
 		return After(answerOf(&before), answerOf(c))
 	}
 	return []Row{answerOf(c)}

@@ -130,13 +130,18 @@ func (c *Picture) drawCoordinator(spot *grouplayout.Spot) {
 		return
 	}
 
-	memory := c.pen.Shelf(spot.Panel, depict.Memory(n.Process == trace.Crashed), part.IconAtLeft)
+	const narrow = 170
+	title := part.IconAtLeft
+	if spot.Panel.Dx() < narrow {
+		title = part.IconOnCorner
+	}
+	memory := c.pen.Shelf(spot.Panel, depict.Memory(n.Process == trace.Crashed), title)
 	c.Board.Drew(query.Subject{Kind: query.ShelfSubject, Node: n.ID, Shelf: trace.Memory}, memory)
 	c.Board.Drew(query.Subject{Kind: query.RaceSubject, Node: n.ID}, memory)
 	if n.Process == trace.Crashed {
 		return
 	}
-	inside, beliefs := part.IconAtLeft.Inside(spot.Panel), c.memory()
+	inside, beliefs := title.Inside(spot.Panel), c.memory()
 	replicas := c.ownReplicas()
 	withReplicas := append([]statement{replicas}, beliefs...)
 	if replicas.words != "" && heightOf(withReplicas, inside.Dx()) <= inside.Dy() {

@@ -73,7 +73,7 @@ func (p *Plan) replicaRow() {
 }
 
 func (p *Plan) addCoordinator(box draw.Rect) {
-	memory := between(box.Min.X+12, box.Min.Y+line+12, box.Max.X-12, box.Max.Y-line-12)
+	memory := between(box.Min.X+7, box.Min.Y+line+12, box.Max.X-7, box.Max.Y-line-12)
 	status := between(box.Min.X+4, memory.Max.Y+6, box.Max.X-4, box.Max.Y-6)
 	spot := Spot{Node: p.Members[0], At: paint.Centre(box), Box: box, Panel: memory, Status: status, Align: draw.Center}
 	spot.side, spot.also = route.Top, route.Left|route.Right|route.Bottom

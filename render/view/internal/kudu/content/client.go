@@ -148,11 +148,6 @@ func isBusyWithAnother(c *viewmodel.Client) bool {
 	})
 }
 
-// AskedServer reports whether the client's latest operation has sent a request to a tablet server.
-func (c Client) AskedServer() bool {
-	return c.usesRows() && c.Frame.History.Last(c.ID, viewmodel.RowCalls, c.Frame.State.Event()) > c.Invoke
-}
-
 func (c Client) usesRows() bool {
 	if c.Invoke == trace.NoEvent {
 		return false
