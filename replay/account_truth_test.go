@@ -33,7 +33,7 @@ type truthJudge struct {
 }
 
 var (
-	endsProcess = []string{"kill", "stop", "exit", "teardown"}
+	endsProcess = []string{"kill", "stop", "exit", "teardown", "gave-up"}
 	stopsNode   = slices.Concat(endsProcess, []string{"pause"})
 	anyFault    = slices.Concat(stopsNode, []string{"cut", "loss", "slow-disk"})
 )
@@ -58,7 +58,7 @@ func (j truthJudge) latest(name string, until time.Time, kinds ...string) (last 
 }
 
 func (j truthJudge) runs(name string, at time.Time) bool {
-	return !slices.Contains(stopsNode, j.latest(name, at, append(slices.Clone(stopsNode), "start", "resume")...).Kind)
+	return !slices.Contains(stopsNode, j.latest(name, at, append(slices.Clone(stopsNode), "start", "restart", "resume")...).Kind)
 }
 
 func (j truthJudge) states(states report.States) {
@@ -158,6 +158,10 @@ func (j truthJudge) downtime(d report.Downtime) {
 		return
 	}
 	// A node is down until its first line, which comes a little after its process was started.
+	// A member of etcd that hangs in its shutdown is killed some time after its last line.
+	if j.latest(end.Node, end.TS, "start", "stop").Kind == "stop" {
+		return
+	}
 	assert.LessOrEqual(j.t, time.Duration(d.AtLeastUS)*time.Microsecond, instant(d.To).Sub(end.TS)+timingSlack, d)
 	if d.AtMostUS > 0 {
 		assert.GreaterOrEqual(j.t, time.Duration(d.AtMostUS)*time.Microsecond, start.TS.Sub(end.TS)-timingSlack, d)
@@ -190,11 +194,7 @@ func TestRecordedFaultsBearOutTheAccounts(t *testing.T) {
 	t.Parallel()
 	judged := 0
 	for _, name := range sweptRecordings(t) {
-		folder := "capturetest/_recorded/" + name
-		if strings.HasPrefix(name, "replay/") {
-			folder = "../" + name
-		}
-		lines, err := os.ReadFile(folder + "/truth.ndjson")
+		lines, err := os.ReadFile(recordingFolder(name) + "/truth.ndjson")
 		if err != nil {
 			continue
 		}

@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"tabletop/internal/shortrun"
-	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
 )
@@ -41,87 +41,50 @@ func setBack(t *testing.T, all []captured, etcd bool, from string, by time.Durat
 	})
 }
 
-// A clock that is set back has its lines put behind one another as they stand in the file: what happened comes out as if it
-// had not been set.
-func TestClocksSetBack(t *testing.T) {
+// Times that go back within a file are shown as they were logged. Nothing may be claimed that only their order suggests.
+func TestAClockSetBackWithinAFileMakesUpNothing(t *testing.T) {
 	shortrun.Skip(t)
 	t.Parallel()
-	masters := []string{"m1", "m2", "m3"}
-	everybody := append([]string{"t1", "t2", "t3"}, masters...)
-	for name, c := range map[string]struct {
-		path, from string
-		by         time.Duration
-		nodes      []string
-		steps      []string
+	const hour = time.Hour
+	for _, c := range []struct {
+		path, from, nodes string
+		by                time.Duration
 	}{
-		"local time ends its summer": {mastersDir, "2026-11-21T20:13:15Z", time.Hour, masters, []string{
-			"m2 was set back by 1 h", "m3 was set back by 1 h", "m1 was set back by 1 h"}},
-		"one of etcd": {accidentsDir, "2026-11-21T20:02:38.3Z", time.Hour, masters[1:2], []string{
-			"m2 was set back by 1 h"}},
-		"six times KUDU-3266, an hour": {"captures/kudu/run1-3266", "2026-11-21T05:05:00Z", time.Hour, everybody, []string{
-			"t1 was set back by 1 h", "t3 was set back by 1 h", "t2 was set back by 1 h", "m2 was set back by 1 h",
-			"m3 was set back by 1 h", "m1 was set back by 1 h"}},
-		"six times KUDU-3266, one": {"captures/kudu/run1-3266", "2026-11-21T05:05:06Z", time.Minute, masters[1:2], []string{
-			"m2 was set back by 60 s (±"}},
-		"with its warnings apart, and started anew later": {"captures/kudu/run2-ddl", "2026-11-21T05:06:00Z", time.Hour, masters[1:2],
-			[]string{"m2 was set back by 1 h"}},
-		"a run of etcd": {"captures/etcd/run1", "2026-11-21T01:51:30Z", time.Hour, masters, []string{
-			"m2 was set back by 1 h", "m1 was set back by 1 h", "m3 was set back by 1 h"}},
+		{mastersDir, "2026-11-21T20:13:15Z", "m1 m2 m3", hour},
+		{mastersDir, "2026-11-21T20:13:23Z", "m1", time.Minute},
+		{mastersDir, "2026-11-21T20:13:09Z", "m1", time.Minute},
+		{accidentsDir, "2026-11-21T20:02:38.3Z", "m2", hour},
+		{accidentsDir, "2026-11-21T20:02:40Z", "m1", 10 * time.Second},
+		{accidentsDir, "2026-11-21T20:02:45Z", "m2", 45 * time.Second},
+		{accidentsDir, "2026-11-21T20:02:36Z", "m1", 2 * time.Minute},
+		{"captures/kudu/run1-3266", "2026-11-21T05:05:00Z", "m1 m2 m3 t1 t2 t3", hour},
+		{"captures/kudu/run1-3266", "2026-11-21T05:05:06Z", "m2", time.Minute},
+		{"captures/kudu/run2-ddl", "2026-11-21T05:06:00Z", "m2", hour},
+		{"captures/etcd/run1", "2026-11-21T01:51:30Z", "m1 m2 m3", hour},
+		{"captures/etcd/run1", "2026-11-21T01:51:35Z", "m2", time.Minute},
+		{"captures/etcd/run1", "2026-11-21T01:51:41Z", "m1", 45 * time.Second},
 	} {
-		t.Run(name, func(t *testing.T) {
+		t.Run(fmt.Sprint(c), func(t *testing.T) {
 			path := c.path
 			if strings.HasPrefix(path, "captures") {
 				path = capturetest.Path(t, path)
 			}
 			all := slices.DeleteFunc(capturedBelow(t, path), func(c captured) bool { return strings.HasSuffix(c.name, ".ndjson") })
-			set := setBack(t, all, strings.Contains(path, "etcd"), c.from, c.by, c.nodes...)
-			clean, m := read(t, all, options()).Report, read(t, set, options())
-			requireStory(t, clean, m.Report, nil)
-			told := texts(m.Report, "clock-step")
-			require.Len(t, told, len(c.steps))
-			for i, step := range c.steps {
-				require.True(t, strings.HasPrefix(told[i], "the clock of "+step), told[i])
+			set := setBack(t, all, strings.Contains(path, "etcd"), c.from, c.by, strings.Fields(c.nodes)...)
+			clean, got := read(t, all, options()).Report, read(t, set, options()).Report
+			require.Contains(t, strings.Join(texts(got, "clock-step"), "\n"), "are out of order")
+			for _, kind := range []string{"term-regression", "double-vote", "election-safety"} {
+				assert.Equal(t, counted(clean)[kind], counted(got)[kind], kind)
 			}
-			for _, f := range m.Report.Findings {
-				if f.Kind == "clock-step" {
-					require.Equal(t, f.Refs[0].Line+1, f.Refs[1].Line)
+			for _, n := range got.Incidents {
+				if n.Guess || n.OnlyGuess || n.Cause.Kind == report.CauseUnknown {
+					continue
 				}
+				isTrue := func(k report.Cause) bool { return k.Kind == n.Cause.Kind && slices.Contains(k.Nodes, n.Cause.Nodes[0]) }
+				assert.True(t, slices.ContainsFunc(faultsOf(clean), isTrue), n.Headline)
+				assert.NotContains(t, n.Headline, " min", "nothing here lasted for minutes")
 			}
-			o := options()
-			o.RegionSize, o.Workers = 977, 3
-			require.Equal(t, m.Report.TraceHash, read(t, set, o).Report.TraceHash, "wherever the file is cut")
 		})
-	}
-}
-
-// A clock that is set back between a kill and the next start, or in a pause shortly before, is set back there, and changes nothing
-// of what came before: the file says which process was first, and not the stamps.
-func TestClockSetBackBesideARestart(t *testing.T) {
-	shortrun.Skip(t)
-	t.Parallel()
-	for _, c := range []struct{ path, node, from string }{
-		{accidentsDir, "m1", "2026-11-21T20:02:40Z"},
-		{accidentsDir, "m2", "2026-11-21T20:02:45Z"}, // it led when it was killed
-		{accidentsDir, "m1", "2026-11-21T20:02:36Z"}, // it is cut off, and started anew 3 s after its next line
-		{"captures/etcd/run1", "m1", "2026-11-21T01:51:41Z"},
-		{"captures/etcd/run3-debug", "m1", "2026-11-21T01:58:50Z"}, // while it is paused, 4 s before the start
-	} {
-		for by, words := range map[time.Duration]string{10 * time.Second: "10 s (±", 45 * time.Second: "45 s (±", 2 * time.Minute: "2 min (±",
-			time.Hour: "1 h: "} {
-			t.Run(c.path+" "+c.node+" "+c.from+" "+by.String(), func(t *testing.T) {
-				path := c.path
-				if strings.HasPrefix(path, "captures") {
-					path = capturetest.Path(t, path)
-				}
-				all := slices.DeleteFunc(capturedBelow(t, path), func(c captured) bool { return strings.HasSuffix(c.name, ".ndjson") })
-				clean, got := read(t, all, options()).Report, read(t, setBack(t, all, true, c.from, by, c.node), options()).Report
-				requireStory(t, clean, got, nil)
-				steps := texts(got, "clock-step")
-				require.Len(t, steps, 1)
-				require.True(t, strings.HasPrefix(steps[0], "the clock of "+c.node+" was set back by "+words), steps[0])
-				requireOneFindingMore(t, clean, got)
-			})
-		}
 	}
 }
 
@@ -220,47 +183,19 @@ func requireSetBackBetweenFiles(t *testing.T, all []captured, node, from string,
 	requireStory(t, clean, got, nil)
 }
 
-// How long a process was silent where its clock was set back its file does not tell; the others' lines do, as sure as they are
-// close.
-func TestSilenceWhereAClockWasSetBack(t *testing.T) {
-	all := kuduLogs(t, kuduNodes...)
-	clean := read(t, all, options()).Report
-	got := read(t, setBack(t, all, false, "2026-11-21T20:13:09Z", time.Minute, "m1"), options()).Report
-	require.Equal(t, []string{"the clock of m1 was set back by 59.95 s (± 73 ms): its timestamps go back from one line to the next. Its " +
-		"later lines are moved after the earlier ones"}, texts(got, "clock-step"))
-	require.Empty(t, texts(got, "clock-unrepairable"))
-	const off = 73 * time.Millisecond
-	require.Len(t, got.Restarts, len(clean.Restarts))
-	require.Len(t, got.Leaders, len(clean.Leaders))
-	for i, l := range clean.Leaders {
-		require.Equal(t, l.Node, got.Leaders[i].Node)
-		require.WithinDuration(t, when(t, l.From), when(t, got.Leaders[i].From), off)
-		if l.To != nil {
-			require.WithinDuration(t, when(t, *l.To), when(t, *got.Leaders[i].To), off)
-		}
-	}
-	require.Len(t, got.Pauses, len(clean.Pauses))
-	for i, p := range clean.Pauses {
-		require.WithinDuration(t, when(t, *p.To), when(t, *got.Pauses[i].To), off)
-	}
-}
-
 const accidentsDir = "testdata/etcd-accidents"
 
-// One file tells by itself that its clock was set back, and its lines are shown in the time that is told of them.
-func TestOneFileTellsThatItsClockWasSetBack(t *testing.T) {
+func TestLinesOutOfOrderKeepTheirLoggedTimes(t *testing.T) {
 	all := setBack(t, kuduLogs(t, "m1"), false, "2026-11-21T20:13:15Z", time.Hour, "m1")
-	m := read(t, all, options())
-	require.Len(t, texts(m.Report, "clock-step"), 1)
-	require.Empty(t, texts(m.Report, "term-regression"))
-	require.Len(t, m.Report.Restarts, 0)
-	last, at := "", int64(0)
-	for _, l := range m.Lines(replay.Around{At: when(t, "2026-11-21T20:13:30Z").UnixMicro(), Before: 1000, After: 1000}) {
-		require.GreaterOrEqual(t, l.At, at, "%s\n%s", last, l.Text)
-		last, at = l.Text, l.At
+	r := read(t, all, options()).Report
+	require.Len(t, texts(r, "clock-step"), 1)
+	require.Empty(t, texts(r, "term-regression"))
+	require.NotEmpty(t, r.Observations)
+	for _, o := range r.Observations {
+		if o.Count == 1 {
+			assert.Equal(t, o.Stamp[:len(time.TimeOnly)], when(t, o.From).Format(time.TimeOnly), o.Label)
+		}
 	}
-	require.True(t, strings.HasPrefix(last, "I20261121 19:13:"), "the text stays as it is: %s", last)
-	require.Equal(t, "2026-11-21T20:13", time.UnixMicro(at).UTC().Format("2006-01-02T15:04"))
 }
 
 // Stamps that go back for another reason are no steps of a clock.
@@ -338,34 +273,6 @@ func TestTheClockThatNothingExplainsIsNamed(t *testing.T) {
 	require.Equal(t, []string{"by their timestamps, 8 lines were written before the lines that led to them. At worst, a line of m1 was written 900 ms before " +
 		"one of m2. The clock of m2, which is in each of those pairs, was wrong in a way that an offset, a drift or a few " +
 		"steps do not explain. The times of m1, m2 and m3 are shown as they were logged"}, texts(read(t, all, options()).Report, "clock-unrepairable"))
-}
-
-// Two files of a node tell of one step: that with the more lines tells how far it was.
-func TestTwoFilesTellOfOneStep(t *testing.T) {
-	all := slices.DeleteFunc(capturedBelow(t, capturetest.Path(t, "captures/cassandra/run1-lwt")), func(c captured) bool { return !isLog(c.name) })
-	clean := read(t, all, options()).Report
-	const layout = "2006-01-02 15:04:05,000"
-	stamp := regexp.MustCompile(`^\w+ +\[[^\]]*\] (\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}) `)
-	for i, c := range all {
-		if !strings.HasPrefix(c.name, "n2/") {
-			continue
-		}
-		all[i].data = restamped(t, c.data, stamp, layout, func(was time.Time) time.Time {
-			if was.After(when(t, "2026-11-21T05:19:00Z")) {
-				return was.Add(-time.Minute)
-			}
-			return was
-		})
-	}
-	got := read(t, all, options()).Report
-	told := texts(got, "clock-step")
-	require.Len(t, told, 1)
-	require.Contains(t, told[0], "was set back by 59.99 s (± 528 ms)")
-	require.Len(t, got.Restarts, len(clean.Restarts))
-	require.Len(t, got.Pauses, len(clean.Pauses))
-	for i, r := range clean.Restarts {
-		require.WithinDuration(t, when(t, r.At), when(t, got.Restarts[i].At), 528*time.Millisecond)
-	}
 }
 
 // The clock that was set back is that of the node that wrote the log, also where it calls itself by a name that no other log has.

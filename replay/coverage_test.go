@@ -74,6 +74,6 @@ func TestACrashNeedsTheEndOfItsProcess(t *testing.T) {
 		require.Positive(t, stops)
 		starts := stops + bytes.Index(log[stops:], []byte(`"Running: "`))
 		logs[i].data = slices.Concat(log[:lineOf(stops)], []byte(mark), log[lineOf(starts):])
-		assert.Contains(t, reportOf(t, logs).Incidents[0].Headline, "m1 "+want)
+		assert.Contains(t, reportOf(t, logs).Incidents[0].Because, "m1 "+want)
 	}
 }

@@ -179,6 +179,7 @@ func sweptRecordings(t *testing.T) (names []string) {
 		recorded + "captures/*/*", recorded + "cases/*/*", recorded + "random-faults/*", recorded + "recovery/*/*",
 		recorded + "trials/kudu/*", recorded + "trials/kudu-operations/*", recorded + "trials/kudu-1.18/*",
 		recorded + "trials/kudu-cuts/*", recorded + "trials/kudu-cures/*", recorded + "trials/judged/*",
+		recorded + "trials/cassandra/*",
 	}
 	glob := func(pattern string) []string {
 		found, err := fs.Glob(os.DirFS(".."), pattern)
@@ -198,6 +199,14 @@ func sweptRecordings(t *testing.T) (names []string) {
 		}
 	}
 	return names
+}
+
+// recordingFolder returns the folder of one of the sweptRecordings.
+func recordingFolder(name string) string {
+	if strings.HasPrefix(name, "replay/") {
+		return "../" + name
+	}
+	return "capturetest/_recorded/" + name
 }
 
 // hasServerLogs reports whether an import has nodes. Only an input that consists of client histories may have none.

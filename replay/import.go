@@ -90,7 +90,7 @@ func read(files []source.File, o Options, by rules, run analysis) (*Import, erro
 
 	// 8. Causes, and the trace. The order of the facts is final from here on, so campaigns can refer to their places.
 	calls := paxos.Calls(facts)
-	facts = timeline.Merge(nodes, facts, timeline.Operations(nodes), pause.Facts(pauses.All), paxos.UnloggedFacts(calls))
+	facts = timeline.Merge(nodes, facts, timeline.Operations(nodes), pause.Facts(known, pauses.All), paxos.UnloggedFacts(calls))
 	campaigns := election.Campaigns(facts, nodes, clocks.Between)
 	known.Index(facts)
 	lettered, names := nodes.WithOwnNames(), []string(nil)

@@ -95,8 +95,8 @@ func TestATabletServerThatRegistersIsBack(t *testing.T) {
 	assert.Contains(t, judged(t, log[:strings.Index(log, "\nW")+1]).Summary[0], "logged no error in these lines")
 	r := judged(t, log+line("I", 26, "ts_manager.cc", "Re-registered known tserver with Master: "+server))
 	require.Len(t, r.Incidents, 1)
-	// The last refusal ends the lower bound, because the server may have run for some time before it registered.
-	assert.Contains(t, r.Incidents[0].Because, "A lost its connection to T1 for at least 4 s")
+	assert.Contains(t, r.Incidents[0].Because, "A lost its connection to T1.")
+	assert.False(t, r.Incidents[0].Cause.Spans[0].Open)
 }
 
 func TestAnIncidentHasWhatARehearsalNeeds(t *testing.T) {

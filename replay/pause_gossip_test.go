@@ -140,15 +140,12 @@ func TestLogsThatBeginWithARestart(t *testing.T) {
 	}
 	saved := gossiped(5*second, "main", "StorageService.java", "Using saved tokens [1]")
 	for _, c := range []struct {
-		saved           string
-		restarts, false int
-	}{{saved, 2, 0}, {"", 1, 1}} {
+		saved string
+		false int
+	}{{saved, 0}, {"", 1}} {
 		r := judged(t, starts(0, 1, c.saved)+restarted(50*second, 2), starts(40*second, 2, "")+restarted(50*second+1, 1))
-		require.Len(t, r.Restarts, c.restarts)
+		require.Empty(t, r.Restarts, "no line dates a process before the logs")
 		require.Len(t, texts(r, "false-restart"), c.false)
-		for _, s := range r.Restarts {
-			require.True(t, s.Unheard)
-		}
 	}
 }
 

@@ -24,16 +24,13 @@ func TestClocksSetInAPause(t *testing.T) {
 		path, node, from string
 		back             time.Duration
 	}{
-		"a minute back": {masters, "m1", "2026-11-21T20:13:23Z", time.Minute},
 		"back, and next to nothing seems to go by":                          {masters, "m1", "2026-11-21T20:13:23Z", 5 * time.Second},
 		"a minute forward":                                                  {masters, "m1", "2026-11-21T20:13:23Z", -time.Minute},
 		"etcd, a minute forward":                                            {members, "m3", "2026-11-21T20:02:33Z", -time.Minute},
 		"etcd, two seconds forward":                                         {members, "m3", "2026-11-21T20:02:33Z", -2 * time.Second},
 		"KUDU-3266, four seconds back, lines beside it":                     {tickets, "m2", "2026-11-21T05:04:50Z", 4 * time.Second},
-		"KUDU-3266, a minute back":                                          {tickets, "m1", "2026-11-21T05:05:05Z", time.Minute},
 		"etcd's leader wakes, a minute forward":                             {run, "m2", "2026-11-21T01:51:15Z", -time.Minute},
 		"etcd's leader wakes, less forward than it slept":                   {run, "m1", "2026-11-21T01:51:29Z", -5 * time.Second},
-		"etcd's leader wakes, a minute back":                                {run, "m2", "2026-11-21T01:51:35Z", time.Minute},
 		"etcd, three seconds back, which nothing but its connections shows": {run, "m2", "2026-11-21T01:51:30Z", 3 * time.Second},
 	} {
 		t.Run(name, func(t *testing.T) {

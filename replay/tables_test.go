@@ -196,7 +196,7 @@ func TestHealthWithoutTheLogOfTheLostServer(t *testing.T) {
 func TestTheMastersLogsAloneGiveBounds(t *testing.T) {
 	logs, _ := kuduTrial(t, "kill")
 	r := reportOf(t, slices.DeleteFunc(logs, func(c captured) bool { return strings.HasPrefix(c.name, "t") }))
-	assert.Regexp(t, `at least \d+ tablets were under-replicated for at least`, r.Summary[0])
+	assert.Regexp(t, `At least \d+ tablets were under-replicated for at least`, r.Summary[1])
 }
 
 func TestADeathIsNoRebalanceWithoutTheMastersLogs(t *testing.T) {

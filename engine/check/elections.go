@@ -88,7 +88,12 @@ func burnt(t *trace.Trace, order []*contest) []Finding {
 		if c.leader || len(c.campaigns) == 0 {
 			continue
 		}
-		events := slices.Clone(c.campaigns)
+		// A node that returns later may still ask for this term. That is no part of its election.
+		won := nextWin(order[i:])
+		events := slices.DeleteFunc(slices.Clone(c.campaigns), func(id trace.EventID) bool { return won != trace.NoEvent && id > won })
+		if len(events) == 0 {
+			events = slices.Clone(c.campaigns)
+		}
 		if c.lost != trace.NoEvent {
 			events = append(events, c.lost)
 		} else if i+1 == len(order) || order[i+1].place != c.place || order[i+1].age != c.age {
@@ -103,4 +108,17 @@ func burnt(t *trace.Trace, order []*contest) []Finding {
 		found = append(found, f)
 	}
 	return found
+}
+
+// nextWin returns the first election in a later term of the first contest's group, or trace.NoEvent.
+func nextWin(order []*contest) trace.EventID {
+	for _, c := range order {
+		if c.place != order[0].place || c.age != order[0].age {
+			break
+		}
+		if c.won != trace.NoEvent {
+			return c.won
+		}
+	}
+	return trace.NoEvent
 }

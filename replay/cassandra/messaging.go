@@ -66,11 +66,22 @@ var loadMessages = syntax.Table(
 	row(known, says{Kind: text.Paused, Reason: text.ReasonGarbage, Text: "gc"}, "* GC in <ms>ms. *"),
 	row(known, says{Kind: text.Slow, Reason: text.ReasonTimedOut, Text: "$0"}, "<count> operations timed out in the last <within> msecs*").Then((*reader).slowest),
 	row(known, says{Kind: text.Slow, Text: "$0"}, "<count> operations were slow in the last <within> msecs*").Then((*reader).slowest),
-	row(known, says{Kind: text.SlowDisk, Text: "$0"}, "Out of <n> commit log syncs over the past <decimal>s with average duration of <ms>ms, *"),
+	row(known, says{Kind: text.SlowDisk, Reason: text.ReasonAveraged, Text: "$0"},
+		"Out of <n> commit log syncs over the past <decimal>s with average duration of <ms>ms, *").Then((*reader).lateSyncs),
 	row(known, says{Reason: text.ReasonCommitPolicy, Text: "$0"}, "*. Commit disk failure policy is *; terminating thread"),
 	row(known, says{Text: "$0"}, "Some operations <timed out|were slow>, *", "<Timed out|Failed>; received <n> of <n> responses*",
 		"Replaying *", "Log replay complete, <n> replayed mutations*"),
 )
+
+var syncExcess = regexp.MustCompile(`by an average of ([\d.]+)ms`)
+
+// lateSyncs reads by how much the late syncs exceeded their interval. The mean of all syncs would hide a single stall.
+func (r *reader) lateSyncs(st says) {
+	if excess := syncExcess.FindSubmatch(r.Values[0]); excess != nil {
+		st.Length = max(st.Length, duration(excess[1], "ms"))
+	}
+	r.State(st)
+}
 
 var operationTime = regexp.MustCompile(`time (\d+) msec`)
 

@@ -2,6 +2,7 @@ package report
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"time"
 )
@@ -172,13 +173,17 @@ func (r *Report) accountOf(cluster, index int) Account {
 			a.Lines = append(a.Lines, line)
 		}
 	}
+	var repeats [maxOthers]int
 	for _, i := range r.Ranked() {
 		n := &r.Incidents[i]
 		if n.Cluster == cluster && (isFailingLink(n.Cause) || slices.ContainsFunc(n.Cause.Parts, isFailingLink)) {
 			a.NextStep = cmp.Or(a.NextStep, n.NextStep)
 		}
+		alike := slices.IndexFunc(a.Others, func(o OtherIncident) bool { return n.repeats(&r.Incidents[o.Number-1]) })
 		switch {
-		case i == index:
+		case i == index, n.OnlyGuess:
+		case alike >= 0:
+			repeats[alike]++
 		case len(a.Others) == maxOthers:
 			a.More++
 		default:
@@ -186,7 +191,26 @@ func (r *Report) accountOf(cluster, index int) Account {
 			a.Others = append(a.Others, other)
 		}
 	}
+	for i := range a.Others {
+		if repeats[i] > 0 {
+			a.Others[i].Text += " There " + repeatsInWords(repeats[i]) + " like it."
+		}
+	}
 	return a
+}
+
+func repeatsInWords(count int) string {
+	if count == 1 {
+		return "was 1 more incident"
+	}
+	return fmt.Sprintf("were %d more incidents", count)
+}
+
+// repeats reports whether the same nodes had the same fault in both incidents, and no harm is known of either.
+func (n *Incident) repeats(other *Incident) bool {
+	sameFault := n.Cause.Kind == other.Cause.Kind && n.Cause.Reason == other.Cause.Reason &&
+		slices.Equal(n.Cause.Nodes, other.Cause.Nodes)
+	return sameFault && n.Cause.Kind != CauseUnknown && n.Because != "" && n.Harm+other.Harm == ""
 }
 
 func isFailingLink(k Cause) bool {
@@ -207,8 +231,13 @@ func (n *Incident) parts() (all []Part) {
 		Kind: PartCause, Label: "Cause", Text: cmp.Or(n.Because, n.Headline),
 		Refs: n.Cause.Refs, Quotes: n.Quotes, Error: n.Error, ErrorRefs: n.ErrorRefs,
 	}
-	if n.Logged != "" && (n.Cause.Kind != CauseUnknown || len(n.Cause.Candidates) > 0) {
+	// Earlier releases did not store Guess, or rank their observations.
+	isOld := len(n.Observations) == 0 || n.Observations[0].Rank == 0
+	if n.Guess || isOld && n.Logged != "" && (n.Cause.Kind != CauseUnknown || len(n.Cause.Candidates) > 0) {
 		cause.Label = "Unconfirmed"
+	}
+	if n.Guess && len(all) == 0 { // The first part is shown without its label.
+		cause.Text = cmp.Or(n.Title, cause.Text)
 	}
 	all = append(all, cause)
 	if n.TwoLeaders != "" {

@@ -53,6 +53,12 @@ type Incident struct {
 	Observations []Observation `json:"observations,omitempty"`
 	// Logged is the incident's gravest observation. It is set if the logs carry no diagnosis, and is then the headline.
 	Logged string `json:"logged,omitempty"`
+	// Guess is true if the logs do not confirm Because. OnlyGuess is true if they show no harm either, so that an account
+	// does not list this incident among the others.
+	Guess     bool `json:"guess,omitempty"`
+	OnlyGuess bool `json:"only_guess,omitempty"`
+	// Unconfirmed describes the faults that the logs suggest but do not confirm. Only the full report shows them.
+	Unconfirmed []string `json:"unconfirmed,omitempty"`
 	// Unusual lists the observations from the time of the incident whose messages no dialect knows.
 	Unusual []Unusual `json:"unusual"`
 	// NextStep says what to look at after a failure, and what to keep safe. It changes nothing.

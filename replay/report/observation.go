@@ -19,6 +19,8 @@ type Observation struct {
 	Text string `json:"text"`
 	// Label is a sentence to show above the quotation, even if Text is empty. It names the writers and counts the lines.
 	Label string `json:"label"`
+	// Writers names the known writers of a message that no dialect knows.
+	Writers string `json:"writers,omitempty"`
 	// Quote is a part of the record at Refs[0], in which "…" stands for what is left out. Stamp is that record's time of
 	// day as it is written. The other references are the first lines of each writer and message.
 	Quote string    `json:"quote"`
@@ -29,6 +31,8 @@ type Observation struct {
 	WaitedUS trace.Time `json:"waited_us,omitempty"`
 	// Routine is true for lines that healthy clusters write too.
 	Routine bool `json:"routine,omitempty"`
+	// Rank orders the observations of an incident by their weight. The weightiest has rank 1.
+	Rank int `json:"rank,omitempty"`
 	// Key is true for the few observations that the brief of a cluster without incidents shows.
 	Key bool `json:"key,omitempty"`
 }

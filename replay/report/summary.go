@@ -26,6 +26,7 @@ const (
 	TopicLogged   Topic = "logged"   // The headline is the gravest observation of a cluster without incidents.
 	TopicFinding  Topic = "finding"
 	TopicMissing  Topic = "missing" // The headline asks for missing logs.
+	TopicOrder    Topic = "order"   // The lines of a log are out of order.
 	TopicNothing  Topic = "nothing" // No fault was recognised, but the cluster is not known to be healthy.
 )
 

@@ -183,7 +183,7 @@ func (w *walker) add(b blob, head []byte) {
 	w.entries = append(w.entries, e)
 }
 
-// convert makes an entry of a UTF-16 text, which is converted as a whole.
+// convert converts a UTF-16 text as a whole, and goes on with the result as with any other file.
 func (w *walker) convert(b blob, order binary.ByteOrder, depth int) {
 	most := min(w.limits.KeepEntry, w.keep)
 	if b.size < 0 || b.size > most {
@@ -198,9 +198,7 @@ func (w *walker) convert(b blob, order binary.ByteOrder, depth int) {
 	l := w.load(r)
 	out := fromUTF16(l.data[min(2, len(l.data)):], order)
 	w.keep -= int64(len(out))
-	if converted := (blob{path: b.path, modified: b.modified, at: memory(out), size: int64(len(out))}); !w.cleans(converted, out[:min(len(out), headSize)], depth+1) {
-		w.add(converted, nil)
-	}
+	w.walk(blob{path: b.path, modified: b.modified, at: memory(out), size: int64(len(out))}, depth)
 	switch {
 	case l.err != nil:
 		w.cut(b.path, int64(len(out)), "%v", l.err)

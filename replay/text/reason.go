@@ -197,6 +197,9 @@ const (
 	// logs. The second is for zap's format, and produces no trace event.
 	ReasonPeersReached
 	ReasonTicksForwarded
+
+	// ReasonAveraged marks a SlowDisk statement that sums up several syncs. The slowest took at least Length.
+	ReasonAveraged
 )
 
 // CommonReason derives a statement's Reason from its Text. It recognizes this package's text constants, such as

@@ -18,7 +18,7 @@ const (
 )
 
 // screenHeight is how many lines a brief should take at most.
-const screenHeight = 46
+const screenHeight = 45
 
 // Options choose the incident to print, and describe the terminal.
 type Options struct {
@@ -31,6 +31,16 @@ type Options struct {
 	Since, Until *int64
 }
 
+// omission says how much a brief leaves out in order to fit on a screen. Each includes those before it.
+type omission int
+
+const (
+	omitsNothing     omission = iota
+	omitsQuoteMiddle          // Long quotations lose their middle.
+	omitsOthers               // Only two other incidents and one finding are listed.
+	omitsPlainQuotes          // A line of level info is not quoted if our sentence says the same.
+)
+
 // writer builds the brief of one report.
 type writer struct {
 	sheet
@@ -39,7 +49,9 @@ type writer struct {
 	cite      report.Citer
 	cluster   int
 	account   report.Account
-	compact   bool // This is set if the brief would not fit on a screen otherwise.
+	omits     omission
+
+	showsObservations bool
 }
 
 // Text returns the brief of a report. It is empty if no file could be read and no file has a warning or an error.
@@ -129,15 +141,15 @@ func (w *writer) withoutIncident() {
 // fitIncident writes the brief of an incident, and shortens it if it is taller than a screen.
 func (w *writer) fitIncident() {
 	w.withIncident()
-	for len(w.lines) > screenHeight {
-		if w.compact {
-			spare := dispensable(w.account.Observations)
-			if spare < 0 {
-				return
-			}
+	for w.gap(); len(w.lines)-1 > screenHeight; w.gap() {
+		if w.omits < omitsPlainQuotes {
+			w.omits++
+		} else if spare := dispensable(w.account.Observations); spare >= 0 {
 			w.account.Observations = slices.Delete(slices.Clone(w.account.Observations), spare, spare+1)
+		} else {
+			return
 		}
-		w.lines, w.compact = nil, true
+		w.lines = nil
 		w.withIncident()
 	}
 }
@@ -189,7 +201,10 @@ func (w *writer) parts() {
 
 // others lists the next worst incidents, and a few findings that the observations do not mention.
 func (w *writer) others() {
-	const most, mostFindings = 4, 2
+	most, mostFindings := 4, 2
+	if w.omits >= omitsOthers {
+		most, mostFindings = 2, 1
+	}
 	all := w.account.Others
 	if len(all) > 0 {
 		w.add(row{text: "Other incidents, the worst first (--incident N)", style: strong})
@@ -224,6 +239,7 @@ func (w *writer) advice() {
 		w.unbroken(step.Link)
 	}
 	w.labelled("Missing:", missing)
+	w.labelled("Caution:", strings.Join(w.about(report.TopicOrder), " "))
 }
 
 // closing prints what the brief leaves out, and how to see it.
@@ -239,7 +255,10 @@ func (w *writer) closing() {
 	}
 	warnings := 0
 	for _, group := range r.Warnings {
-		warnings += group.Count
+		isShown := func(o report.Observation) bool { return len(group.Refs) > 0 && slices.Contains(o.Refs, group.Refs[0]) }
+		if !w.showsObservations || !slices.ContainsFunc(w.account.Observations, isShown) {
+			warnings += group.Count
+		}
 	}
 	var parts []string
 	for _, part := range []struct {

@@ -1,6 +1,7 @@
 package brief
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -21,6 +22,7 @@ func (w *writer) observations(heading string, all []report.Observation) {
 			timeWidth = max(timeWidth, width)
 		}
 	}
+	w.showsObservations = true
 	indent := strings.Repeat(" ", timeWidth+4)
 	w.gap()
 	w.add(row{text: heading, style: strong})
@@ -38,14 +40,24 @@ func (w *writer) observations(heading string, all []report.Observation) {
 			w.add(told)
 			continue
 		}
-		quote, alone := row{label: indent, text: o.Quote, quote: true, style: faint}, w.height(told)
-		if w.compact {
+		quote := row{label: indent, text: o.Quote, quote: true, style: faint}
+		if w.omits >= omitsQuoteMiddle {
 			quote.label, quote.text = "    ", shortQuote(o)
 		}
+		quoteIsAll := o.Count > 0 && o.Text == "" && o.Level != report.LevelError && o.Level != report.LevelFatal
+		if quoteIsAll {
+			told.text = attribution(o) + quote.text
+		}
+		alone := w.height(told)
 		told.aside = w.cite.Lines(o.Refs[:min(1, len(o.Refs))])
 		// The quoted line may be a later one, or its clock may have been corrected.
 		if logged := o.Stamp[:min(len(o.Stamp), len(time.TimeOnly))]; !strings.Contains(when, logged) {
 			told.aside = logged + " in " + told.aside
+		}
+		saysTheSame := o.Text != "" && o.Level == "" && w.omits >= omitsPlainQuotes
+		if quoteIsAll || saysTheSame {
+			w.add(told)
+			continue
 		}
 		if w.height(told) > alone {
 			told.aside, quote.aside = "", told.aside
@@ -56,13 +68,33 @@ func (w *writer) observations(heading string, all []report.Observation) {
 	w.gap()
 }
 
+// attribution returns what stands before the quotation of a message that we have no words for, such as "m1 (3 lines): ".
+func attribution(o report.Observation) string {
+	parts := strings.Fields(o.Writers)
+	if o.Count > max(1, len(o.Nodes)) {
+		parts = append(parts, "("+trace.Counted(o.Count, "line")+")")
+	}
+	if len(parts) == 0 {
+		return ""
+	}
+	return strings.Join(parts, " ") + ": "
+}
+
+var (
+	// firstDuration matches a quotation up to its first duration, which is the point of a line about slowness.
+	firstDuration = regexp.MustCompile(`^.{0,90}?\d(µs|ms|s)\b"?`)
+	ellipses      = regexp.MustCompile(`…( …)+`)
+)
+
 // shortQuote leaves out the middle of a long quotation. Errors stay whole, since any part may hold their reason.
 func shortQuote(o report.Observation) string {
 	const longest = 150
-	if o.Level == report.LevelError || o.Level == report.LevelFatal {
+	if o.Level == report.LevelError || o.Level == report.LevelFatal || len(o.Quote) <= longest {
 		return o.Quote
 	}
-	return string(text.WithoutMiddle([]byte(o.Quote), longest))
+	head := firstDuration.FindString(o.Quote)
+	rest := text.WithoutMiddle([]byte(o.Quote[len(head):]), longest-len(head))
+	return ellipses.ReplaceAllString(head+string(rest), "…")
 }
 
 // otherFatalErrors prints the fatal errors that the account has no room for, and those of other clusters.
@@ -87,23 +119,17 @@ func (w *writer) otherFatalErrors() {
 	}
 }
 
-// dispensable returns the index of an observation to drop from a brief that is too tall, or -1 if all must stay.
-// Routine observations go first. An unrecognised message goes only if a fatal error is shown, or if it is no error and
-// nearly all the other observations are recognised.
+// dispensable returns the index of the observation that matters least, or -1 if all must stay. Fatal errors always stay.
 func dispensable(all []report.Observation) int {
-	const enoughWorded = 7
-	worded, hasFatal := 0, false
+	const fewest = 4
+	least := -1
 	for i, o := range all {
 		if o.Routine {
 			return i
 		}
-		if o.Text != "" {
-			worded++
+		if o.Level != report.LevelFatal && o.Rank > fewest && (least < 0 || o.Rank > all[least].Rank) {
+			least = i
 		}
-		hasFatal = hasFatal || o.Level == report.LevelFatal
 	}
-	return slices.IndexFunc(all, func(o report.Observation) bool {
-		addsLittle := hasFatal || worded >= enoughWorded && o.Level != report.LevelError
-		return o.Text == "" && o.Level != report.LevelFatal && addsLittle
-	})
+	return least
 }

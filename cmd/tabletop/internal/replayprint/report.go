@@ -28,6 +28,7 @@ func Report(w io.Writer, m *replay.Import, o replay.Options, brief string) {
 	fromTrace := slices.ContainsFunc(r.Files, func(f report.File) bool { return f.Dialect == "trace" && f.Error == "" })
 	writeSummary(w, r, said)
 	writeTimelines(w, r, said)
+	writeUnconfirmed(w, r)
 	writeEndStates(w, r, said)
 	writeObservations(w, r, said)
 	writeWithheld(w, r)

@@ -54,6 +54,20 @@ func writeSummary(w io.Writer, r report.Report, said *printed) {
 	}
 }
 
+// writeUnconfirmed lists the faults that the logs suggest, but that the brief leaves out for lack of evidence.
+func writeUnconfirmed(w io.Writer, r report.Report) {
+	heading, shown := "\nUnconfirmed: the logs suggest these faults, but do not prove them\n", newQuota[lineKind](mostAlike)
+	for _, n := range r.Incidents {
+		for _, text := range n.Unconfirmed {
+			if shown.allows(lineKind{noun: "unconfirmed fault"}) {
+				escape.Fprintf(w, heading+"  %s  %s\n", clockTime(n.From), text)
+				heading = ""
+			}
+		}
+	}
+	writeOmitted(w, shown)
+}
+
 // writeObservations lists the observations for which the brief had no room. Those without words of ours are among the
 // warnings.
 func writeObservations(w io.Writer, r report.Report, said *printed) {

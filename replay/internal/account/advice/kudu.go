@@ -122,6 +122,10 @@ var kuduSteps = map[claim.Kind]step{
 	claim.CutOff:           {look: lookForHealth + checkNetwork, keep: "Delete nothing.", link: ksck},
 	claim.CutOffAndCrashed: {look: lookForHealth + checkNetwork + checkCrash, keep: "Delete nothing.", link: ksck},
 	claim.ConfigForced:     {look: lookForHealth, keep: "Delete nothing.", link: ksck},
+	claim.SomeTablets: {
+		look: runKsck + " to see the state of each tablet, and which of its replicas run.",
+		link: ksck,
+	},
 	claim.EndUnreached: {
 		look: "Run `ps -e -o pid,stat,comm` on the host that does not answer: its process may only hang, or be cut off. " +
 			"Then `kudu cluster ksck MASTERS` shows what still needs it.",

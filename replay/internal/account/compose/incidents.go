@@ -73,6 +73,7 @@ func (m *Composer) Conclude(r *report.Report, o Options) []report.Headline {
 	for i, entry := range r.Incidents {
 		r.Incidents[i].NextStep = m.Words.NextStep(worst[entry.Rank-1].Advice(&m.states[entry.Cluster].End, in.Nodes))
 	}
+	m.adviseOnTablets(r, observed)
 	headlines := append(m.headlines(summary.Of(sum)), m.ksckAlone()...)
 	r.Withheld = m.withheld()
 	return withFailures(withJepsenResult(headlines, r.Caveats), r.Withheld)
@@ -147,6 +148,12 @@ func (m *Composer) incidentReport(n *incidents.Incident) report.Incident {
 	for _, says := range n.MasterEvents {
 		if says.Kind == claim.ConfigForced {
 			entry.ForcedAfterUS = trace.Time(says.From().Sub(n.From))
+		}
+	}
+	entry.Guess, entry.OnlyGuess = n.Guesses(), n.IsOnlyGuess()
+	for _, f := range n.Faults {
+		if f.Unconfirmed {
+			entry.Unconfirmed = append(entry.Unconfirmed, m.Words.Rounding().Sentence(f.Claim))
 		}
 	}
 	if n.Logged != nil {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/account/observe"
@@ -37,6 +38,12 @@ func (m *Composer) observe(all []*incidents.Incident, window corrected.Span) *ob
 		in.Incidents[n.Cluster] = append(in.Incidents[n.Cluster], n.Span)
 		if n.Cause.Kind == claim.Unrecognised {
 			in.Unexplained = append(in.Unexplained, n.From)
+		}
+	}
+	in.Refuted = map[logfile.Ref]bool{}
+	for _, f := range m.Findings {
+		if f.Kind == check.FalsePause {
+			in.Refuted[f.Claim.Lines[0]] = true
 		}
 	}
 	return observe.Find(in)
@@ -89,6 +96,9 @@ func (m *Composer) observationReport(o *observe.Observation) report.Observation 
 		Level:   lineLevels[o.Level],
 		Routine: o.Gravity == observe.Routine,
 	}
+	if o.Kind == claim.None {
+		entry.Writers = m.Words.Text(claim.New(claim.JustNodes).Of(o.Writers...))
+	}
 	if o.To != 0 {
 		entry.From, entry.To = Stamp(o.From), Stamp(o.To)
 	}
@@ -104,6 +114,10 @@ func (m *Composer) observationReport(o *observe.Observation) report.Observation 
 		entry.WaitedUS = trace.Time(o.From.Sub(o.Requests.Began()))
 	}
 	entry.Stamp, entry.Quote = log.Quote(int(o.Quoted.Line))
+	// A dialect may count a line as a warning although it has a lower level.
+	if o.Kind == claim.None && o.Level == severity.Warning && log.Level(int(o.Quoted.Line)) == severity.Info {
+		entry.Level = ""
+	}
 	for _, line := range says.Lines {
 		entry.Refs = append(entry.Refs, m.Cite(line))
 	}
@@ -118,6 +132,7 @@ func (m *Composer) addObserved(entry *report.Incident, n *incidents.Incident) {
 			entry.Observations = nil
 			return
 		}
+		quoted.Rank = slices.Index(n.ByWeight, o) + 1
 		entry.Observations = append(entry.Observations, quoted)
 		if writer := m.LogLines.Writer(o.Quoted); o.Kind == claim.None && o.During(n.Span) && writer != roster.None {
 			unusual := report.Unusual{Node: m.Node(writer).ID, At: quoted.From, Text: quoted.Quote, Refs: quoted.Refs[:1]}
@@ -165,4 +180,14 @@ func (m *Composer) endsSoonAfter(n roster.NodeIndex, at corrected.Time) bool {
 func (m *Composer) explains(line logfile.Ref) bool {
 	cites := func(f analyze.Finding) bool { return slices.Contains(f.Claim.Lines, line) }
 	return len(m.states) == 0 || len(m.Causes.Stops) > 0 || slices.ContainsFunc(m.Findings, cites)
+}
+
+// adviseOnTablets gives a Kudu cluster without incidents a next step, if its lines show that a tablet had trouble.
+func (m *Composer) adviseOnTablets(r *report.Report, observed *observe.Set) {
+	for _, o := range observed.All {
+		needsAdvice := o.OfTablets() && o.Gravity >= observe.Symptom && len(observed.Incidents[o.Cluster]) == 0
+		if needsAdvice && r.AtEnd[o.Cluster].NextStep == nil {
+			r.AtEnd[o.Cluster].NextStep = m.Words.NextStep(claim.Situation{Advice: claim.Advice(claim.SomeTablets)})
+		}
+	}
 }

@@ -36,6 +36,10 @@ type chain struct {
 // chainOf lists an incident's faults, and finds the fault that cost the cluster or some tablets their majority.
 func (c *cluster) chainOf(n *Incident) chain {
 	k := chain{faults: c.causes(n), leavesMajority: c.leavesMajority(n)}
+	if !n.diagnosed {
+		k.simplifyErrors()
+		return k
+	}
 	if n.quorum == nil && len(k.faults) > 1 && n.hasStatedErrorBesideExits() {
 		k.faults = append(claim.Claims{n.Cause.Claim}, otherExits(n)...)
 		k.simplifyErrors()
@@ -143,7 +147,7 @@ func (c *cluster) because(n *Incident, k chain) claim.Claim {
 	besideTwoLeaders := func(i int) bool { return c.Findings[i].Beside }
 	leaderPaused := len(k.faults) == 1 && n.Cause.Cause == report.CausePause && n.Cause.Shares(k.faults[0].Led)
 	switch {
-	case leaderPaused && slices.ContainsFunc(n.Findings, besideTwoLeaders):
+	case leaderPaused && n.diagnosed && slices.ContainsFunc(n.Findings, besideTwoLeaders):
 		return claim.New(claim.WokeAsLeader).With("pause", k.faults[0])
 	case k.result.Kind != claim.None:
 		return claim.New(claim.Chain).
@@ -242,8 +246,8 @@ func nearestCause(n *Incident) claim.Value {
 // causes returns the claims that describe an incident's faults. It also records who was the leader when each fault
 // began, so that a sentence can call that node the leader.
 func (c *cluster) causes(n *Incident) claim.Claims {
-	all := c.causeClaims(n)
-	if n.Cause.Kind == claim.Unrecognised {
+	all := c.supportedCauses(n)
+	if all[0].Kind == claim.Unrecognised {
 		all[0] = all[0].With("logsMissing", claim.Flag(n.Missing.Kind != claim.None)).With("nearest", nearestCause(n))
 		all[0].Lines = nil // These lines show only the effects, so they must not be cited as evidence of the cause.
 	}
@@ -263,6 +267,28 @@ func (c *cluster) causes(n *Incident) claim.Claims {
 		}
 	}
 	return all
+}
+
+// toldFaults returns the faults that an incident's cause may name: the confirmed ones if it is diagnosed, and otherwise
+// those that a line states.
+func (n *Incident) toldFaults() []*cause.Fault {
+	return slices.DeleteFunc(slices.Clone(n.Faults), func(f *cause.Fault) bool {
+		return f.Unconfirmed || !n.diagnosed && (!f.Stated() || f == n.Cause)
+	})
+}
+
+// supportedCauses describes the faults that may be told. If there are none, it gives at most one guess, without
+// durations.
+func (c *cluster) supportedCauses(n *Incident) claim.Claims {
+	switch told := n.toldFaults(); {
+	case len(told) > 0:
+		return c.causeClaims(n, told)
+	case n.Cause.Unconfirmed && !n.namesCause():
+		return claim.Claims{claim.New(claim.Unrecognised).Of(n.Cause.Nodes...).Over(n.Cause.Span())}
+	}
+	guess := n.Cause.Claim
+	guess.Vague = true
+	return claim.Claims{guess}
 }
 
 // leaderBefore returns the node that led just before the given time, or an empty list if that is unknown.

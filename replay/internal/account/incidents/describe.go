@@ -23,6 +23,14 @@ func (c *cluster) describe(n *Incident) {
 	if n.Cause.Kind == claim.Unrecognised {
 		c.standInForCause(n)
 	}
+	if !n.Cause.Stated() || n.Cause.Unconfirmed {
+		n.outOfOrder = n.Wrong+len(n.Failed) == 0 && c.Evidence.OutOfOrder(c.number, n.Span)
+	}
+	if n.outOfOrder {
+		n.Because = claim.New(claim.Unrecognised).With("logsMissing", claim.Flag(true))
+		n.Title, n.Headline = n.Because, claim.New(claim.Headline).With("what", n.Because)
+		return
+	}
 	n.Missing = c.missingLogs(n)
 	n.Recovery = c.recovery(n)
 	if parts := c.softState(n); len(parts) > 0 {
@@ -32,7 +40,10 @@ func (c *cluster) describe(n *Incident) {
 	n.TabletEvents = c.tabletEvents(n)
 	n.MasterEvents = nonZero(c.blockedTableChange(n), c.forced(n), c.withoutServers(n))
 
-	harms, faults := c.harms(n), c.chainOf(n)
+	harms := c.harms(n)
+	n.covered = c.isCovered(n)
+	n.diagnosed = c.isDiagnosed(n, harms)
+	faults := c.chainOf(n)
 	if len(harms) > 0 {
 		const most = 4
 		n.Damage = claim.New(claim.Dated).With("what", harms[:min(len(harms), most)])
@@ -41,7 +52,6 @@ func (c *cluster) describe(n *Incident) {
 	n.Because, n.Error, n.ErrorLines = c.because(n, faults), faults.rawError, faults.errorLines
 	n.Course = append(c.leadership(n, harms), nonZero(c.noneFailed(n))...)
 	n.TwoLeaders = c.twoLeaders(n)
-	n.diagnosed = c.isDiagnosed(n, harms)
 	n.Title = title(n, harms, faults)
 	n.Headline = c.headline(n, harms, faults)
 }
@@ -135,7 +145,7 @@ func (c *cluster) leadership(n *Incident, harms claim.Claims) claim.Claims {
 	if onlyServers && len(n.Cause.Nodes) > 0 {
 		return all
 	}
-	if len(n.Changes) == 0 && n.Cause.Role != cause.Passive && n.Cause.Cause != report.CauseUnknown {
+	if len(n.Changes) == 0 && n.diagnosed && n.Cause.Role != cause.Passive && n.Cause.Cause != report.CauseUnknown {
 		return c.remainedLeader(n)
 	}
 	return all

@@ -20,7 +20,29 @@ func (c *cluster) isDiagnosed(n *Incident, harms claim.Claims) bool {
 	if n.Cause.Kind == claim.Unrecognised || len(harms) > 0 && !judge.Precedes(first.Claim, first.Began(), harms[0]) {
 		return false
 	}
-	return n.Cause.Stated() || judge.Carries(n.Cause.Claim)
+	return n.covered && !n.Cause.Unconfirmed
+}
+
+// isCovered reports whether a line states an incident's cause, or else the logs of the blamed nodes and of most of their
+// group cover its beginning.
+func (c *cluster) isCovered(n *Incident) bool {
+	blamed := n.Cause.Claim
+	if unreached, isKnown := blamed.Value("unreached").(claim.Nodes); isKnown {
+		blamed.Nodes = unreached
+	}
+	return n.Cause.Stated() || n.Cause.Injected || support.Judge{Record: c.Evidence}.Confirms(blamed)
+}
+
+// IsOnlyGuess reports whether nothing is left of an incident without its unconfirmed cause.
+func (n *Incident) IsOnlyGuess() bool {
+	return n.outOfOrder || n.Cause.Unconfirmed && n.Damage.Kind == claim.None
+}
+
+// Guesses reports whether Because is a guess, which must be marked as unconfirmed.
+func (n *Incident) Guesses() bool { return !n.outOfOrder && len(n.toldFaults()) == 0 && n.namesCause() }
+
+func (n *Incident) namesCause() bool {
+	return n.Cause.Cause != report.CauseUnknown || len(n.Cause.Candidates) > 0 && !n.Cause.IsOfNetwork()
 }
 
 // carriesTwoLeaders is false for a finding of two leaders that rests on the log of only one node.
@@ -28,18 +50,20 @@ func (c *cluster) carriesTwoLeaders(f *analyze.Finding) bool {
 	return f.Kind != check.DualLeader || support.Judge{Record: c.Evidence}.Carries(f.Claim)
 }
 
-// showsOutage reports whether clients were hurt, or enough logs show that the cluster had two leaders or none,
+// showsOutage reports whether a client history shows harm, or enough logs show that the cluster had two leaders or none,
 // or that a tablet was unavailable.
 func (n *Incident) showsOutage() bool {
 	gap := n.longestGap()
-	ofCluster := gap != nil && (gap.Kind == claim.NoLeader || gap.Kind == claim.NoMajority)
-	return ofCluster || n.TwoLeaders.Kind != claim.None || n.Wrong+len(n.Failed)+n.Harm.Count(query.Unavailable) > 0
+	withoutLeader := gap != nil && (gap.Kind == claim.NoLeader || gap.Kind == claim.NoMajority)
+	ofCluster := withoutLeader || n.TwoLeaders.Kind != claim.None || n.Harm.Count(query.Unavailable) > 0
+	return n.Wrong+len(n.Failed) > 0 || ofCluster && n.covered
 }
 
 // Observe chooses an incident's observations. The gravest of them becomes the headline, unless the logs carry a
 // diagnosis or show an outage. Those in taken are already the headlines of other incidents.
 func (n *Incident) Observe(all *observe.Set, taken map[*observe.Observation]bool) {
-	n.Observed = all.OfIncident(n.Cluster, n.Span, n.Faults)
+	n.ByWeight = all.OfIncident(n.Cluster, n.Span, n.Faults)
+	n.Observed = observe.InOrderOfTime(n.ByWeight)
 	least := observe.Detail
 	switch {
 	case all.Lines == nil, n.showsOutage():

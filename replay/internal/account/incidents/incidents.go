@@ -41,9 +41,13 @@ type Incident struct {
 
 	// Observed has the few observations that best show the incident. Logged is the gravest of them, and is set only if
 	// the logs carry no diagnosis.
-	Observed  []*observe.Observation
-	Logged    *observe.Observation
-	diagnosed bool
+	Observed []*observe.Observation
+	ByWeight []*observe.Observation // ByWeight has the same observations, the weightiest first.
+	Logged   *observe.Observation
+	// outOfOrder is true if the lines of the incident's time cannot be put in order. Only observations are then told.
+	outOfOrder bool
+	diagnosed  bool
+	covered    bool // covered is true if a line states the cause, or enough logs cover its time.
 
 	// Damage says who could not be served, and is zero if no harm is known. Because gives the reason. The headline is a
 	// short form of both.
@@ -229,6 +233,9 @@ func (n *Incident) Advice(end *states.End, nodes []roster.Node) claim.Situation 
 		}
 	}
 	for _, f := range n.Faults {
+		if unreached, _ := f.Value("unreached").(claim.Nodes); f.Span().Open && len(unreached) > 0 && nodes[f.Nodes[0]].Profile.PeerStreams {
+			return end.Assess(claim.Situation{Advice: claim.Advice(claim.MemberUnreached), Nodes: unreached})
+		}
 		linkStillFails := f.Kind == claim.LinkFailed && f.Span().Open
 		crashCostMajority := f.Kind == claim.Crashed && n.quorum != nil
 		if (f.Kind == claim.SlowDisk || linkStillFails || crashCostMajority) && nodes[f.Nodes[0]].Profile.PeerStreams {

@@ -37,22 +37,22 @@ func failedWhenEmpty(wiped, f *cause.Fault) bool {
 
 // causeClaims returns the claims for an incident's faults. It merges the faults of a whole-cluster stop into one claim,
 // and so the starts that failed with the same error.
-func (c *cluster) causeClaims(n *Incident) claim.Claims {
-	first := slices.IndexFunc(n.Faults, inWholeStop)
+func (c *cluster) causeClaims(n *Incident, faults []*cause.Fault) claim.Claims {
+	first := slices.IndexFunc(faults, inWholeStop)
 	otherFault := func(f *cause.Fault) bool {
 		return f.Kind != claim.FailedToStart || len(f.Spans) > 1 || text.Likeness(f.Reason) != text.Likeness(n.Cause.Reason)
 	}
-	if len(n.Faults) > 1 && !slices.ContainsFunc(n.Faults, otherFault) {
-		return claim.Claims{n.Cause.Of(n.Suffered()...).Over(n.Faults[len(n.Faults)-1].Span())}
+	if len(faults) > 1 && !slices.ContainsFunc(faults, otherFault) {
+		return claim.Claims{n.Cause.Of(n.Suffered()...).Over(faults[len(faults)-1].Span())}
 	}
 	if first < 0 {
-		return cause.Claims(n.Faults, c.ofKudu(n))
+		return cause.Claims(faults, c.ofKudu(n))
 	}
 	var others []*cause.Fault
-	whole := n.Faults[first].Whole
-	says, span := claim.New(claim.AllStopped).Known(claim.Inferred), n.Faults[first].Each()[0].Span()
-	for _, f := range n.Faults {
-		if !stoppedTogether(n.Faults[first], f) {
+	whole := faults[first].Whole
+	says, span := claim.New(claim.AllStopped).Known(claim.Inferred), faults[first].Each()[0].Span()
+	for _, f := range faults {
+		if !stoppedTogether(faults[first], f) {
 			others = append(others, f)
 			continue
 		}
@@ -63,7 +63,7 @@ func (c *cluster) causeClaims(n *Incident) claim.Claims {
 		}
 	}
 	if len(says.Nodes) < 2 {
-		return cause.Claims(n.Faults, c.ofKudu(n))
+		return cause.Claims(faults, c.ofKudu(n))
 	}
 	hasServers := slices.ContainsFunc(says.Nodes, func(n roster.NodeIndex) bool {
 		return c.Nodes[n].Kind == trace.TabletServer

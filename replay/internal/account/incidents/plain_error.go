@@ -2,6 +2,7 @@ package incidents
 
 import (
 	"slices"
+	"strings"
 	"unicode"
 	"unicode/utf8"
 
@@ -25,7 +26,10 @@ func (k *chain) simplifyErrors() {
 		}
 		plain := claim.Quote(wording.ChainEnd(string(raw)))
 		// A last part such as "900.000s, while max allowed is: 0.500s" makes no sense without the words before it.
-		if first, _ := utf8.DecodeRuneInString(string(plain)); !unicode.IsLetter(first) {
+		// Nor does one that begins with an ID.
+		word, _, _ := strings.Cut(string(plain), " ")
+		isID := len(word) >= 16 && strings.Trim(word, "0123456789abcdef,") == ""
+		if first, _ := utf8.DecodeRuneInString(word); !unicode.IsLetter(first) || isID {
 			plain = raw
 		}
 		why, _ := fault.Value("why").(claim.Claim)

@@ -31,6 +31,7 @@ func (n *Incident) severity() []int64 {
 	return []int64{
 		// Clients were misled, or could not be served.
 		count(n.Wrong),
+		whether(!n.outOfOrder),
 		whether(n.lastingOutages() > 0),
 		count(n.forcedConfigs),
 		count(len(n.Failed)),
@@ -46,11 +47,13 @@ func (n *Incident) severity() []int64 {
 
 		// The cluster coped.
 		n.leaderless(),
+		whether(!n.IsOnlyGuess()),
 		whether(n.weight() == needsOperator),
 		whether(n.weight() >= costLeader),
 		count(n.Harm.Count(query.UnderReplicated)),
 		whether(n.slowed),
 		count(int(n.weight())),
+		whether(n.Cause.Stated() || n.Cause.Span().From.Bound != claim.Lower), // Otherwise only a gap in a log shows it.
 		n.To.Sub(n.From),
 	}
 }

@@ -117,8 +117,8 @@ func (c *cluster) tabletHarm(n *Incident) claim.Claim {
 	says := n.Harm.Suffered(c.began(n))
 	if n.endsWithLateSign(says.Span()) {
 		span := says.Span()
-		span.To.Bound = claim.Upper
-		says = says.Over(span).With("uneven", nil)
+		span.From.Bound = claim.Noticed
+		says = says.Over(span)
 	}
 	latestEnd := says.To()
 	says = says.Over(c.provenPart(n, says.Span()))
@@ -156,9 +156,9 @@ func (c *cluster) provenPart(n *Incident, harm claim.Span) claim.Span {
 // That server may have been back well before.
 func (n *Incident) endsWithLateSign(harm claim.Span) bool {
 	return harm.Length().Bound == claim.About && slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool {
-		lasted, _ := f.Value("lasted").(claim.Length)
+		endsWithReconnection := f.Value("lasted") != nil && f.Span().To.Bound == claim.Upper && !f.IsOfNetwork()
 		endTogether := harm.Overlaps(f.To(), f.To()) && harm.To.At.Sub(f.To()) < threshold.TooLate
-		return lasted.Bound == claim.Upper && endTogether
+		return endsWithReconnection && endTogether
 	})
 }
 

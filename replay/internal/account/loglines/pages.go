@@ -164,7 +164,7 @@ func (p *Pages) parse(raw []byte, number int) (Line, bool) {
 	if n, known := nodes.Index[id]; known && id != "" {
 		writer, line.Node = n, nodes.Nodes[n].ID
 	}
-	line.At = p.shownTime(writer, sink.All().First+p.log.SteppedBack(number))
+	line.At = p.shownTime(writer, sink.All().First+p.log.Shift)
 	return line, true
 }
 

@@ -32,15 +32,35 @@ func ByGravity(a, b *Observation) int {
 	return cmp.Or(int(b.Gravity-a.Gravity), startsLast, len(b.Writers)-len(a.Writers), wordedFirst, b.Count-a.Count)
 }
 
-// Gravest returns the observation that matters most, or nil if none has at least the given gravity.
+// Gravest returns the observation that best says what went wrong, or nil if none has at least the given gravity.
 func Gravest(all []*Observation, least Gravity) *Observation {
+	all = slices.DeleteFunc(slices.Clone(all), func(o *Observation) bool { return o.Gravity < least })
 	if len(all) == 0 {
 		return nil
 	}
-	if o := slices.MinFunc(all, ByGravity); o.Gravity >= least {
-		return o
+	return slices.MinFunc(all, func(a, b *Observation) int {
+		return cmp.Or(b.fitnessAsHeadline()-a.fitnessAsHeadline(), ByGravity(a, b))
+	})
+}
+
+// fitnessAsHeadline ranks a member's trouble, and any election, above a line that another program may have written. The
+// lines of a recovery come after all trouble.
+func (o *Observation) fitnessAsHeadline() int {
+	isMembersTrouble := len(o.Writers) > 0 && (o.Gravity >= Doubt || o.IsElection())
+	switch {
+	case len(o.Writers) == 0 && o.Gravity < Failure:
+		return 0
+	case kinds[o.Kind].recovery:
+		return 1
+	case isMembersTrouble || o.Gravity == Fatal:
+		return 3
 	}
-	return nil
+	return 2
+}
+
+// IsElection reports whether a member campaigned to lead its cluster, outside the cluster's start and end.
+func (o *Observation) IsElection() bool {
+	return o.Kind == claim.WroteCampaign && o.tablets == nil && o.Gravity != Routine
 }
 
 // During reports whether an observation has lines from the time of an incident.
@@ -54,7 +74,7 @@ type candidate struct {
 	weight Gravity
 }
 
-// OfIncident chooses the observations to show for an incident, in order of time. They include the lines that state its
+// OfIncident chooses the observations to show for an incident, the weightiest first. They include the lines that state its
 // faults. If there is room, they also include grave lines that belong to no incident.
 func (s *Set) OfIncident(cluster int, during corrected.Span, faults []*cause.Fault) []*Observation {
 	const mostSearched = 5000
@@ -67,7 +87,7 @@ func (s *Set) OfIncident(cluster int, during corrected.Span, faults []*cause.Fau
 		}
 	}
 	first := sort.Search(len(s.All), func(i int) bool { return s.All[i].From >= during.From })
-	until := s.endOfAftermath(cluster, during)
+	until, toldOnce := s.endOfAftermath(cluster, during), map[topic]bool{}
 	for _, o := range s.All[max(0, first-threshold.MaxRefs):min(len(s.All), first+mostSearched)] {
 		if o.From > until && !s.isExcerpt {
 			break
@@ -88,16 +108,44 @@ func (s *Set) OfIncident(cluster int, during corrected.Span, faults []*cause.Fau
 		case s.isExcerpt && o.Kind == claim.WroteLeader:
 			all = append(all, candidate{o, Detail})
 		case s.isExcerpt:
-			all = append(all, candidate{o, o.Gravity - 1})
+			// Of the lines from other times, each message is told once.
+			if !toldOnce[o.topic] {
+				all, toldOnce[o.topic] = append(all, candidate{o, o.Gravity - 1}), true
+			}
 		case o.During(during) && o.Gravity >= Symptom:
 			all = append(all, candidate{o, o.Gravity - 1})
 		}
+	}
+	if len(lastElection) > 0 {
+		all = append(all, s.lateReports(lastElection[0].Observation)...)
 	}
 	all = slices.Concat(all, lastElection, commonestWarning(all))
 	for _, o := range s.outsideIncidents(cluster) {
 		all = append(all, candidate{o, o.Gravity - 2})
 	}
 	return s.choose(all)
+}
+
+// lateReports returns the first reports of the tablet servers that were late for a new leading master. Until then it
+// did not know their replicas.
+func (s *Set) lateReports(election *Observation) (late []candidate) {
+	const mostSearched = 500
+	var reported claim.Nodes
+	for _, o := range s.All[election.place+1 : min(len(s.All), election.place+mostSearched)] {
+		switch {
+		case o.Cluster != election.Cluster:
+		case o.Kind == claim.WroteElection && o.tablets == nil:
+			return late
+		case o.Kind == claim.WroteStart: // A server that restarts has another reason to report.
+			reported = append(reported, o.Writers...)
+		case o.Kind == claim.WroteFullReport && slices.Equal(o.peers, election.Writers):
+			if o.From > election.To+aftermath && !slices.Contains(reported, o.Writers[0]) {
+				late = append(late, candidate{o, Cause})
+			}
+			reported = append(reported, o.Writers...)
+		}
+	}
+	return late
 }
 
 func (o *Observation) isUnusualWarning() bool {
@@ -153,13 +201,15 @@ func (s *Set) OfCluster(cluster int) []*Observation {
 	for _, o := range s.All {
 		// Starts and elections may be all that a quiet log shows.
 		isMilestone := kinds[o.Kind].always && kinds[o.Kind].gravity == Turn || o.Kind == claim.WroteReady
-		if o.Cluster == cluster && isMilestone && o.Kind != claim.WroteNewIdentity && o.tablets == nil {
+		if o.Cluster == cluster && o.IsElection() {
+			all = append(all, candidate{o, max(o.Gravity, Turn)})
+		} else if o.Cluster == cluster && isMilestone && o.Kind != claim.WroteNewIdentity && o.tablets == nil {
 			all = append(all, candidate{o, Doubt})
 		} else if o.Cluster == cluster && (o.Gravity > Context || o.Level > severity.Info || s.isExcerpt) {
 			all = append(all, candidate{o, o.Gravity})
 		}
 	}
-	return s.choose(all)
+	return InOrderOfTime(s.choose(all))
 }
 
 // choose takes the weightiest candidates. Each one lowers the weight of the others of its kind, so that one kind of
@@ -190,8 +240,12 @@ func (s *Set) choose(all []candidate) (chosen []*Observation) {
 			}
 		}
 	}
-	slices.SortFunc(chosen, func(a, b *Observation) int { return a.place - b.place })
 	return chosen
+}
+
+// InOrderOfTime returns a sorted copy of some observations.
+func InOrderOfTime(all []*Observation) []*Observation {
+	return slices.SortedFunc(slices.Values(all), func(a, b *Observation) int { return a.place - b.place })
 }
 
 // Headline returns an observation as a claim that can stand alone. It has the time, and it quotes the line unless our

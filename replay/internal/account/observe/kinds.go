@@ -3,6 +3,7 @@ package observe
 import (
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/failure"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/text"
@@ -42,13 +43,15 @@ type kind struct {
 	always bool
 	// measured means that the lines state durations. The longest is quoted.
 	measured bool
+	// recovery means that the lines tell of nothing wrong, so they are no headline of an incident.
+	recovery bool
 }
 
 const brief = 3_000_000
 
 var kinds = [claim.Kinds]kind{
 	claim.WroteStart:           {gravity: Turn, within: brief, always: true},
-	claim.WroteReady:           {gravity: Context, within: brief, always: true},
+	claim.WroteReady:           {gravity: Context, within: brief, always: true, recovery: true},
 	claim.WroteStop:            {gravity: Turn, by: writer, within: threshold.ShutdownTime, always: true},
 	claim.WroteSignal:          {gravity: Turn, within: brief, always: true},
 	claim.WroteDeath:           {gravity: Fatal, always: true},
@@ -57,9 +60,10 @@ var kinds = [claim.Kinds]kind{
 	claim.WroteDefragmentation: {gravity: Turn, by: writer, within: brief},
 
 	claim.WroteCampaign:    {gravity: Context, by: writer, within: threshold.StormWindow, always: true},
-	claim.WroteElection:    {gravity: Turn, by: writer, within: brief, always: true},
-	claim.WroteLeader:      {gravity: Detail, by: peer, within: brief, always: true},
+	claim.WroteElection:    {gravity: Turn, by: writer, within: brief, always: true, recovery: true},
+	claim.WroteLeader:      {gravity: Detail, by: peer, within: brief, always: true, recovery: true},
 	claim.WroteStepDown:    {gravity: Turn, by: writer, within: brief, always: true},
+	claim.WroteFollower:    {gravity: Turn, by: writer, within: brief, always: true},
 	claim.WroteResignation: {gravity: Failure, by: writer, within: brief},
 	claim.WroteHandover:    {gravity: Context, by: peer, within: brief},
 	claim.WroteNewerTerm:   {gravity: Context, by: peer, within: brief},
@@ -73,11 +77,15 @@ var kinds = [claim.Kinds]kind{
 	claim.WrotePeerError: {gravity: Failure, by: peer},
 	claim.WrotePeerDown:  {gravity: Symptom, by: peer},
 	claim.WrotePeerLeft:  {gravity: Turn, by: peer, within: brief},
-	claim.WroteContact:   {gravity: Context, by: peer, within: brief},
+	claim.WroteContact:   {gravity: Context, by: peer, within: brief, recovery: true},
 
 	claim.WroteSlowDisk:      {gravity: Failure, by: writer, measured: true},
 	claim.WroteCollection:    {gravity: Failure, by: writer, measured: true},
 	claim.WroteDelay:         {gravity: Symptom, by: writer, measured: true},
+	claim.WroteQueuedCall:    {gravity: Symptom, by: writer, measured: true},
+	claim.WroteStuck:         {gravity: Symptom, by: writer, measured: true},
+	claim.WroteLateSyncs:     {gravity: Failure, by: writer, measured: true},
+	claim.WroteFailure:       {gravity: Failure},
 	claim.WroteLateHeartbeat: {gravity: Symptom, by: writer, measured: true},
 	claim.WroteSlowRequest:   {gravity: Symptom, by: writer, measured: true},
 	claim.WroteTimeout:       {gravity: Failure, measured: true},
@@ -91,9 +99,9 @@ var kinds = [claim.Kinds]kind{
 	claim.WroteRemoval:   {gravity: Turn, by: peer, within: brief},
 	claim.WroteForcing:   {gravity: Failure, within: brief, always: true},
 
-	claim.WroteCatalog:      {gravity: Context, by: writer, within: brief, always: true},
-	claim.WroteFullReport:   {gravity: Context, by: peer, within: brief},
-	claim.WroteRegistration: {gravity: Context, by: writer, within: brief, always: true},
+	claim.WroteCatalog:      {gravity: Context, by: writer, within: brief, always: true, recovery: true},
+	claim.WroteFullReport:   {gravity: Context, by: peer, within: brief, recovery: true},
+	claim.WroteRegistration: {gravity: Context, by: writer, within: brief, always: true, recovery: true},
 	claim.WroteCopy:         {gravity: Turn, always: true},
 	claim.WroteNoSpare:      {gravity: Symptom},
 	claim.WroteLogCollected: {gravity: Symptom, by: peer},
@@ -112,7 +120,8 @@ var kindsOfReasons = map[text.Reason]claim.Kind{
 	text.ReasonRemoteError:     claim.WrotePeerError,
 	text.ReasonGarbage:         claim.WroteCollection,
 	text.ReasonHeartbeat:       claim.WroteLateHeartbeat,
-	text.ReasonQueued:          claim.WroteDelay,
+	text.ReasonQueued:          claim.WroteQueuedCall,
+	text.ReasonAveraged:        claim.WroteLateSyncs,
 	text.ReasonTimedOut:        claim.WroteTimeout,
 	text.ReasonDropped:         claim.WroteDrops,
 	text.ReasonNotJoined:       claim.WroteNotJoined,
@@ -149,7 +158,7 @@ var kindsOfStatements = [text.Kinds]claim.Kind{
 	text.PeerUp:      claim.WroteContact,
 	text.SlowDisk:    claim.WroteSlowDisk,
 	text.Late:        claim.WroteDelay,
-	text.Stuck:       claim.WroteDelay,
+	text.Stuck:       claim.WroteStuck,
 	text.Paused:      claim.WroteDelay,
 	text.Slow:        claim.WroteSlowRequest,
 	text.Full:        claim.WroteQuota,
@@ -160,6 +169,9 @@ var kindsOfStatements = [text.Kinds]claim.Kind{
 func kindOf(st *text.Statement) claim.Kind {
 	if k, known := kindsOfReasons[st.Reason]; known {
 		return k
+	}
+	if _, isFailure := failure.Of(st); isFailure {
+		return claim.WroteFailure
 	}
 	hasPeer := st.Peer != "" || st.PeerAddress != ""
 	switch {

@@ -70,6 +70,8 @@ type Input struct {
 	Incidents map[int][]corrected.Span
 	// Unexplained has the starts of the incidents whose cause is unknown.
 	Unexplained []corrected.Time
+	// Refuted has the lines that a finding shows to be wrong. They count as routine.
+	Refuted map[logfile.Ref]bool
 	// Lines is nil if the input was a trace.
 	Lines *loglines.Reader
 }

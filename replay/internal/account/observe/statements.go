@@ -2,12 +2,15 @@ package observe
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"sort"
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/infer/failure"
 	"tabletop/replay/internal/infer/warning"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
@@ -25,6 +28,7 @@ type details struct {
 	peers               claim.Nodes
 	subject, address    string
 	tablets             map[string]bool
+	ofTablets           int // This counts the lines that name a tablet.
 	firstTerm, lastTerm uint64
 	longest             int64
 	requests            int // A single line may report several requests or messages.
@@ -45,15 +49,16 @@ func (s *Set) addStatements() {
 			continue
 		}
 		k := kindOf(f.Statement)
-		// etcd has no line for stepping down. A leader logs only that it "became follower".
+		// etcd has no line for stepping down. "Became follower" is worth showing only of a leader.
 		if leads[f.Node] && f.Kind == text.RoleIs && f.Statement.Role == trace.Follower && !ofTablet(f) {
-			k = claim.WroteStepDown
+			k = claim.WroteFollower
 		}
 		// If its election is not in the log, only "changed leader from" shows that the writer had led.
 		if !roleIsKnown[f.Node] && k == claim.WroteLeader && slices.Contains(f.Statement.No, s.Evidence.Node(f.Node).ID) {
 			k = claim.WroteStepDown
 		}
-		changesRole := k == claim.WroteElection || k == claim.WroteStepDown || k == claim.WroteResignation
+		changesRole := k == claim.WroteElection || k == claim.WroteStepDown || k == claim.WroteFollower ||
+			k == claim.WroteResignation
 		if k == claim.WroteStart || changesRole && !ofTablet(f) {
 			leads[f.Node], roleIsKnown[f.Node] = k == claim.WroteElection, true
 		}
@@ -69,7 +74,7 @@ func (s *Set) addStatements() {
 			e.gravity = Detail // Every voter logs this in every election.
 		}
 		if o := s.add(e); o != nil {
-			o.note(f, e.subject)
+			o.note(f, e.subject, s.Evidence.Node(f.Node).Profile.System)
 			s.reweigh(o, f)
 			s.addCounted(o, e, f, counted[f.Ref])
 		}
@@ -92,15 +97,30 @@ func (s *Set) reweigh(o *Observation, f *timeline.Fact) {
 		if lost := s.open[topic{cluster: o.Cluster, kind: claim.WroteLeaderLost, node: roster.None}]; lost != nil {
 			lost.Gravity = Detail
 		}
-		if !ofTablet(f) && o.Kind == claim.WroteElection { // Any later campaign is for another election.
-			for _, n := range s.Evidence.Logged(f.Node) {
-				delete(s.open, topic{cluster: o.Cluster, kind: claim.WroteCampaign, node: n})
-			}
+		if !ofTablet(f) && o.Kind == claim.WroteElection {
+			s.endCampaigns(f)
 		}
 	case claim.WroteContact:
 		// Failures that come after this line are not a steady repetition of the earlier ones.
 		if failed := s.open[topic{cluster: o.Cluster, kind: claim.WroteUnreached, node: f.Peer}]; failed != nil {
 			failed.longestGap = 0
+		}
+	}
+}
+
+// endCampaigns ends the observations of campaigns at an election, because later ones are for another. It spares those of
+// a candidate that goes on at its pace, as one does that is cut off.
+func (s *Set) endCampaigns(election *timeline.Fact) {
+	for _, n := range s.Evidence.Logged(election.Node) {
+		campaigns := topic{cluster: s.Evidence.Node(n).Cluster, kind: claim.WroteCampaign, node: n}
+		o := s.open[campaigns]
+		if o == nil {
+			continue
+		}
+		next := s.Evidence.Stated(n, evidence.Campaigning).After(election.At).First()
+		goesOn := n != election.Node && next != nil && next.At.Sub(o.To) <= 2*o.longestGap
+		if !goesOn {
+			delete(s.open, campaigns)
 		}
 	}
 }
@@ -114,6 +134,8 @@ func (s *Set) isObserved(f *timeline.Fact, k claim.Kind) bool {
 		return statesFault && f.Statement.Warning == 0 && s.KindAt(f.Ref) == claim.None
 	case claim.WroteUnreached, claim.WrotePeerError, claim.WroteNewerTerm:
 		return true
+	case claim.WroteForcing: // A master only repeats what a tablet has reported.
+		return !ofTablet(f) || s.Evidence.Node(f.Node).Kind != trace.Master
 	case claim.WroteLeader:
 		return f.Peer != roster.None && f.Peer != f.Node && f.Statement.Warning == 0
 	}
@@ -181,6 +203,12 @@ func (s *Set) entryOf(f *timeline.Fact, k claim.Kind) entry {
 		e.subject, e.gravity = text.Likeness(st.Text), Turn
 	case claim.WroteDeath:
 		e.subject, e.level = text.Likeness(st.Text), severity.Fatal
+	case claim.WroteFailure:
+		known, _ := failure.Of(st)
+		e.subject = known.Logged
+		if known.Course >= failure.Repeating {
+			e.gravity = Cause
+		}
 	case claim.WroteSignal:
 		e.subject = st.Text
 	case claim.WroteMember:
@@ -207,7 +235,7 @@ func (s *Set) entryOf(f *timeline.Fact, k claim.Kind) entry {
 		ofNewTablet := ofTablet(f) && st.Term == 1 && k != claim.WroteStepDown
 		e.routine = e.level != severity.Fatal && (ofNewTablet || s.Causes.Calm(e.cluster, f.At))
 	} else {
-		e.routine = f.Misleading || s.isRoutine(&e)
+		e.routine = f.Misleading || s.Refuted[f.Ref] || s.isRoutine(&e)
 	}
 	return e
 }
@@ -261,7 +289,7 @@ func (s *Set) describeFailedCall(e *entry, f *timeline.Fact, reasons map[*warnin
 	}
 }
 
-func (o *Observation) note(f *timeline.Fact, subject string) {
+func (o *Observation) note(f *timeline.Fact, subject, system string) {
 	const mostRequests = 20
 	st := f.Statement
 	o.subject, o.address = subject, st.PeerAddress
@@ -270,7 +298,9 @@ func (o *Observation) note(f *timeline.Fact, subject string) {
 	}
 	o.longest, o.requests = max(o.longest, st.Length), o.requests+max(1, int(st.Count))
 	o.peerless = o.peerless || st.Peer == "" || st.Group == ""
-	if st.Pre {
+	// hashicorp/raft logs a pre-vote in the words of a vote, so Pre is inferred there.
+	isPre := st.Pre && system != "hashicorp"
+	if isPre {
 		o.pre++
 	}
 	switch st.Reason {
@@ -285,8 +315,8 @@ func (o *Observation) note(f *timeline.Fact, subject string) {
 		if o.tablets == nil {
 			o.tablets = map[string]bool{}
 		}
-		o.tablets[st.Group] = true
-	} else if !st.Pre && st.Term > 0 {
+		o.tablets[st.Group], o.ofTablets = true, o.ofTablets+1
+	} else if !isPre && st.Term > 0 {
 		o.firstTerm, o.lastTerm = min(cmp.Or(o.firstTerm, st.Term), st.Term), max(o.lastTerm, st.Term)
 	}
 	isOneRequest := f.Kind == text.Slow && st.Count == 0 && st.Length >= threshold.TooLate
@@ -359,8 +389,7 @@ func (o *Observation) Says() claim.Claim {
 	if o.Kind == claim.None {
 		return says.As(claim.WroteOther).
 			With("fatal", claim.Flag(o.Level == severity.Fatal)).
-			With("isError", claim.Flag(o.Level == severity.Error)).
-			With("warning", claim.Flag(o.Level == severity.Warning))
+			With("isError", claim.Flag(o.Level == severity.Error))
 	}
 	if o.firstTerm < o.lastTerm {
 		says = says.With("firstTerm", claim.Number(o.firstTerm)).With("lastTerm", claim.Number(o.lastTerm))
@@ -370,7 +399,8 @@ func (o *Observation) Says() claim.Claim {
 	return says.With("peers", o.peers).
 		With("subject", claim.Quote(o.subject)).
 		With("address", claim.Quote(o.address)).
-		With("tablets", claim.Counted(len(o.tablets))).
+		With("tablets", o.tabletsInWords()).
+		With("onlyTablet", claim.If(len(o.tablets) == 1 && o.ofTablets == o.Count, o.tabletsInWords())).
 		With("longest", claim.Exactly(o.longest)).
 		With("several", claim.Flag(o.Count > 1)).
 		With("requests", claim.Counted(o.requests)).
@@ -379,4 +409,16 @@ func (o *Observation) Says() claim.Claim {
 		With("unreached", claim.Flag(o.unreached)).
 		With("ended", claim.Flag(o.ended == o.Count)).
 		With("unanswered", claim.Flag(o.unanswered == o.Count))
+}
+
+// OfTablets reports whether the lines are about tablets of Kudu.
+func (o *Observation) OfTablets() bool { return o.ofTablets > 0 }
+
+// tabletsInWords counts the tablets. It gives a single tablet its whole ID, which an operator's next command needs.
+func (o *Observation) tabletsInWords() claim.Value {
+	says := claim.New(claim.SomeTablets).With("count", claim.Counted(len(o.tablets)))
+	if len(o.tablets) == 1 {
+		says = says.With("id", claim.Quote(slices.Collect(maps.Keys(o.tablets))[0]))
+	}
+	return says
 }

@@ -133,8 +133,9 @@ func (s *Set) belowWarnings(log int) []entry {
 			st := s.Evidence.Roster.Logs[log].StatementAt(int(l.Ref.Line))
 			isOfRaft := st != nil && st.Kind != text.Note && st.Kind != text.Phase
 			isObserved := s.KindAt(l.Ref) != claim.None || s.ofFaults[l.Ref] != nil
-			warns := severity.Of([]byte(l.Text)) > severity.Info
 			template := text.Template(logfile.Message(l.Text))
+			// A dialect may take a line of a lower level for a warning. It is then observed with the warnings.
+			warns := severity.Of([]byte(l.Text)) > severity.Info || s.isWarning(log, template)
 			// A line that only repeats a statement makes none, so its template is remembered.
 			understood[template] = understood[template] || isOfRaft || isObserved
 			lastIsKept = !warns && !understood[template]
@@ -157,6 +158,13 @@ func (s *Set) belowWarnings(log int) []entry {
 		last = all[len(all)-1].subject
 	}
 	return outstanding(all, last)
+}
+
+// isWarning reports whether a log has a warning with the given template. Those of warnings are cut short.
+func (s *Set) isWarning(log int, template string) bool {
+	return slices.ContainsFunc(s.Evidence.Roster.Logs[log].Sink.Warnings, func(w text.Warning) bool {
+		return w.Template != "" && strings.Contains(template, w.Template)
+	})
 }
 
 // outstanding drops the harmless messages of a log, except for the most repeated one and the last.

@@ -53,6 +53,10 @@ func (e *End) isLeaderless() bool { return e.Leaderless != nil && *e.Leaderless 
 func (c *cluster) readEnd() {
 	end := &c.End
 	end.cluster = c
+	if c.Evidence.OutOfOrder(c.number, corrected.Span{From: c.end, To: c.end}) {
+		end.Says, end.unknown = end.Says.With("state", claim.Claims{claim.New(claim.EndUnknown)}), true
+		return
+	}
 	end.split = c.findSplit()
 	end.Down = c.endingAs(report.StateDown)
 	end.Incomplete = slices.DeleteFunc(c.Evidence.NotWhole(c.Members, c.Extent), c.wasOnlyIdle)
@@ -159,11 +163,31 @@ func (c *cluster) describeAbsent() (all claim.Claims) {
 	describe(claim.EndUnreached, c.endingAs(report.StateSilent, report.StateHung))
 	describe(claim.EndCutOff, c.endingAs(report.StateCutOff))
 	describe(claim.NowSealed, c.endingAs(report.StateSealed))
-	notInDoubt := func(n roster.NodeIndex) bool { return !c.last(n).mayBeBack }
+	all = append(all, c.missedByOneSide()...)
+	// A failed call to an address that no log gives a name tells nothing of a process, which may run at another address.
+	notInDoubt := func(n roster.NodeIndex) bool { return !c.last(n).mayBeBack || c.Evidence.IsOnlyAddress(n) }
 	describe(claim.EndPerhapsBack, slices.DeleteFunc(slices.Clone(c.Members), notInDoubt))
 	describe(claim.EndServesNobody, c.servingNobody())
 	if len(all) == 0 {
 		return claim.Claims{claim.New(claim.EndNoneDown).Of(c.Members...).During(c.end, c.end)}
+	}
+	return all
+}
+
+// missedByOneSide says which nodes some witnesses cannot reach when the logs end, where the logs do not show which side
+// is at fault.
+func (c *cluster) missedByOneSide() (all claim.Claims) {
+	for _, u := range c.Causes.Unreached {
+		if c.Evidence.Node(u.Node).Cluster != c.number || !u.OneSided || !c.stillUnreached(u) || c.isMissing(u.Node) {
+			continue
+		}
+		witnesses := slices.DeleteFunc(slices.Sorted(slices.Values(u.Witnesses)), c.isDown)
+		sameWitnesses := func(says claim.Claim) bool { return slices.Equal(says.Value("witnesses").(claim.Nodes), witnesses) }
+		if i := slices.IndexFunc(all, sameWitnesses); i >= 0 {
+			all[i].Nodes = append(all[i].Nodes, u.Node)
+		} else if len(witnesses) > 0 {
+			all = append(all, claim.New(claim.EndMissed).Of(u.Node).With("witnesses", claim.Nodes(witnesses)))
+		}
 	}
 	return all
 }
@@ -202,7 +226,7 @@ func (c *cluster) lastingOutages() claim.Claims {
 // absent anyway.
 func (c *cluster) failingLinks() claim.Claims {
 	for _, f := range slices.Backward(c.faults) {
-		if c.stillFails(&f) && !slices.ContainsFunc(f.Nodes, c.isMissing) {
+		if c.stillFails(&f) && !f.Unconfirmed && !slices.ContainsFunc(f.Nodes, c.isMissing) {
 			return claim.Claims{f.As(claim.EndLinkFails).With("oneLink", claim.Flag(len(f.Links) == 1))}
 		}
 	}

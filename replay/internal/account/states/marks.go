@@ -22,12 +22,19 @@ var ranks = []report.NodeState{
 }
 
 func (m *mark) rank() int {
+	if m.outOfOrder {
+		return 3 * len(ranks)
+	}
 	// The peers have lost contact with this node, so it cannot be presumed to lead. Its unknown state therefore ranks
 	// just above StateLeading.
 	if m.mayBeBack {
-		return 2*slices.Index(ranks, report.StateLeading) + 1
+		return 3*slices.Index(ranks, report.StateLeading) + 1
 	}
-	return 2 * slices.Index(ranks, m.State)
+	// Any known fault says more than complaints do.
+	if m.onlyMissed {
+		return 3*slices.Index(ranks, report.StateLeading) + 2
+	}
+	return 3 * slices.Index(ranks, m.State)
 }
 
 func (c *cluster) add(n roster.NodeIndex, i Interval) {

@@ -28,15 +28,23 @@ func (c *cluster) between(from, to corrected.Time) claim.Span {
 // marks for faults override both.
 func (c *cluster) markLogs() {
 	for _, n := range c.Members {
+		for _, times := range c.Evidence.Disorders(c.number) {
+			c.add(n, Interval{Span: c.between(times.From, times.To+1), State: report.StateUnknown, outOfOrder: true})
+		}
 		logs := c.Evidence.Coverage(n)
 		if logs.Level == coverage.NoLines {
 			continue
 		}
-		from := max(logs.Reach.From, c.Extent.From)
+		// Only a log that begins with its process is likely to be a whole file, whose silence means that nothing happened.
+		reach := logs.Reach
+		if _, hasStart := c.Evidence.Start(n, logs.Lines.To); !hasStart {
+			reach = corrected.Span{From: logs.Lines.From - threshold.CauseEstimate, To: logs.Lines.To + threshold.CauseEstimate}
+		}
+		from := max(reach.From, c.Extent.From)
 		if c.Evidence.Unstarted(n, logs.Lines.From-1) {
 			from = logs.Lines.From
 		}
-		covered := c.between(min(from, logs.Lines.From), max(logs.Reach.To, logs.Lines.To)+1)
+		covered := c.between(min(from, logs.Lines.From), max(min(reach.To, logs.Reach.To), logs.Lines.To)+1)
 		c.add(n, Interval{Span: covered, State: report.StateServing})
 		for _, hole := range logs.Holes {
 			if hole.Sign != coverage.NoWriter {
@@ -74,6 +82,8 @@ func troubled(f *cause.Fault) claim.Nodes {
 	switch {
 	case f.Role == cause.Noted, f.Cause == report.CauseMaintenance, f.Cause == report.CauseShutdown:
 		return nil
+	case f.Value("unreached") != nil && f.IsOfNetwork(): // markUnreached marks each node for its own time.
+		return nil
 	case f.Kind == claim.CameBackEmpty, f.Kind == claim.NotInConfiguration, isAlarm(f):
 		return nil
 	case f.Cause == report.CauseError: // The first node logged the error. The other nodes are only mentioned in it.
@@ -89,6 +99,18 @@ func (c *cluster) markFaults() {
 		nodes := f.Had()
 		if known.State == "" {
 			known.Trouble, nodes = f.Cause, troubled(f)
+		}
+		// The lines show that a process ended even if they do not confirm how.
+		isGuess := f.Unconfirmed && known.State != report.StateDown
+		// Lost contact does not show which node had a fault. If only one end shows it, there may have been none.
+		if f.IsOfNetwork() && f.Cause == report.CauseUnknown {
+			if isGuess {
+				continue
+			}
+			isGuess = true
+		}
+		if isGuess {
+			known = Interval{State: report.StateUnknown}
 		}
 		for _, n := range nodes {
 			// This node is in no server log. Only Jepsen's fault injector names it.
@@ -106,11 +128,42 @@ func (c *cluster) markFaults() {
 				c.markUnnoticed(f, n)
 			}
 			// If the node is known to have stopped for good, the method markProcesses records its final state instead.
-			if c.Evidence.Node(n).End == nil {
+			if c.Evidence.Node(n).End == nil && !isGuess {
 				c.markAfter(f, n, known)
 			}
 		}
 	}
+}
+
+// markUnreached marks the times in which most peers failed to reach a node. If the witnesses may be the ones that were
+// cut off, the state of both sides is unknown.
+func (c *cluster) markUnreached() {
+	for _, u := range c.Causes.Unreached {
+		if c.Evidence.Node(u.Node).Cluster != c.number {
+			continue
+		}
+		span := u.Span
+		span.Open = c.stillUnreached(u)
+		if u.OneSided {
+			for _, n := range append(claim.Nodes{u.Node}, u.Witnesses...) {
+				c.add(n, Interval{Span: span, State: report.StateUnknown})
+			}
+			continue
+		}
+		c.add(u.Node, Interval{Span: span, State: report.StateSilent, Lines: u.Lines, onlyMissed: true})
+		if u.Span.Open && !span.Open && !c.isHeardAfter(u.Node, u.Span.To.At) {
+			c.add(u.Node, Interval{Span: claim.Unended(u.Span.To, c.end), State: report.StateUnknown, mayBeBack: true})
+		}
+	}
+}
+
+// stillUnreached reports whether the complaints about a node go on until the logs end.
+func (c *cluster) stillUnreached(u cause.Unreached) bool {
+	return u.Span.Open && c.end.Sub(u.Span.To.At) < threshold.ShutdownTime
+}
+
+func (c *cluster) isHeardAfter(n roster.NodeIndex, at corrected.Time) bool {
+	return c.Evidence.About(n).After(at).Find(c.Evidence.ShowsUp) != nil || c.Evidence.Started(n, at, c.end)
 }
 
 // endedUnseen reports whether nothing dates the end of a process within the time before its node's next start. No peer

@@ -37,6 +37,9 @@ func (c *cluster) findOutages() {
 	c.addStated()
 	c.addTablets()
 	c.extendToSilence()
+	c.Outages = slices.DeleteFunc(c.Outages, func(o Outage) bool {
+		return c.Evidence.OutOfOrder(c.number, corrected.Span{From: o.From(), To: o.To()})
+	})
 	c.addClients()
 	slices.SortStableFunc(c.Outages, func(a, b Outage) int { return cmp.Compare(a.From(), b.From()) })
 }

@@ -69,6 +69,8 @@ func (e *End) Situation() claim.Situation {
 		return e.Assess(claim.Situation{Advice: c.adviceWithoutLeader()})
 	case c != nil && len(c.downVoters()) > 0:
 		return e.Assess(claim.Situation{Advice: claim.Advice(claim.LacksSpareVoter), Nodes: c.downVoters()})
+	case c != nil && len(c.unreachedMembers()) > 0:
+		return e.Assess(claim.Situation{Advice: claim.Advice(claim.MemberUnreached), Nodes: c.unreachedMembers()})
 	case c != nil && len(c.forcedRepairs()) > 0 && slices.ContainsFunc(c.Members, c.isMissing):
 		// The tablets may all be healthy again, but the missing servers still have their old replicas.
 		return e.Assess(claim.Situation{Advice: claim.Advice(claim.ConfigForced)})
@@ -84,6 +86,18 @@ func (c *cluster) downVoters() claim.Nodes {
 		return nil
 	}
 	return slices.DeleteFunc(c.finalVoters().missing, func(n roster.NodeIndex) bool { return !c.isDown(n) })
+}
+
+// unreachedMembers returns the members of etcd that others still fail to reach when the logs end.
+func (c *cluster) unreachedMembers() claim.Nodes {
+	if !c.Evidence.OfEtcdServer(c.Members[0]) || c.Causes.Calm(c.number, c.end) {
+		return nil
+	}
+	all := c.endingAs(report.StateSilent, report.StateHung, report.StateCutOff)
+	for _, says := range c.missedByOneSide() {
+		all = append(all, says.Nodes...)
+	}
+	return all
 }
 
 func (c *cluster) adviceWithoutLeader() claim.Advice {

@@ -46,6 +46,10 @@ type Interval struct {
 	// mayBeBack is true if the node went missing, but could have returned without any log showing it. The state is then
 	// StateUnknown.
 	mayBeBack bool
+	// onlyMissed is true if the state is StateSilent because peers complained, and no fault is known.
+	onlyMissed bool
+	// outOfOrder is true if the state is unknown because the lines cannot be put in order.
+	outOfOrder bool
 }
 
 // At returns the interval that contains the given time. For a time outside the logs, it returns the first or last
@@ -129,6 +133,7 @@ func (c *cluster) find() {
 	// First find when each node took part in the cluster.
 	c.markLogs()
 	c.markFaults()
+	c.markUnreached()
 	c.markProcesses()
 	c.markMembership()
 	c.flatten()

@@ -51,9 +51,11 @@ func (c *cluster) quiet() bool {
 	leader := c.lastLeader()
 	isTrace := c.Observations.Lines == nil
 	warns := func(o *observe.Observation) bool { return o.Level >= severity.Warning && o.Gravity >= observe.Context }
+	campaignedInVain := (leader == nil || !leader.Elected) && slices.ContainsFunc(c.observed, (*observe.Observation).IsElection)
 	switch {
 	case leader == nil && (isTrace || slices.ContainsFunc(c.observed, warns)):
 	case c.lostLeader(leader):
+	case campaignedInVain && len(c.missingLogs()) > 0:
 	case c.Linearizable != nil && !*c.Linearizable:
 	case slices.ContainsFunc(c.calls, func(o incidents.Call) bool { return !o.Answered }):
 	default:

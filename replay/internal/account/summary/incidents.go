@@ -36,7 +36,7 @@ var starts = evidence.OfKind(text.Start)
 
 // isOrderlyRestart reports whether an incident is only the clean restart of one node, which needs no attention.
 func isOrderlyRestart(n *incidents.Incident) bool {
-	stopped := n.Cause.Kind == claim.ShutDown || n.Cause.Kind == claim.StoppedAsPrepared
+	stopped := !n.IsOnlyGuess() && (n.Cause.Kind == claim.ShutDown || n.Cause.Kind == claim.StoppedAsPrepared)
 	restartOfOne := stopped && !n.Cause.Span().Open && len(n.Suffered()) <= 1
 	return restartOfOne && n.Situation().Advice == 0 && n.Wrong == 0 && n.Harm.Count(query.Unavailable) == 0
 }

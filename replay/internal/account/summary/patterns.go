@@ -10,6 +10,7 @@ import (
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/text"
 )
 
 // This file has the summary lines about what happens again and again.
@@ -18,7 +19,8 @@ import (
 const manyTerms = 1000
 
 var highTerms = evidence.Where(func(f *timeline.Fact) bool {
-	return timeline.IsRaft(f.Kind) && f.Statement.Term >= manyTerms
+	hasTerm := timeline.IsRaft(f.Kind) || f.Kind == text.Unreachable // A failed request for a vote names its term.
+	return hasTerm && f.Statement.Term >= manyTerms
 })
 
 // pastElections returns a line about the Raft groups with very high terms, or nil if there are none. Each term began
@@ -55,12 +57,12 @@ func (c *cluster) pastElections() []Line {
 // unless there are at least three.
 func (c *cluster) repeats(main *incidents.Incident) []Line {
 	const several = 3
-	if main.Cause.Kind == claim.Unrecognised || main.Error != "" {
+	if main.Cause.Kind == claim.Unrecognised || main.Logged != nil || main.Cause.Unconfirmed || main.Error != "" {
 		return nil
 	}
 	says := claim.New(claim.Repeated)
 	for _, n := range c.incidents {
-		if len(n.Faults) == 1 && n.Cause.Kind == main.Cause.Kind && slices.Equal(n.Cause.Nodes, main.Cause.Nodes) {
+		if len(n.Faults) == 1 && !n.Cause.Unconfirmed && n.Cause.Kind == main.Cause.Kind && slices.Equal(n.Cause.Nodes, main.Cause.Nodes) {
 			says.Spans = append(says.Spans, n.Cause.Span())
 		}
 	}
@@ -70,4 +72,14 @@ func (c *cluster) repeats(main *incidents.Incident) []Line {
 	}
 	slices.SortFunc(says.Spans, func(a, b claim.Span) int { return cmp.Compare(a.From.At, b.From.At) })
 	return []Line{lineOf(says.With("count", claim.Counted(len(says.Spans))).With("what", what))}
+}
+
+// outOfOrder returns a line that warns of the first place at which a log's lines are out of order, if there is one.
+func (c *cluster) outOfOrder() []Line {
+	for _, f := range c.Findings {
+		if f.Cluster == c.number && f.Claim.Kind == claim.OutOfOrder {
+			return linesOf(f.Claim)
+		}
+	}
+	return nil
 }

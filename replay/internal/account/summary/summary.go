@@ -75,6 +75,8 @@ func (l Line) Topic() report.Topic {
 		return report.TopicOverview
 	case claim.OneOf, claim.SlowInBursts, claim.HighTerms, claim.Also, claim.Changes, claim.AlsoPlanned:
 		return report.TopicFinding
+	case claim.OutOfOrder:
+		return report.TopicOrder
 	case claim.WouldSettle:
 		return report.TopicMissing
 	case claim.WroteLine:
@@ -192,7 +194,7 @@ func splitFindings(in *Input, clusters []*cluster) {
 		calm := calmAtFirst && in.Causes.Calm(f.Cluster, f.Claim.To())
 		planned := incidents.Planned(f) || f.Kind == check.JoinPhase
 		switch c := clusters[f.Cluster]; {
-		case !in.inWindow(f.Claim.From(), f.Claim.To()):
+		case !in.inWindow(f.Claim.From(), f.Claim.To()), f.Claim.Kind == claim.OutOfOrder:
 		case check.Contradicts(f.Kind):
 			c.wrong = append(c.wrong, f)
 		case f.Routine && planned && !inIncident[i] && !calmAtFirst:
@@ -230,7 +232,7 @@ func (c *cluster) summarize() []Line {
 		lines = append(lines, c.describeRest(left, MaxLines-len(lines))...)
 	case len(c.incidents) > 0:
 		main := c.incidents[0]
-		left.incidents = c.incidents[1:]
+		left.incidents = slices.DeleteFunc(slices.Clone(c.incidents[1:]), (*incidents.Incident).IsOnlyGuess)
 		lines = slices.Concat(lines, []Line{headline(main)}, c.inDetail(main), c.clients(main), c.repeats(main))
 		lines = slices.Concat(lines, c.nextStep(main), c.explanation(main))
 		if isRolling {
@@ -250,12 +252,13 @@ func (c *cluster) summarize() []Line {
 		return c.withoutIncident(append(lines, c.clients(none)...), left)
 	}
 	lines = slices.Concat(lines, c.plannedOperations(), c.pastElections(), c.logged(lines))
-	return lines[:min(len(lines), MaxLines)]
+	caution := c.outOfOrder()
+	return append(lines[:min(len(lines), MaxLines-len(caution))], caution...)
 }
 
 // withoutIncident completes the summary of a cluster that had no incident, but shows some sign of trouble.
 func (c *cluster) withoutIncident(lines []Line, left rest) []Line {
-	missing := c.missingLogs()
+	missing := append(c.missingLogs(), c.outOfOrder()...)
 	room := MaxLines - len(missing)
 	lines = append(lines, c.describeRest(left, room-len(lines))...)
 	lines = append(lines, c.pastElections()...)

@@ -62,16 +62,25 @@ func (s *search) addFaults() {
 			s.began = first
 		}
 		beginning.priority = priority
-		s.add(beginning)
+		s.add(withoutGuess(beginning, f))
 		if operation, _ := f.Value("operation").(claim.Claim); operation.Kind == claim.LeftCluster {
 			continue // The node is gone when its leave is over, so that is no return.
 		}
 		for _, part := range endingTogether(f) {
 			end := s.end(part)
 			end.Place, end.priority = last(end.Place, beginning.Place), priority
-			s.add(end)
+			s.add(withoutGuess(end, f))
 		}
 	}
+}
+
+// withoutGuess marks the caption of a point as unconfirmed if its fault is, and leaves the picture unmarked.
+func withoutGuess(p Point, f *cause.Fault) Point {
+	if f.Unconfirmed {
+		p.Says.Vague = true
+		p.Says, p.Subjects = p.Says.Wrapped(claim.Unconfirmed, "what", p.Says).Known(claim.Stated), nil
+	}
+	return p
 }
 
 // endingTogether splits a fault of several nodes into groups of nodes that recovered at about the same time. Each

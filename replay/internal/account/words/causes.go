@@ -1,11 +1,17 @@
 package words
 
-import "tabletop/replay/internal/infer/claim"
+import (
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/failure"
+)
 
 // Several patterns share these fragments.
 const (
 	were    = "{nodes} {nodes:was|were}"
 	lasting = "[{once} for {length}]" + repeatedly
+	// outOfContact says how long the network failed. Complaints give only a lower bound, and no sign of an end.
+	outOfContact = "[{once}{closed} for {lasted}][{once}{closed}, with contact back after {backAfter}]" + repeatedly +
+		"[{once}{open}, and the logs show no end of that]"
 	// away says how long a process was down, or that it still is.
 	away = "[{closed}[{once}{!startFailed} and {nodes:was|were} down for {length}]]" +
 		repeatedly +
@@ -14,6 +20,7 @@ const (
 	// notBack says how long a node did not answer, or that it still does not.
 	notBack = "[{closed}[ for {lasted}][{!lasted} for {length}]]" +
 		"[{open}, and the logs do not show {nodes:it|them} back]"
+	notReached   = "[{witnesses} could not reach {unreached}[{once}{closed} for {lasted}]]"
 	repeatedly   = "[ {spans:times} within {extent}]"
 	noRestart    = "[{open}, and the logs show no restart]"
 	emptied      = "[{wiped}. It came back with an empty disk and a new UUID]"
@@ -70,12 +77,12 @@ var causeSentences = map[claim.Kind]string{
 	claim.LateHeartbeats: "the leader {node} was late with its heartbeats {count:times} within {extent}, by up to {longest}. " +
 		"{mayBePause:it was paused, or |}its disk or its machine was{mayBePause:| probably} slow",
 
-	claim.CutOff: "[{once}" + were + " cut off from the others[ for {length}]]" +
+	claim.CutOff: "[{once}" + were + " cut off from the others" + outOfContact + "]" +
 		"[the network between {nodes} and the others failed {spans:times} within {extent}]" +
 		"[{onlyInward}. Some messages still reached it, so the cut may have hit only those that it sent]" +
 		"[{onlyOutward}. Some of its messages still got out, so the cut may have hit only those sent to it]",
-	claim.Split:      "the network separated {nodes} from {otherSide}" + lasting,
-	claim.LinkFailed: "{links} failed" + lasting,
+	claim.Split:      "the network separated {nodes} from {otherSide}" + outOfContact,
+	claim.LinkFailed: "{links} failed" + outOfContact,
 	claim.OnlyOneComplained: "{witness} could not reach {unreached}[ for {length}]. " +
 		"No other node complained about {unreached}, so the fault was on the path from {witness}",
 	claim.OneLink: "the link between {nodes}",
@@ -83,18 +90,19 @@ var causeSentences = map[claim.Kind]string{
 	claim.Link:    "{node}–{peer}",
 	// The cause may also be a pause, which only delays messages, or a stopped process, which refuses them. So these two
 	// do not say that messages were lost.
-	claim.MessagesLost:        "contact with {nodes} was lost" + lasting + unknownCause,
-	claim.MessagesLostBetween: "contact between {nodes} was lost" + lasting + unknownCause,
-	claim.UnreadCall:          "{node} asked {peer} for its vote, and {peer} did not get the request" + lostUntil,
-	claim.MissedLeader:        "{peer} stopped hearing from {node}, which was still leader" + lostUntil,
-	claim.MissedQuorum:        "{peer} stepped down, because {node} did not answer" + lostUntil,
-	claim.BrokenStream:        "{peer} lost its connection to {node}" + lostUntil,
-	claim.MarkedDown:          "{peer} marked {node} as down" + lostUntil,
-	claim.FailedCall:          "{peer} could not reach {node}" + lostUntil,
-	claim.NemesisKilled:       "the nemesis killed {nodes}" + lasting,
-	claim.NemesisPaused:       "the nemesis paused {nodes}" + lasting,
-	claim.NemesisSplit:        "the nemesis split {nodes} from {otherSide}" + lasting,
-	claim.NemesisCut:          "the nemesis cut {links}" + lasting,
+	claim.MessagesLost: notReached + "[{!unreached}contact with {nodes} was lost" + outOfContact + "]" + unknownCause,
+	claim.MessagesLostBetween: notReached + "[{!unreached}contact between {nodes} was lost" + outOfContact + "]" +
+		unknownCause,
+	claim.UnreadCall:    "{node} asked {peer} for its vote, and {peer} did not get the request" + lostUntil,
+	claim.MissedLeader:  "{peer} stopped hearing from {node}, which was still leader" + lostUntil,
+	claim.MissedQuorum:  "{peer} stepped down, because {node} did not answer" + lostUntil,
+	claim.BrokenStream:  "{peer} lost its connection to {node}" + lostUntil,
+	claim.MarkedDown:    "{peer} marked {node} as down" + lostUntil,
+	claim.FailedCall:    "{peer} could not reach {node}" + lostUntil,
+	claim.NemesisKilled: "the nemesis killed {nodes}" + lasting,
+	claim.NemesisPaused: "the nemesis paused {nodes}" + lasting,
+	claim.NemesisSplit:  "the nemesis split {nodes} from {otherSide}" + lasting,
+	claim.NemesisCut:    "the nemesis cut {links}" + lasting,
 
 	claim.Removed:         "{node} cannot run, because it was removed from the cluster",
 	claim.HandshakeFailed: "a TLS handshake of {node} failed" + often + withError,
@@ -124,27 +132,10 @@ var causeSentences = map[claim.Kind]string{
 	claim.DiffersFromAgreeing: "the data of {node} differs from that of {peers}, which agree",
 	claim.DiffersFromLeader:   "the data of {nodes} differs from that of {peers}",
 	claim.DiffersUndecided:    "{nodes} do not all have the same data, and no majority is shown to agree",
-	claim.DefragFailed:        "a defragmentation of {node} failed" + often + withError,
-	claim.ChangeRefused:       "{node} refused to change the cluster's members" + often + withError,
-	claim.DirectoryFailed:     "a data directory of {node} failed" + withError,
-	claim.DirectoryFull:       "a data directory of {node} was full" + withError,
-	claim.CorruptSegment:      "a log segment of {node} is corrupt" + withError,
-	claim.MemoryLimit: "{node} was over its memory limit, " +
-		"and logged" + often + " that it refused writes" + withError,
-	claim.QueueFull: "a service queue of {node} was full, " +
-		"and it logged" + often + " that it dropped calls" + withError,
-	claim.NotLeader: "{node} sent heartbeats to a master that does not lead" + often + withError,
-	claim.DiskPolicy: "{node} stopped serving after a disk error, as its disk_failure_policy says, " +
-		"and left its process running" + withError,
-	claim.CommitPolicy: "{node} stopped taking writes after an error of its commit log, " +
-		"as its commit_failure_policy says" + withError,
-	claim.NameConflict: "another server had the same name as {node}" + withError,
 	claim.NotInConfiguration: "{node} asked for votes, " +
 		"but {peers} refused because it is not in their configuration",
-	claim.AddedPeerAhead:    "{node} stepped down, as the peer that it had just added, {error}, had a newer term",
 	claim.CameBackElsewhere: "{nodes} went away[ for {length}] and restarted at another address, {address}" + fits,
 	claim.RestartedUnlogged: "{nodes} restarted" + fits,
-	claim.LogWriteFailed:    "{node} could not write its raft log" + often + withError,
 
 	claim.RefusedWithError: "the calls of {node} reached {peers}, which refused them[ for {lasted}]" + withError,
 	claim.RefusedByPeers:   "{node} could not reach {peers}, which refused its connections[ to {addresses}]",
@@ -207,3 +198,12 @@ const (
 
 const lostUntil = "[. Vote requests between them were lost {lost:times}]" +
 	"[{closed}. A message got through again {length} later]"
+
+// failureSentences are the patterns for the failures that a single line states.
+var failureSentences = func() map[claim.Kind]string {
+	all := map[claim.Kind]string{}
+	for _, f := range failure.ByReason {
+		all[f.Kind] = f.Sentence
+	}
+	return all
+}()

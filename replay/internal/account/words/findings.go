@@ -217,8 +217,10 @@ var findingSentences = map[claim.Kind]string{
 	claim.ClockSlewed: "the clock of {node} went {forward:forward|back} by {jump} in all within {length}: " +
 		"little by little, as NTP does, or in {steps:step}. " +
 		"What it logged in that time is corrected, but may still be off by up to {off}",
+	claim.OutOfOrder: "the lines of {node} are out of order: their timestamps go back by {jump}. " +
+		"The times are shown as they were logged",
 	claim.ClockSetBack: "the clock of {node} was set back by {jump:±}: " +
-		"its timestamps go back from one {sameProcess:line|process} to the next. " +
+		"its timestamps go back from one process to the next. " +
 		"Its later lines are moved after the earlier ones",
 
 	claim.UndatedAnswer: "a client was told that table {table} does not exist{creation}. " +

@@ -21,6 +21,7 @@ func (w Writer) Repeats(headline, other claim.Claim) bool {
 const (
 	cameBackEmpty = "[{wiped} and came back empty]"
 	shortLength   = "[{closed} for {length}[ and {atMost}]][{open} {from:from} on]"
+	couldNotReach = "[{witnesses} could not reach {unreached}]"
 	unknownReason = " for an unknown reason"
 )
 
@@ -50,8 +51,8 @@ var shortSentences = map[claim.Kind]string{
 	claim.LinkFailed:           "{links} failed",
 	claim.OnlyOneComplained:    "{witness} could not reach {unreached}",
 	claim.StillForming:         "the new cluster took {length} to elect its first leader",
-	claim.MessagesLost:         "contact with {nodes} was lost" + unknownReason,
-	claim.MessagesLostBetween:  "contact between {nodes} was lost" + unknownReason,
+	claim.MessagesLost:         couldNotReach + "[{!unreached}contact with {nodes} was lost]" + unknownReason,
+	claim.MessagesLostBetween:  couldNotReach + "[{!unreached}contact between {nodes} was lost]" + unknownReason,
 	claim.NemesisKilled:        "the nemesis killed {nodes}",
 	claim.NemesisPaused:        "the nemesis paused {nodes}",
 	claim.NemesisSplit:         "the nemesis split {nodes} from {otherSide}",

@@ -41,11 +41,12 @@ var summarySentences = map[claim.Kind]string{
 		"[{leavesMajority}, but that alone leaves a majority]" +
 		"[. {more}]" +
 		"[. {course}]",
-	claim.InDetail:   "{parts}",
-	claim.Chain:      "[{before}. Then ]{fault}. {result}[. Later {later:, and }]",
-	claim.RawError:   "the error was: {error}",
-	claim.NotEnough:  "{what}. That alone leaves a majority, and these logs do not show what else failed",
-	claim.VotersLeft: "that left {count} of {total:voter}, which is not a majority",
+	claim.InDetail:    "{parts}",
+	claim.Chain:       "[{before}. Then ]{fault}. {result}[. Later {later:, and }]",
+	claim.RawError:    "the error was: {error}",
+	claim.Unconfirmed: "unconfirmed: {what}",
+	claim.NotEnough:   "{what}. That alone leaves a majority, and these logs do not show what else failed",
+	claim.VotersLeft:  "that left {count} of {total:voter}, which is not a majority",
 	claim.MajoritiesLost: "that left {count:tablet} without a majority of {count:its|their} replicas" +
 		"[. {unreplicated} more had no other replica]",
 	claim.CannotVote: "{node} came back with an empty disk and could not vote",
@@ -132,7 +133,8 @@ var summarySentences = map[claim.Kind]string{
 		"[. {leader} is the last leader that {writers:its log shows|their logs show}]" +
 		"[{!unknownClients}. {clients}]" +
 		stoppedAtEnd,
-	claim.WouldSettle: "To learn more, add the full {nodes:log|logs} of {nodes}" +
+	claim.WouldSettle: "To learn more, add the full [{!more}{nodes:log|logs} of {nodes}]" +
+		"[{more}logs of all members]" +
 		"[ {since:from} on]" +
 		"[{!since}{!haveStarts}, from the start of {nodes:its process|their processes}]" +
 		"[{!since}{haveStarts}. {nodes:The one given has gaps or ends|Those given have gaps or end} early]",
@@ -171,5 +173,5 @@ var summarySentences = map[claim.Kind]string{
 // pattern returns the full sentence pattern for a kind of claim.
 func pattern(k claim.Kind) string {
 	return cmp.Or(findingSentences[k], causeSentences[k], summarySentences[k], tableSentences[k], stopSentences[k],
-		observationSentences[k])
+		observationSentences[k], failureSentences[k])
 }

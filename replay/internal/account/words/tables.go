@@ -80,6 +80,7 @@ var tableSentences = map[claim.Kind]string{
 	claim.EndWithoutLogs:   "no server's log shows the state of the cluster",
 	claim.EndStopped:       "{nodes} {nodes:has|have} been shut down",
 	claim.EndUnreached:     "{nodes} {nodes:does|do} not answer",
+	claim.EndMissed:        "{witnesses} cannot reach {nodes}",
 	claim.EndPerhapsBack:   "no log tells whether {nodes} {nodes:is|are} back",
 	claim.EndTablets: "{count:tablet}[ of {tables}] {count:is|are} still {unavailable:unavailable|under-replicated}" +
 		"{why}",

@@ -17,6 +17,7 @@
 package words
 
 import (
+	"slices"
 	"strings"
 
 	"tabletop/engine/check"
@@ -149,6 +150,9 @@ func (w *Writer) placeholder(inner string, c *claim.Claim) (text string, known b
 		return "", true
 	}
 	v := field(c, name)
+	if c.Vague && slices.Contains([]string{"length", "lasted", "extent", "backAfter"}, name) {
+		return "", false
+	}
 	if v == nil && strings.Contains(form, "|") { // A flag that was never set counts as false.
 		v = claim.Flag(false)
 	}

@@ -31,7 +31,7 @@ func writer(names ...string) *Writer {
 }
 
 func TestEachKindHasOnePattern(t *testing.T) {
-	assert.Equal(t, int(claim.Kinds)-1, len(causeSentences)+len(findingSentences)+len(summarySentences)+len(tableSentences)+
+	assert.Equal(t, int(claim.Kinds)-1, len(causeSentences)+len(failureSentences)+len(findingSentences)+len(summarySentences)+len(tableSentences)+
 		len(stopSentences)+len(observationSentences))
 	for k := claim.None + 1; k < claim.Kinds; k++ {
 		p := pattern(k)

@@ -235,6 +235,7 @@ func (m *estimator) keepRaw() {
 
 // estimate fits the clocks to the given pairs of lines, and corrects the times of the facts.
 func (m *estimator) estimate(all []edge) {
+	all = slices.DeleteFunc(all, func(e edge) bool { return m.isOutOfOrder(&m.facts[e.before]) || m.isOutOfOrder(&m.facts[e.after]) })
 	messages := make([]clock.Edge, len(all))
 	for i, e := range all {
 		a, b := &m.facts[e.before], &m.facts[e.after]
@@ -256,6 +257,18 @@ func (m *estimator) estimate(all []edge) {
 	for i := range m.facts {
 		m.facts[i].At = m.Corrected(m.facts[i].Node, m.facts[i].Raw)
 	}
+}
+
+// isOutOfOrder reports whether a line's timestamp is in a time that its file passes through twice. Such a timestamp
+// does not tell by which setting of the clock the line was written.
+func (m *estimator) isOutOfOrder(f *timeline.Fact) bool {
+	if f.Ref.Log < 0 {
+		return false
+	}
+	l := m.roster.Logs[f.Ref.Log]
+	return slices.ContainsFunc(l.Disorders, func(d logfile.Disorder) bool {
+		return l.Stamp(d.Earliest) <= f.Raw && f.Raw <= l.Stamp(d.Latest)
+	})
 }
 
 // placeSteps narrows down when each clock step happened. Messages only show that a step came between two of them, but

@@ -9,8 +9,8 @@ import (
 	"tabletop/replay/internal/read/roster"
 )
 
-// Timing assigns a number to each clock whose offset is estimated. When a node's timestamps jump backwards, its log
-// does not show how much time passed, so its later lines are treated as coming from a new clock. The nodes' first
+// Timing assigns a number to each clock whose offset is estimated. When a node's timestamps jump backwards between two
+// processes, its logs do not show how much time passed, so its later lines are treated as coming from a new clock. The nodes' first
 // clocks are numbered by roster.Node.Rank, and the additional clocks follow.
 type Timing struct {
 	NodeOf    []roster.NodeIndex // NodeOf maps a clock's number to its node.
@@ -33,7 +33,7 @@ func newTiming(c *roster.Roster, logs []*logfile.Log) *Timing {
 	for _, l := range logs {
 		n, ok := c.Index[l.SoleWriter]
 		for _, s := range l.BackSteps {
-			if ok && s.By > 0 && !s.Whole && !s.Again {
+			if ok && !s.Whole {
 				t.backSteps[n] = append(t.backSteps[n], s.At)
 			}
 		}

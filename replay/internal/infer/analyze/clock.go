@@ -108,20 +108,32 @@ func (j *pass) clockSteps() {
 	}
 }
 
-// backSteps reports the places where a log's timestamps jump backwards. The clock was set back by that jump plus the
+// disorders reports the places where the timestamps of a file go back.
+func (j *pass) disorders() {
+	for i, l := range j.Roster.Logs {
+		n, ok := j.Roster.Index[l.SoleWriter]
+		for _, d := range l.Disorders {
+			if !ok {
+				continue
+			}
+			at := j.Corrected(n, l.Stamp(d.Earliest))
+			j.add(check.ClockStep, claim.New(claim.OutOfOrder).Of(n).During(at, at).
+				With("jump", claim.Exactly(d.Latest-d.Earliest)).
+				By(logfile.Ref{Log: int32(i), Line: int32(d.Before)}, logfile.Ref{Log: int32(i), Line: int32(d.Line)}))
+		}
+	}
+}
+
+// backSteps reports the clocks that were set back between two processes. The step is the jump of the timestamps plus the
 // time that really passed between the two lines, which messages between nodes may reveal.
 func (j *pass) backSteps() {
 	for i, l := range j.Roster.Logs {
 		n, ok := j.Roster.Index[l.SoleWriter]
 		for _, s := range l.BackSteps {
-			if !ok || s.By == 0 || s.Again {
+			if !ok {
 				continue
 			}
-			at := j.Corrected(n, s.At)
-			last := i
-			if s.From != nil {
-				last = slices.Index(j.Roster.Logs, s.From)
-			}
+			at, last := j.Corrected(n, s.At), slices.Index(j.Roster.Logs, s.From)
 			idle, off, known := j.IdleAt(n, s.At)
 			by := claim.Exactly(s.By + idle)
 			if !s.Whole && known {
@@ -131,7 +143,6 @@ func (j *pass) backSteps() {
 			}
 			says := claim.New(claim.ClockSetBack).
 				With("jump", by).
-				With("sameProcess", claim.Flag(s.From == nil)).
 				Of(n).During(min(at, at.Add(-idle)), at).
 				By(logfile.Ref{Log: int32(last), Line: int32(s.Before)}, logfile.Ref{Log: int32(i), Line: int32(s.Line)})
 			j.add(check.ClockStep, says)

@@ -37,7 +37,9 @@ func (j *pass) falseRestarts(n roster.NodeIndex) {
 		if stop := j.StopBefore(n, start); stop != nil && !stop.Process.ReportedOnly {
 			since = stop.Last
 		}
-		if !j.Restarted(f.Peer, since, f.At) {
+		all := j.Node(f.Peer).Incarnations
+		meansFirstStart := len(all) > 0 && all[0].HadPredecessor
+		if !j.Restarted(f.Peer, since, f.At) && !meansFirstStart {
 			j.add(check.FalseRestart, claim.New(claim.FalseRestart).
 				With("sinceStart", claim.Exactly(f.At.Sub(start))).
 				Of(n, f.Peer).During(f.At, f.At).By(f.Ref))

@@ -154,6 +154,10 @@ func (j *pass) sortAndLimit(kind string) {
 
 // keep stores a finding. It lets the list grow to twice the limit before it trims it, so that sorting is rare.
 func (j *pass) keep(f Finding) *Finding {
+	during := corrected.Span{From: f.Claim.From(), To: f.Claim.To()}
+	if slices.Contains(restOnOrder, f.Kind) && j.OutOfOrder(f.Cluster, during) {
+		return &f
+	}
 	if len(j.found[f.Kind]) >= 2*threshold.MaxFindings {
 		j.sortAndLimit(f.Kind)
 	}
@@ -227,4 +231,10 @@ func (j *pass) expected(f *timeline.Fact) bool {
 	next, heard := j.Heard(evidence.Link{From: f.Peer, To: f.Node}, f.At)
 	heardSoon := heard && next.At.Sub(f.At) < threshold.TooLate
 	return j.Down(f.Peer, f.At) || heardSoon
+}
+
+// restOnOrder lists the kinds of findings that could be made up by lines in the wrong order.
+var restOnOrder = []string{
+	check.TermRegression, check.DualLeader, check.StaleLeader, check.LostQuorum, check.LeaderChurn, check.PeerView,
+	check.BurntTerm, check.ElectionStorm, check.LeaderDeposed, check.LeaderLost, check.ClusterRecreated,
 }

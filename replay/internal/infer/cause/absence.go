@@ -280,13 +280,10 @@ func (c *failedCalls) lastFailed() corrected.Time {
 // endOfAbsence returns when a server was back, and how long it had been absent. The duration is nil if the two ends of the
 // absence say all that is known.
 func endOfAbsence(a Absence, began claim.Bound) (claim.Moment, claim.Value) {
-	whole, noticedAtOnce := a.To.Sub(a.From), began == claim.Noticed
-	switch {
-	case a.Reconnected && noticedAtOnce:
-		return claim.Moment{At: a.To, Bound: claim.Upper}, claim.AtMost(whole)
-	case a.Reconnected:
+	if a.Reconnected {
 		return claim.Moment{At: a.To, Bound: claim.Upper}, claim.AtLeast(a.LastFailed.Sub(a.From))
 	}
+	whole, noticedAtOnce := a.To.Sub(a.From), began == claim.Noticed
 	// The start and the end are both noticed a little late, so the errors roughly cancel.
 	return claim.Moment{At: a.To, Bound: claim.About}, claim.If(noticedAtOnce, claim.Length{US: whole, Bound: claim.About})
 }

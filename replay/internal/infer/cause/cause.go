@@ -22,6 +22,8 @@ type Fault struct {
 	Others   claim.Nodes // In a partition, f.Nodes is the side that was cut off and Others is the opposite side.
 	Links    []pair
 	Injected bool // Injected is true if Jepsen's nemesis caused the fault.
+	// Unconfirmed is true if the fault fails the test of evidence. Only the full report and the JSON then tell of it.
+	Unconfirmed bool
 	// Holds is true for a state that lasts without being logged again, such as a process being down. If the logs show no
 	// end of such a fault, it still held when they ended.
 	Holds bool
@@ -61,6 +63,8 @@ type Result struct {
 	Stops  []Stop
 	// Absences are the times in which Kudu servers were unreachable, according to the logs of other servers.
 	Absences []Absence
+	// Unreached are the times in which most peers failed to reach a node, where no fault of a process explains that.
+	Unreached []Unreached
 	// Outsiders are the nodes that appear only in the operations of Jepsen's nemesis. Their indexes continue after the
 	// last node of the roster.
 	Outsiders []roster.Node

@@ -8,6 +8,7 @@ import (
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/infer/lifecycle"
 	"tabletop/replay/internal/infer/pause"
+	"tabletop/replay/internal/infer/support"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/report"
 )
@@ -28,6 +29,7 @@ type ruleOutput struct {
 	revised   map[int]Fault // These faults replace the faults of earlier rules at the same indexes.
 	stops     []Stop
 	absences  []Absence
+	unreached []Unreached
 	outsiders []roster.Node
 	absent    []nodeSpan
 	slow      []nodeSpan
@@ -72,6 +74,7 @@ func Find(r *evidence.Record, pauses *pause.Result, rules []Rule) *Result {
 		}
 	}
 	k.combine()
+	k.confirm()
 	return &k.Result
 }
 
@@ -87,6 +90,7 @@ func (k *accumulator) take(f *ruleOutput) {
 	k.Faults = append(k.Faults, f.faults...)
 	k.Result.Stops = append(k.Result.Stops, f.stops...)
 	k.Absences = append(k.Absences, f.absences...)
+	k.Unreached = append(k.Unreached, f.unreached...)
 	k.Outsiders = append(k.Outsiders, f.outsiders...)
 	for _, s := range f.absent {
 		k.absent[s.node] = append(k.absent[s.node], s.Span)
@@ -112,6 +116,23 @@ func (k *accumulator) combine() {
 	k.Faults = append(slices.DeleteFunc(k.merge(inferred), outranked), stated...)
 	k.cutOffServers()
 	slices.SortStableFunc(k.Faults, byBeginning)
+}
+
+// confirm marks the faults whose inferred cause the logs do not confirm.
+func (k *accumulator) confirm() {
+	judge := support.Judge{Record: k.Record}
+	for i := range k.Faults {
+		f := &k.Faults[i]
+		namesCause := f.Cause != report.CauseUnknown || f.Kind == claim.Silent
+		// Lines in a false order can make up any fault that no single line states.
+		outOfOrder := !f.verbatim && k.OutOfOrder(f.Cluster, corrected.Span{From: f.From(), To: f.To()})
+		if !f.Injected && (outOfOrder || namesCause && !f.Stated() && !judge.Confirms(f.Claim)) {
+			f.Unconfirmed = true
+		}
+		for j := range f.Parts {
+			f.Parts[j].Unconfirmed = f.Unconfirmed
+		}
+	}
 }
 
 // outranks reports whether a directly stated fault replaces another fault. An action of Jepsen's nemesis replaces every

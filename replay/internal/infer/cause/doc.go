@@ -56,8 +56,8 @@
 // A member of etcd restarted if a peer's lost stream comes back just as the member logs "initialized peer connection".
 // Only a new process logs that, so the lines of its start are not needed.
 //
-// A cut ends when a message gets through, which may be seconds after the network healed, when TCP next retries. So it
-// lasted at most that long. If vote requests still crossed it in one direction, the report says so. What Jepsen's
+// A cut ends when a message gets through, which may be seconds after the network healed, when TCP next retries. Its
+// duration is therefore given only as a lower bound, which allows for that. If vote requests still crossed it in one direction, the report says so. What Jepsen's
 // nemesis did replaces what was inferred for that time.
 //
 // Planned work, such as a handover, a change of members, a snapshot or a defragmentation, is named as the cause if

@@ -27,12 +27,14 @@ type linkFailure struct {
 	Counts [evidence.Signs]int // Counts has the number of losses for each kind of evidence.
 	Refs   []logfile.Ref       // Refs has the lines of the first few losses and of the next contact.
 
+	lastBegun   corrected.Time // This is the last time at which a message is known to have been lost.
 	previousEnd corrected.Time // This is when the previous failure of the same link ended, or 0.
 	// If one node marked the other as down, downUntil is when it stopped considering it down. Otherwise it is 0.
 	downUntil corrected.Time
-	bothWays  bool             // Messages were lost in both directions.
-	closedBy  roster.NodeIndex // This node closed or refused a connection. It is roster.None if neither did.
-	announced bool             // The unreachable node had announced its shutdown.
+	witnesses []roster.NodeIndex // These ends of the link missed the other end.
+	bothWays  bool               // Messages were lost in both directions.
+	closedBy  roster.NodeIndex   // This node closed or refused a connection. It is roster.None if neither did.
+	announced bool               // The unreachable node had announced its shutdown.
 	// resent means that the first message to get through again arrived just as its sender began a new campaign. That
 	// points to the network and not to a pause, because TCP resends lost data along with new data.
 	resent    bool
@@ -71,8 +73,8 @@ func (f *finder) linkFailures() (all []linkFailure) {
 		_, waited := slow[n].Open(l.At+threshold.TooLate, l.Since-threshold.TooLate)
 		// A node that has not started yet refuses connections. The caller may log that much later, so check the
 		// earliest time at which the call may have been made.
-		refusedBeforeStart := l.Closed && n == l.From && f.Unstarted(n, l.Since-threshold.TooLate)
-		early := f.Unstarted(n, l.Begun-threshold.TooLate) || refusedBeforeStart
+		refusedBeforeStart := l.Closed && n == l.From && f.NeverRan(n, l.Since-threshold.TooLate)
+		early := f.NeverRan(n, l.Begun-threshold.TooLate) || refusedBeforeStart
 		// A slow disk can explain missing votes and heartbeats, but not a broken connection or a failed call.
 		delayedByDisk := waited && l.Sign <= evidence.MissedQuorum
 		return gone || early || delayedByDisk
@@ -159,6 +161,14 @@ func (b *linkFailure) take(l *evidence.Loss) {
 	b.Counts[l.Sign]++
 	b.Begun = min(b.Begun, max(l.Begun, b.previousEnd))
 	b.Last = l.At
+	b.lastBegun = max(b.lastBegun, l.Begun)
+	witness := l.To
+	if l.Sign == evidence.UnreadCall {
+		witness = l.From
+	}
+	if !slices.Contains(b.witnesses, witness) {
+		b.witnesses = append(b.witnesses, witness)
+	}
 	b.bothWays = b.bothWays || l.Link != b.Link
 	b.announced = b.announced || l.Announced
 	if len(b.Refs) < shown && !slices.Contains(b.Refs, l.Ref) {

@@ -74,7 +74,7 @@ next:
 
 func sameKind(a, b *Fault) bool {
 	sameCause := a.Kind == b.Kind && a.Reason == b.Reason && slices.Equal(a.Candidates, b.Candidates)
-	return sameCause && a.Cluster == b.Cluster && a.Role == b.Role
+	return sameCause && a.Unconfirmed == b.Unconfirmed && a.Cluster == b.Cluster && a.Role == b.Role
 }
 
 // absorbSimultaneous merges the second fault into the first if they hit different nodes at the same time. It reports

@@ -41,6 +41,7 @@ type cut struct {
 //	lost TCP streaming connection with remote peer
 func (f *finder) network() {
 	failures, absent := f.linkFailures(), spansOf(f.absent)
+	f.out.unreached = f.findUnreached(failures, absent)
 	open := make([]*cut, len(f.Roster.Nodes))
 	flush := func(cluster int) {
 		if c := open[cluster]; c != nil {
@@ -460,6 +461,9 @@ func (c *cut) unknown(failures []*linkFailure, nodes ...roster.NodeIndex) {
 	if lacking, _ := c.Uncovered(all, corrected.Span{From: fault.From(), To: fault.To()}); len(lacking) > 0 {
 		fault.Candidates = slices.Compact(append(fault.Candidates, report.CausePause, report.CauseCrash, report.CauseShutdown))
 	}
+	fault.Claim = c.withUnreached(fault, failures)
+	oneEndOnly := func(b *linkFailure) bool { return len(b.witnesses) < 2 }
+	fault.Unconfirmed = fault.Value("unreached") == nil && slices.ContainsFunc(failures, oneEndOnly)
 	c.add(fault, nodes...)
 }
 
@@ -488,11 +492,17 @@ func (c *cut) fault(kind report.CauseKind, says claim.Kind, failures []*linkFail
 	}
 	if kind != report.CausePartition && back < last {
 		back = last
+		// The last complaint is no sign of a recovery.
+		if slices.ContainsFunc(failures, func(b *linkFailure) bool { return b.Open && b.Until == last }) {
+			back = timeline.Forever
+		}
 	}
 	fault.Spans, fault.Basis = estimated(from, min(back, last), back == timeline.Forever), claim.Inferred
 	if !fault.Spans[0].Open {
 		// The network may have healed well before a message next got through, because TCP waits longer after each retry.
 		fault.Spans[0].To.Bound = claim.Upper
+		fault.Claim = fault.With("lasted", leastDuration(failures, from, min(back, last))).
+			With("backAfter", claim.If(kind != report.CauseUnknown, claim.Length{US: min(back, last).Sub(from), Bound: claim.About}))
 	}
 	if from <= c.Extent(failures[0].To).From { // The logs begin in the middle of the fault.
 		fault.Spans[0].From.Bound = claim.Noticed
@@ -506,6 +516,18 @@ func (c *cut) fault(kind report.CauseKind, says claim.Kind, failures []*linkFail
 		fault.Spans[0].From.Bound = claim.Upper
 	}
 	return fault
+}
+
+// leastDuration returns how long the network failed at least, or nil if that is less than a second. The fault held
+// until the last lost message, unless TCP was only waiting to retry by then. It doubles its wait each time, so the
+// fault lasted for half of the time without contact.
+func leastDuration(failures []*linkFailure, from, back corrected.Time) claim.Value {
+	lastLost := from
+	for _, b := range failures {
+		lastLost = max(lastLost, b.lastBegun)
+	}
+	least := min(lastLost.Sub(from), back.Sub(from)/2)
+	return claim.If(least >= threshold.TooLate, claim.AtLeast(least))
 }
 
 // components returns the connected components of a graph, with the largest first. The callback reports whether two

@@ -370,6 +370,9 @@ func (f *finder) unloggedStops() {
 			continue
 		}
 		span := claim.Span{From: claim.Moment{At: b.First, Bound: claim.Noticed}, To: claim.Moment{At: b.Until, Bound: claim.About}}
+		if b.announced { // The process may run on for a while, and its peers see it as up only some time after its start.
+			span.From.Bound = claim.About
+		}
 		if b.announced && f.Wrote(n, corrected.Span{From: b.First, To: b.Until}) && f.Last(n) <= b.Until {
 			span.From.Off = f.Last(n).Sub(b.First) // A node goes on logging while it shuts down.
 		}

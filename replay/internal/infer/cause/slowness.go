@@ -245,6 +245,10 @@ func (f *accumulator) describeDisk(fault *Fault) {
 		With("median", claim.Exactly(numeric.Median(lines.Lengths()))).
 		With("call", claim.Quote(format.Clip(worst.Statement.Text))).
 		With("mayBePause", claim.Flag(mayBePause))
+	if worst.Statement.Reason == text.ReasonAveraged { // The lines give neither the number of syncs nor their median.
+		fault.Claim = fault.As(claim.SlowSync).With("longest", claim.AtLeast(worst.Statement.Length)).
+			With("count", claim.Count{N: len(lines), Bound: claim.Lower})
+	}
 	fault.Lines = fault.diskLines.Telling()
 	if fault.Kind == claim.LateHeartbeats && f.hasShorterDelays(fault) {
 		fault.Claim = fault.With("count", claim.Count{N: len(lines), Bound: claim.Lower})

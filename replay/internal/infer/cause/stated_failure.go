@@ -4,10 +4,10 @@ import (
 	"maps"
 	"slices"
 
-	"tabletop/engine/check"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/infer/failure"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
@@ -15,39 +15,9 @@ import (
 	"tabletop/replay/text"
 )
 
-// course says how long a logged failure lasts, and what it can explain.
-type course uint8
-
-const (
-	transient course = iota // The failure affects a single request.
-	symptom                 // The failure lasts while it is logged, and may be just an effect of another fault.
-	repeating               // The failure lasts at least as long as it is logged.
-	disabling               // The node announces a shutdown, and serves nothing until it is restarted.
-)
-
-// failures says how to report each kind of failure that the dialects recognise.
-var failures = map[text.Reason]struct {
-	says    claim.Kind
-	finding string
-	course  course
-}{
-	text.ReasonDefragFailed:    {claim.DefragFailed, check.FailedRequest, transient},
-	text.ReasonChangeRefused:   {claim.ChangeRefused, check.FailedRequest, transient},
-	text.ReasonMemoryLimit:     {claim.MemoryLimit, check.FailedRequest, symptom},
-	text.ReasonQueueFull:       {claim.QueueFull, check.FailedRequest, symptom},
-	text.ReasonNotLeader:       {claim.NotLeader, check.FailedRequest, symptom},
-	text.ReasonDirectoryFull:   {claim.DirectoryFull, check.DiskFailure, repeating},
-	text.ReasonDirectoryFailed: {claim.DirectoryFailed, check.DiskFailure, repeating},
-	text.ReasonCorruptSegment:  {claim.CorruptSegment, check.Corruption, repeating},
-	text.ReasonLogWriteFailed:  {claim.LogWriteFailed, check.DiskFailure, repeating},
-	text.ReasonNameConflict:    {claim.NameConflict, check.PeerError, repeating},
-	text.ReasonAddedPeerAhead:  {claim.AddedPeerAhead, check.PeerError, repeating},
-	text.ReasonDiskPolicy:      {claim.DiskPolicy, check.DiskFailure, disabling},
-	text.ReasonCommitPolicy:    {claim.CommitPolicy, check.DiskFailure, disabling},
-}
-
 var failing = evidence.Where(func(f *timeline.Fact) bool {
-	return f.Kind == text.Note && failures[f.Statement.Reason].says != claim.None
+	_, isFailure := failure.Of(f.Statement)
+	return isFailure
 })
 
 // separateFaults reports whether two consecutive lines are too far apart to belong to the same fault.
@@ -74,24 +44,24 @@ func (f *finder) statedFailures() {
 }
 
 func (f *finder) statedFailure(n roster.NodeIndex, lines evidence.Series) {
-	first, rule := lines[0], failures[lines[0].Statement.Reason]
+	first, rule := lines[0], failure.ByReason[lines[0].Statement.Reason]
 	words := first.Statement.Text
-	says := claim.New(rule.says).Of(n).During(first.At, lines.Last().At).By(lines.Telling()...)
+	says := claim.New(rule.Kind).Of(n).During(first.At, lines.Last().At).By(lines.Telling()...)
 	thrown := f.Own(n).Within(first.At-threshold.PromptRead, first.At).Find(isDiskError)
-	if thrown != nil && rule.course == disabling {
+	if thrown != nil && rule.Course == failure.Disabling {
 		words, says = thrown.Statement.Text, says.By(thrown.Ref)
 	}
 	says = says.With("error", claim.Quote(format.ClipError(words))).
 		With("count", claim.If(len(lines) > 1, claim.Counted(len(lines))))
-	fault := f.stated(rule.finding, says, format.ClipError(words))
+	fault := f.stated(rule.Finding, says, format.ClipError(words))
 	// Consul, Nomad and Vault share a log format but have different procedures, so no single advice fits.
 	if f.Node(n).Profile.System != "hashicorp" {
-		fault.Advice = claim.Advice(rule.says)
+		fault.Advice = claim.Advice(rule.Kind)
 	}
-	switch rule.course {
-	case transient:
+	switch rule.Course {
+	case failure.Transient:
 		fault.Role, fault.Spans[0] = Passive, says.Span()
-	case symptom:
+	case failure.Symptom:
 		// A symptom is only a finding if it is logged once, or soon after another fault.
 		if len(lines) == 1 || slices.ContainsFunc(f.Faults, func(k Fault) bool {
 			explains := !k.verbatim && k.Role == Explains && k.Cause != report.CauseUnknown
@@ -100,7 +70,7 @@ func (f *finder) statedFailure(n roster.NodeIndex, lines evidence.Series) {
 		}) {
 			fault.Role = Noted
 		}
-	case disabling:
+	case failure.Disabling:
 		fault.Holds, fault.stopsNode = true, true
 		if restart := f.Stated(n, starts).After(fault.To()).First(); restart != nil {
 			fault.Spans[0] = claim.Between(first.At, restart.At)

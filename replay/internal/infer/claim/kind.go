@@ -229,6 +229,7 @@ const (
 	ClockSet
 	ClockSlewed
 	ClockSetBack
+	OutOfOrder
 	UndatedAnswer
 	AskedToCreate
 	CreatorUnknown
@@ -245,6 +246,7 @@ const (
 	Chain
 	RawError
 	NotEnough
+	Unconfirmed
 	VotersLeft
 	MajoritiesLost
 	CannotVote
@@ -368,6 +370,7 @@ const (
 	EndWithoutLogs
 	EndStopped
 	EndUnreached
+	EndMissed
 	EndPerhapsBack
 	EndTablets
 	EndTabletsUnknown
@@ -452,6 +455,13 @@ const (
 	NowOver
 
 	// These kinds are observations. Their nodes are the writers of the lines.
+	JustNodes
+	SomeTablets
+	WroteFailure
+	WroteFollower
+	WroteQueuedCall
+	WroteStuck
+	WroteLateSyncs
 	WroteStart
 	WroteReady
 	WroteStop

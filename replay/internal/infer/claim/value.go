@@ -116,7 +116,7 @@ func (s Span) Length() Length {
 		l.Bound = Unknown
 	case mayBeLonger:
 		l.Bound = Lower
-	case mayBeShorter:
+	case mayBeShorter && s.From.Bound != About:
 		l.Bound = Upper
 	case s.From.Bound == About || s.To.Bound == About:
 		l.Bound = About

@@ -27,7 +27,8 @@ type Sign uint8
 
 // The signs of missing lines are ordered from the most to the least conclusive.
 const (
-	Marked       Sign = iota // A line such as "[...]" marks the omission.
+	OutOfOrder   Sign = iota // The timestamps go back, so the lines of this time cannot be put in order.
+	Marked                   // A line such as "[...]" marks the omission.
 	Seam                     // One piece of a log ends, and the next piece begins much later.
 	TermSkipped              // The node's term rose without a line that explains it.
 	UnloggedTerm             // Other nodes saw the node campaign or lead in a term that its log never mentions.

@@ -27,6 +27,7 @@ func Find(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact) []Cove
 		if p.HasLines {
 			f.all[n] = f.extent(n)
 			f.findMarks(n)
+			f.findDisorders(n)
 			f.findSeams(n)
 			f.findPasteEnds(n)
 		}
@@ -133,6 +134,18 @@ func (f *finder) findMarks(n roster.NodeIndex) {
 	}
 }
 
+// findDisorders records a hole for each time in which the true order of a node's lines is unknown.
+func (f *finder) findDisorders(n roster.NodeIndex) {
+	for log := range f.Nodes[n].FirstInLog {
+		l := f.Logs[log]
+		for _, d := range l.Disorders {
+			times := corrected.Span{From: f.clocks.Corrected(n, l.Stamp(d.Earliest)), To: f.clocks.Corrected(n, l.Stamp(d.Latest))}
+			times.From, times.To = min(times.From, times.To), max(times.From, times.To)
+			f.all[n].Holes = append(f.all[n].Holes, Hole{Span: times, Sign: OutOfOrder})
+		}
+	}
+}
+
 // findPasteEnds records where the pasted pieces of a node's logs end.
 func (f *finder) findPasteEnds(n roster.NodeIndex) {
 	for log := range f.Nodes[n].FirstInLog {
@@ -152,7 +165,7 @@ func (f *finder) findSeams(n roster.NodeIndex) {
 	var pieces []corrected.Span // Despite their type, these spans are on the node's own clock.
 	for log := range p.FirstInLog {
 		l := f.Logs[log]
-		if len(l.BackSteps) > 0 { // The clock was set back, so the timestamps do not show where pieces begin and end.
+		if len(l.BackSteps)+len(l.Disorders) > 0 { // The timestamps then do not show where pieces begin and end.
 			return
 		}
 		for _, part := range l.Sink.Parts {

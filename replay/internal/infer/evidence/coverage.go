@@ -9,6 +9,7 @@ import (
 	"tabletop/replay/internal/infer/coverage"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/internal/threshold"
 )
 
 // Coverage returns which times a node's logs cover. The result is empty for a node that is known only from Jepsen's
@@ -53,6 +54,28 @@ func (r *Record) AnyOmits(n roster.NodeIndex, during corrected.Span) bool {
 	})
 }
 
+// OutOfOrder reports whether some log of a cluster cannot be put in order during an interval. Nothing that rests on the
+// order of the cluster's lines may then be claimed.
+func (r *Record) OutOfOrder(cluster int, during corrected.Span) bool {
+	overlaps := func(s corrected.Span) bool { return s.From <= during.To && during.From <= s.To }
+	return slices.ContainsFunc(r.Disorders(cluster), overlaps)
+}
+
+// Disorders returns the times in which some log of a cluster cannot be put in order.
+func (r *Record) Disorders(cluster int) (all []corrected.Span) {
+	if cluster >= len(r.clusters) {
+		return nil
+	}
+	for _, n := range r.clusters[cluster].withHoles {
+		for _, hole := range r.Coverage(n).Holes {
+			if hole.Sign == coverage.OutOfOrder {
+				all = append(all, hole.Span)
+			}
+		}
+	}
+	return all
+}
+
 // CutTabletServers returns the tablet servers whose logs have lines missing in the middle.
 func (r *Record) CutTabletServers() (all claim.Nodes) {
 	for n, p := range roster.ByNode(r.Roster.Nodes) {
@@ -65,7 +88,7 @@ func (r *Record) CutTabletServers() (all claim.Nodes) {
 
 // adjustCoverage corrects the interval that a node's logs cover, once the starts and ends of its processes are known. A
 // log that begins with a start normally means that the node never ran before. But if a long-running peer failed to reach
-// the node before that start, the node was already a member, and an earlier log is missing.
+// the node before that start, or any peer heard from it, the node was already a member, and an earlier log is missing.
 func (r *Record) adjustCoverage(n roster.NodeIndex) {
 	c := r.Coverage(n)
 	if c.Level == coverage.NoLines {
@@ -80,6 +103,10 @@ func (r *Record) adjustCoverage(n roster.NodeIndex) {
 	for _, f := range r.About(n).Before(c.Lines.From) {
 		if timeline.MissesPeer(f) && !r.Unstarted(f.Node, r.First(f.Node)-1) {
 			c.Reach.From = f.At + 1
+		}
+		if timeline.ShowsPeerRan(f) && c.Lines.From.Sub(f.At) > threshold.StartupTime {
+			c.Reach.From = c.Lines.From
+			return
 		}
 	}
 }

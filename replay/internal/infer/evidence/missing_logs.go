@@ -1,7 +1,9 @@
 package evidence
 
 import (
+	"net/netip"
 	"slices"
+	"strings"
 
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
@@ -56,9 +58,22 @@ func (r *Record) possibleWriters(nodes ...roster.NodeIndex) (writers claim.Nodes
 // have written one, it asks for those logs instead, because their beginnings would tell who wrote them.
 func (r *Record) LogsToAdd(nodes claim.Nodes) claim.Claim {
 	distinct := slices.DeleteFunc(slices.Clone(nodes), r.mayHaveWritten)
+	// Some of these nodes have a log here under another name, so a list would name them twice.
+	if writers := r.possibleWriters(nodes...); len(writers) > 0 && len(writers) < len(nodes)-len(distinct) {
+		return claim.New(claim.WouldSettle).Of(nodes...).With("more", claim.Flag(true))
+	}
 	if writers := r.possibleWriters(nodes...); len(writers) >= len(nodes)-len(distinct) {
 		nodes = slices.Compact(slices.Sorted(slices.Values(slices.Concat(distinct, writers))))
 	}
 	lacksStart := func(n roster.NodeIndex) bool { return !r.FullLog(n) || !r.Unstarted(n, Dawn) }
 	return claim.New(claim.WouldSettle).Of(nodes...).With("haveStarts", claim.Flag(!slices.ContainsFunc(nodes, lacksStart)))
+}
+
+// IsOnlyAddress reports whether a node has no log, and is known only by an address that others called. That does not
+// hold for Cassandra, where the address is the node's identity.
+func (r *Record) IsOnlyAddress(n roster.NodeIndex) bool {
+	p := r.Node(n)
+	host, _, _ := strings.Cut(p.ID, ":")
+	_, err := netip.ParseAddr(host)
+	return err == nil && !p.HasLines && !p.Profile.AddressIsIdentity
 }

@@ -96,6 +96,11 @@ func (r *Record) Unstarted(n roster.NodeIndex, at corrected.Time) bool {
 	return len(all) > 0 && all[0].Started && at < r.Corrected(n, all[0].From)
 }
 
+// NeverRan is like Unstarted, but is false if peers had heard from an earlier process, whose log is missing.
+func (r *Record) NeverRan(n roster.NodeIndex, at corrected.Time) bool {
+	return r.Unstarted(n, at) && r.Coverage(n).Reach.From != r.Coverage(n).Lines.From
+}
+
 // Stopping selects the lines in which a node says that its process is shutting down.
 var Stopping = Where(func(f *timeline.Fact) bool { return f.Says(text.Stop) && f.Statement.Group == "" })
 

@@ -83,7 +83,7 @@ func moveCrashes(facts []timeline.Fact, killed map[timeline.Stamp]corrected.Time
 // trackFatalError remembers the first fatal error of a process. If the process goes on working, the error must have been
 // caught, and is forgotten again. Facts of the kind text.Note do not count as work, because Cassandra logs its cleanup
 // for several seconds after a fatal error.
-func (r *processState) trackFatalError(f *timeline.Fact) {
+func (r *processState) trackFatalError(f *timeline.Fact, alwaysAborts bool) {
 	switch {
 	case f.Kind == text.Dies && r.died == nil:
 		r.died = &roster.FatalError{Words: format.ClipError(f.Statement.Text), At: f.Raw, Ref: f.Ref}
@@ -93,6 +93,8 @@ func (r *processState) trackFatalError(f *timeline.Fact) {
 		// A dying process still logs errors, its shutdown and notes, so these do not show that it survived.
 	case f.Kind == text.Boot, f.Kind == text.Start:
 		// Start-up lines may come from the next process, so they do not show that the old one survived.
+	case alwaysAborts && r.died != nil && f.Raw < r.died.At+threshold.ShutdownTime:
+		// Other threads go on logging while glog collects the stack.
 	case r.died != nil && f.Raw > r.died.At+threshold.TooLate && r.bootAt < r.died.At:
 		// No new process has booted since the error, so this line shows that the same process survived.
 		r.died = nil

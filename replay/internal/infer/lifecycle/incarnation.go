@@ -121,7 +121,7 @@ func findIncarnations(facts []timeline.Fact, c *roster.Roster, pids []int) (infe
 		l.inferUnloggedStart(f)
 		l.trackStartOrStop(f)
 		r := &l.runs[f.Node]
-		r.trackFatalError(f)
+		r.trackFatalError(f, c.Nodes[f.Node].OfKudu())
 		l.trackPeers(f)
 		// A report of the death by systemd or the kernel does not show that the process was still running.
 		if f.Kind != text.Dies || !f.Statement.Undated {
@@ -373,7 +373,7 @@ func (l *tracker) handleBanner(f *timeline.Fact) {
 	}
 	// If the previous process logged a shutdown, the lines that follow a long silence belong to the new process.
 	silenceEnd := p.LastSilenceEnd(f.Raw)
-	if r.stopped && f.Raw-silenceEnd < threshold.StartBanner && p.SilenceUntil(silenceEnd) > threshold.StartBanner {
+	if r.stopped && r.stoppedAt < silenceEnd && f.Raw-silenceEnd < threshold.StartBanner && p.SilenceUntil(silenceEnd) > threshold.StartBanner {
 		f.At, f.Raw = f.At.Add(silenceEnd-f.Raw), silenceEnd
 		last = min(last, silenceEnd-p.SilenceUntil(silenceEnd))
 	}

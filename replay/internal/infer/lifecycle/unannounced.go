@@ -81,8 +81,8 @@ func (l *tracker) restartWithoutBanner(node roster.NodeIndex, at, last int64) {
 // priorProcess holds the peers' evidence that a node was running before its own log begins. A restarted container often
 // keeps only the log of its last process.
 type priorProcess struct {
-	// first is when a peer first heard from the node.
-	first corrected.Time
+	// first and last are when a peer first and last heard from the node.
+	first, last corrected.Time
 	// missed is when a peer first noticed that the node was gone. It is 0 if no peer did, or if the node was heard from
 	// again afterwards.
 	missed corrected.Time
@@ -103,7 +103,7 @@ func (o *priorProcess) observe(f *timeline.Fact) {
 	ranEarlier := func() bool { return o.first > 0 || wasKnown(f) }
 	switch {
 	case timeline.ShowsPeerRan(f):
-		o.first = cmp.Or(o.first, f.At)
+		o.first, o.last = cmp.Or(o.first, f.At), f.At
 		o.missed, o.failed = 0, false
 	case timeline.MissesPeer(f) && ranEarlier():
 		o.failed = o.failed || f.Kind != text.Stands
@@ -198,13 +198,15 @@ func (l *tracker) heardOfRestart(f *timeline.Fact) {
 }
 
 // addEarlierIncarnation adds a process that ran before the node's log begins, and that is known only from its peers'
-// logs.
+// logs. It adds none if no line dates that process.
 func (l *tracker) addEarlierIncarnation(n roster.NodeIndex, prior *priorProcess) {
 	p := &l.Nodes[n]
-	ended := p.Incarnations[0].From - 1 // If no peer noticed an absence, assume that the node restarted immediately.
-	if prior.missed > 0 {
-		ended = min(ended, prior.stamp(prior.missed))
+	// Unless a peer missed the process, it is known to have run only until a peer last heard from it.
+	if prior.missed == 0 && prior.last == 0 {
+		p.Incarnations[0].HadPredecessor = true
+		return
 	}
+	ended := min(p.Incarnations[0].From-1, prior.stamp(cmp.Or(prior.missed, prior.last+2)))
 	began := ended - 1
 	if prior.first > 0 {
 		began = min(began, prior.stamp(prior.first))

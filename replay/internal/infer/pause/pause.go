@@ -7,6 +7,8 @@ import (
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/infer/support"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
@@ -123,8 +125,12 @@ func (r *Result) Fills(n roster.NodeIndex, from, to corrected.Time) bool {
 }
 
 // Facts returns an inferred fact for the start and the end of each pause, with a note on how exact its time is.
-func Facts(all []Pause) (inferred []timeline.Fact) {
+// It leaves out the inferred pauses that the logs do not confirm.
+func Facts(r *evidence.Record, all []Pause) (inferred []timeline.Fact) {
 	for _, p := range all {
+		if says := p.Claim(); says.Basis != claim.Stated && !(support.Judge{Record: r}).Confirms(says) {
+			continue
+		}
 		add := func(kind trace.Kind, at, raw corrected.Time, note string) {
 			inferred = append(inferred, timeline.Fact{
 				At: at, Raw: int64(raw), Node: p.Node, Peer: roster.None, InferredKind: kind, Provenance: trace.Inferred,

@@ -6,7 +6,8 @@
 //  3. A cause comes before its effect.
 //
 // The rules that find pauses, causes and outages only propose claims. A pause that fails here is dropped, and an outage
-// is told as the view of the nodes that logged it. If an incident's cause fails, its headline is what the nodes logged.
+// is told as the view of the nodes that logged it. A fault that blames a node must pass [Judge.Confirms], or it stays out
+// of the headline, the chart, the end state and the stage.
 package support
 
 import (
@@ -28,6 +29,22 @@ type Judge struct{ *evidence.Record }
 // Carries reports whether enough logs cover a claim, and no line contradicts it.
 func (j Judge) Carries(c claim.Claim) bool {
 	return j.hasOutsider(c.Nodes) || j.covered(c) && !j.Contradicted(c)
+}
+
+// Confirms reports whether the logs carry a claim that blames some nodes. The logs of those nodes, and of a majority of
+// their group, must cover its time.
+func (j Judge) Confirms(c claim.Claim) bool {
+	if j.hasOutsider(c.Nodes) {
+		return true
+	}
+	lacksLog := func(n roster.NodeIndex) bool {
+		// A log may end long before its idle process does. The rule for crashes has checked that it is not cut off.
+		crashed := c.Kind == claim.Crashed && slices.Contains(c.Nodes, n) && j.Node(n).HasLines
+		return !crashed && !j.logs(n, c.From())
+	}
+	group := j.Peers(c.Nodes[0])
+	logged := slices.DeleteFunc(slices.Clone(group), lacksLog)
+	return !slices.ContainsFunc(c.Nodes, lacksLog) && 2*len(logged) > len(group) && j.Carries(c)
 }
 
 // hasOutsider reports whether a claim is about no node, or about one that only Jepsen's fault injector names.
@@ -110,7 +127,10 @@ func (j Judge) Contradicted(c claim.Claim) bool {
 		// A node that has just started or resumed also waits for a timeout before it votes.
 		before := corrected.Span{From: f.At - threshold.ClusterRestart, To: f.At - threshold.CauseEstimate}
 		keptRunning := j.Wrote(f.Node, before) && !j.Started(f.Node, before.From, f.At)
-		if f.Statement.Group == c.Group && keptRunning {
+		// A member that is shutting down no longer counts its timeout.
+		start, _ := j.Start(f.Node, f.At)
+		isStopping := len(j.Stated(f.Node, evidence.Stopping).Within(start, f.At)) > 0
+		if f.Statement.Group == c.Group && keptRunning && !isStopping {
 			led[f.Node] = true
 		}
 		// Together with their leader, these nodes must be a majority.

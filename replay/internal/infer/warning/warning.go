@@ -121,7 +121,7 @@ type part struct {
 func (p *part) add(w *text.Warning, l *logfile.Log, n roster.NodeIndex, clocks *align.Clocks) {
 	for _, b := range w.Bursts {
 		when := func(stamp int64) corrected.Time {
-			stamp = l.Stamp(stamp + l.SteppedBack(b.Line))
+			stamp = l.Stamp(stamp + l.Shift)
 			if n == roster.None {
 				return corrected.Time(stamp)
 			}

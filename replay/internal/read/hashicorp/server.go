@@ -164,7 +164,9 @@ func (c *logCompleter) onCampaign(s *serverState, st says) {
 	if s.timeout != nil {
 		st.Peer, st.PeerAddress = s.timeout.Peer, s.timeout.PeerAddress
 		st.Pre = c.usesPreVotes
-	} else if st.Term > 1 && len(c.out) > 0 && !s.campaigning {
+	} else if len(c.out) == 0 { // The line about the timeout is just before the log's beginning.
+		st.Pre = c.usesPreVotes
+	} else if st.Term > 1 && !s.campaigning {
 		c.derive(st, says{Kind: text.Urged, Term: st.Term - 1, Text: "was told to campaign"})
 	}
 	role := says{Kind: text.RoleIs, Node: st.Node, Role: trace.Candidate, Term: st.Term, Now: true}

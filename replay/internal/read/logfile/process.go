@@ -8,6 +8,38 @@ import (
 	"tabletop/replay/text"
 )
 
+// BackStep says that a node's clock was set back between two of its processes, which have files of their own.
+type BackStep struct {
+	// Before is the number of the last line in the log From. Line is that of the first line of the next process.
+	Before, Line int
+	From         *Log
+	// At is the timestamp of the first line after the step, shifted forward to undo the step.
+	At int64
+	// By is how far the clock was set back, in microseconds. We assume that almost no real time passed between the two
+	// lines, unless Whole is set.
+	By int64
+	// Whole is true if By was rounded up to a multiple of half an hour, because the step looks like a change of local
+	// time.
+	Whole bool
+}
+
+// newBackStep returns a backward clock step between two lines. A step of just under a multiple of half an hour is taken
+// for a change of local time, and is rounded up.
+func newBackStep(before, line int, by int64) BackStep {
+	if whole := (by + zoneStep - 1) / zoneStep * zoneStep; whole-by < maxLineGap {
+		return BackStep{Before: before, Line: line, By: whole, Whole: true}
+	}
+	return BackStep{Before: before, Line: line, By: by}
+}
+
+const (
+	// zoneStep is half an hour in microseconds. Every change of local time is a multiple of it.
+	zoneStep = 1800_000_000
+	// maxProcessOverlap is how long, in microseconds, a node's old process may still log after the new one has started.
+	// A longer overlap means that the clock was set back.
+	maxProcessOverlap = 1_000_000
+)
+
 // process summarizes the log files of one process of a node: when it was logging, and which terms it had in each Raft
 // group.
 type process struct {
@@ -46,7 +78,7 @@ func processes(logs []*Log) (byNode [][]*process) {
 	nodes, known := map[string]int{}, map[nodeProcess]*process{}
 	for _, l := range logs {
 		key := nodeProcess{l.SoleWriter, source.Process(l.Path)}
-		if key.pid == 0 || l.Dialect == nil || l.Sink.Headers == 0 || l.SoleWriter == "" {
+		if key.pid == 0 || len(l.Disorders) > 0 || l.Dialect == nil || l.Sink.Headers == 0 || l.SoleWriter == "" {
 			continue
 		}
 		c := known[key]
@@ -111,12 +143,26 @@ func (c *process) shiftAfter(previous *process, shift int64) int64 {
 		shift += s.By
 	}
 	for _, l := range c.logs {
-		l.shift += shift
-		l.shiftTimes(func(int) int64 { return shift })
-		for i := range l.BackSteps {
-			l.BackSteps[i].At += shift
-		}
+		l.shiftTimes(shift)
 	}
 	c.begin, c.end = c.begin+shift, c.end+shift
 	return shift
+}
+
+// shiftTimes adds some microseconds to every timestamp that was parsed from the log. Quoted lines still show their
+// original times.
+func (l *Log) shiftTimes(by int64) {
+	l.Shift += by
+	for i := range l.Statements {
+		l.Statements[i].At += by
+	}
+	for i := range l.Sink.Marks {
+		l.Sink.Marks[i].At += by
+	}
+	for i := range l.Sink.Parts {
+		l.Sink.Parts[i].Activity = l.Sink.Parts[i].Moved(by)
+	}
+	for i := range l.BackSteps {
+		l.BackSteps[i].At += by
+	}
 }

@@ -26,6 +26,8 @@ func (l *Log) Quote(line int) (stamp, message string) {
 		below := l.restOfRecord(first, next)
 		pieces = append(pieces, wording.Continuation(pieces[0], below)...)
 		pieces = append(pieces, wording.DecidingSteps(below)...)
+	} else if strings.HasSuffix(pieces[0], "flags:") {
+		pieces = append(pieces, wording.Version(l.restOfRecord(first, next))...)
 	}
 	message = strings.TrimPrefix(strings.Join(pieces, gap), gap)
 	if limit := longestQuotes[level] - len(gap); level == severity.Info && len(message) > 4*limit {
@@ -35,6 +37,9 @@ func (l *Log) Quote(line int) (stamp, message string) {
 	stamp, _ = ownTime(string(first))
 	return stamp, shortened(cmp.Or(message, string(first)), longestQuotes[level])
 }
+
+// Level returns the level that a line states, counted from 0.
+func (l *Log) Level(line int) severity.Level { return severity.Of(l.linesFrom(line)()) }
 
 const gap = " … "
 

@@ -75,10 +75,12 @@ type Log struct {
 	// OneTopic and Filtered suggest that the log is the output of grep. OneTopic means that its lines all share a word.
 	// Filtered is stronger evidence: a few typical search words match every line of every log.
 	OneTopic, Filtered bool
-	// BackSteps lists the points at which the node's clock was set back, in line order.
+	// Disorders lists the places at which the timestamps go back, in line order.
+	Disorders []Disorder
+	// BackSteps has an entry if the node's clock was set back just before the process of this log started.
 	BackSteps []BackStep
-	// shift is how far the clock had already been set back when this log began, in microseconds.
-	shift int64
+	// Shift is how far the clock had been set back between earlier processes, in microseconds.
+	Shift int64
 	// SecondProcess is true if the log's process was started while its node was already running, and exited at once.
 	SecondProcess bool
 }

@@ -23,7 +23,8 @@ func (r *reader) normalizeTimes() {
 			l.zone, l.ZoneKnown = r.Zone, true
 		}
 	}
-	makeMonotonic(r.logs)
+	findDisorders(r.logs)
+	orderProcesses(r.logs)
 	r.inferYears()
 	for _, l := range r.logs {
 		l.Err = cmp.Or(l.Err, l.mixedSystemsError(r.Dialects), l.leapDayError())

@@ -24,8 +24,8 @@
 // A new wording of a known failure needs only a row with that failure's Reason. A new kind of failure also needs:
 //
 //   - A Reason at the end of the list in replay/text/reason.go, because the numbers are released.
-//   - A claim.Kind, with its sentence and next step in package words.
-//   - An entry in the table failures in cause/stated_failure.go.
+//   - A claim.Kind, and a row in infer/failure/failure.go with its sentence, its observation and its course.
+//   - A next step in package account/advice, if there is something to look at.
 //   - A row in the table counted in verify/lines.go if the sentence has a count, which otherwise goes unchecked.
 //
 // # Using a detail of a message

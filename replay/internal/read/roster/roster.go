@@ -83,8 +83,10 @@ type Incarnation struct {
 	Stopped      bool // The log shows an orderly shutdown.
 	Killed       bool // Killed is true if the input is a trace, not a log, and records a crash at the end of this process.
 	ReportedOnly bool // The process is known only from other nodes' logs.
-	Died         *FatalError
-	Drained      bool // The process had been drained, which means that it was told to stop serving requests.
+	// HadPredecessor is true for the first logged process of a node that had run before, at an unknown time.
+	HadPredecessor bool
+	Died           *FatalError
+	Drained        bool // The process had been drained, which means that it was told to stop serving requests.
 }
 
 // End returns when the process ended. That is normally the timestamp of its last line, but the system journal may

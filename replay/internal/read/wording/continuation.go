@@ -66,3 +66,13 @@ func DecidingSteps(below []byte) (steps []string) {
 	}
 	return steps
 }
+
+var versionLines = regexp.MustCompile(`(?m)^(\w+ server version:)\r?\n(kudu \S+)`)
+
+// Version returns the lines that name the program and its version, below the list of flags with which Kudu starts.
+func Version(below []byte) (pieces []string) {
+	if m := versionLines.FindSubmatch(below); m != nil {
+		pieces = []string{string(m[1]), string(m[2])}
+	}
+	return pieces
+}

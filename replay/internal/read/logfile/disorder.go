@@ -1,7 +1,6 @@
 package logfile
 
 import (
-	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -11,83 +10,27 @@ import (
 	"tabletop/replay/text"
 )
 
-// BackStep is a point in a log at which the node's clock was set back, for example by NTP or at the end of daylight
-// saving time.
-type BackStep struct {
-	// These are the numbers of the two lines between which the clock was set back.
+// Disorder is a place where a log's timestamps go back. The clock may have been set back, or pieces may have been pasted
+// in the wrong order. The file does not tell which, so the times stay as they were logged.
+type Disorder struct {
+	// These are the numbers of the two lines between which the timestamps go back.
 	Before, Line int
-	// At is the timestamp of the first line after the step, shifted forward to undo the step.
-	At int64
-	// By is how far the clock was set back, in microseconds. We assume that almost no real time passed between the two
-	// lines. The estimate may then be raised, as the fields Whole and Again describe.
-	By int64
-	// sum is the total of this step and the earlier ones in the log. It is added to all timestamps from Line on.
-	sum int64
-	// Whole is true if By was rounded up to a multiple of half an hour, because the step looks like a change of local
-	// time.
-	Whole bool
-	// Again is true if another log of the same node shows the same step more precisely.
-	Again bool
-	// From is the log that contains the line Before. It is nil if both lines are in the same log.
-	From *Log
+	// The timestamps go back from Latest to Earliest. The true order of the lines between those times is unknown.
+	Latest, Earliest int64
 }
 
-// newBackStep returns a backward clock step between two lines. A step of just under a multiple of half an hour is taken
-// for a change of local time, and is rounded up.
-func newBackStep(before, line int, by int64) BackStep {
-	if whole := (by + zoneStep - 1) / zoneStep * zoneStep; whole-by < maxLineGap {
-		return BackStep{Before: before, Line: line, By: whole, Whole: true}
-	}
-	return BackStep{Before: before, Line: line, By: by}
-}
+// maxLineGap is the longest gap that we expect between two consecutive lines, in microseconds. It is the tolerance with
+// which we test explanations for a backward jump of the timestamps.
+const maxLineGap = 60_000_000
 
-const (
-	// zoneStep is half an hour in microseconds. Every change of local time is a multiple of it.
-	zoneStep = 1800_000_000
-	// maxLineGap is the longest gap that we expect between two consecutive lines, in microseconds. It is the tolerance
-	// with which we test explanations for a backward jump of the timestamps.
-	maxLineGap = 60_000_000
-	// maxProcessOverlap is how long, in microseconds, a node's old process may still log after the new one has started.
-	// A longer overlap means that the clock was set back.
-	maxProcessOverlap = 1_000_000
-)
-
-// makeMonotonic undoes backward clock steps. Within one process's file we trust the order of the lines over their
-// timestamps, so the lines after a step are shifted forward as if the clock had kept running. How much time really
-// passed at the step can only be learned later, from other nodes' logs.
-func makeMonotonic(logs []*Log) {
-	var stepped []*Log
+// findDisorders finds the places at which the logs of single nodes are out of order.
+func findDisorders(logs []*Log) {
 	findSoleWriters(logs)
 	for _, l := range logs {
 		if l.Dialect != nil && l.SoleWriter != "" {
-			l.findBackSteps()
-		}
-		if len(l.BackSteps) > 0 {
-			stepped = append(stepped, l)
+			l.findDisorders()
 		}
 	}
-	for _, l := range stepped {
-		for _, o := range stepped {
-			if l != o && l.SoleWriter == o.SoleWriter {
-				l.refineBackSteps(o)
-			}
-		}
-	}
-	slices.SortStableFunc(stepped, func(a, b *Log) int { return cmp.Compare(a.Sink.Latest(), b.Sink.Latest()) })
-	for _, l := range logs {
-		for _, earlier := range stepped {
-			last := earlier.BackSteps[len(earlier.BackSteps)-1]
-			if l.Dialect != nil && len(l.BackSteps) == 0 && !last.Again && l.follows(earlier) {
-				l.shift += last.sum
-			}
-		}
-	}
-	for _, l := range logs {
-		if l.shift > 0 || len(l.BackSteps) > 0 {
-			l.makeMonotonic()
-		}
-	}
-	orderProcesses(logs)
 }
 
 // findSoleWriters sets each log's SoleWriter. Some logs, such as a file of warnings, never name their node. Such a log
@@ -149,72 +92,20 @@ func (l *Log) Writer() (id string, ok bool) {
 	return id, true
 }
 
-// follows reports whether the same node wrote this log after the other log, during which the clock was set back.
-//
-// A large step makes the order ambiguous. If the other log begins at 10:50 and ends at 10:10, a log from 10:15 to 10:20
-// could come before or after it. We choose the order that leaves the smaller gap, which here is "after".
-func (l *Log) follows(other *Log) bool {
-	if l.Sink.Headers == 0 || l.SoleWriter == "" || l.SoleWriter != other.SoleWriter {
-		return false
-	}
-	begin, end := l.Sink.All().Ends()
-	otherBegin, otherEnd := other.Sink.All().Ends()
-	if begin < otherEnd {
-		return false
-	}
-	closerToEnd := begin-otherEnd <= otherBegin-end
-	return end > otherBegin || closerToEnd
-}
-
-// findBackSteps finds the points at which a log's timestamps jump back because the clock was set back. It skips a log
+// findDisorders finds the points at which a log's timestamps jump back without a harmless explanation. It skips a log
 // whose timestamps jump back all the time, since that log is in reverse order or was merged from machines with
 // different clocks.
-func (l *Log) findBackSteps() {
+func (l *Log) findDisorders() {
 	if len(l.Sink.Parts) == text.MaxParts || l.Sink.NewestFirst() {
 		return
 	}
-	sum := int64(0)
 	for i := 1; i < len(l.Sink.Parts); i++ {
 		last, part := &l.Sink.Parts[i-1], &l.Sink.Parts[i]
 		_, end := last.Ends()
 		begin, _ := part.Ends()
-		switch by := end + 1 - begin; {
-		case l.Sink.Yearless && end < FirstYears && by > halfYear:
-			// The timestamps have no year, and went from December to January.
-		case l.isAppendedLog(i):
-			sum = 0
-			if len(l.BackSteps) > 0 {
-				l.BackSteps = append(l.BackSteps, BackStep{Line: part.From})
-			}
-		case l.writtenLate(i):
-		default:
-			s := newBackStep(last.To, part.From, by)
-			sum += s.By
-			s.sum, s.At = sum, begin+sum
-			l.BackSteps = append(l.BackSteps, s)
-		}
-	}
-}
-
-// refineBackSteps corrects the sizes of this log's clock steps, using another log of the same node. A log with more
-// lines measures a step more precisely, because less time passes between its lines. Cassandra's debug.log, for example,
-// is more precise than its system.log.
-func (l *Log) refineBackSteps(other *Log) {
-	grown := int64(0)
-	for i := range l.BackSteps {
-		s := &l.BackSteps[i]
-		for _, t := range other.BackSteps {
-			more := t.By - s.By
-			sameSizeButDenser := more == 0 && other.Sink.Headers > l.Sink.Headers
-			morePrecise := more > 0 || sameSizeButDenser
-			sameStep := s.By > 0 && s.At <= t.At+text.MinGap && t.At <= s.At+more+text.MinGap
-			if sameStep && morePrecise && !t.Again {
-				s.By, s.Again, grown = t.By, true, grown+more
-				break
-			}
-		}
-		if s.sum > 0 {
-			s.sum, s.At = s.sum+grown, s.At+grown
+		isNewYear := l.Sink.Yearless && end < FirstYears && end-begin >= halfYear
+		if !isNewYear && !l.isAppendedLog(i) && !l.writtenLate(i) {
+			l.Disorders = append(l.Disorders, Disorder{Before: last.To, Line: part.From, Latest: end, Earliest: begin})
 		}
 	}
 }
@@ -331,37 +222,4 @@ func (l *Log) repeatsEarlierLines(i int) bool {
 	}
 	// With millisecond timestamps some lines are identical by chance, so half of the lines must match.
 	return 2*shared >= len(keys)
-}
-
-// SteppedBack returns the total time, in microseconds, by which the clock had been set back when a line was written.
-func (l *Log) SteppedBack(line int) int64 {
-	byLine := func(s BackStep, line int) int { return cmp.Compare(s.Line, line) }
-	n, _ := slices.BinarySearchFunc(l.BackSteps, line+1, byLine)
-	if n == 0 {
-		return l.shift
-	}
-	return l.shift + l.BackSteps[n-1].sum
-}
-
-// makeMonotonic shifts the log's parsed timestamps forward to undo its backward clock steps. Quoted lines still show
-// their original times.
-func (l *Log) makeMonotonic() {
-	l.shiftTimes(l.SteppedBack)
-	for i := range l.BackSteps {
-		l.BackSteps[i].At += l.shift
-	}
-}
-
-// shiftTimes adds by(line) microseconds to every timestamp that was parsed from the log.
-func (l *Log) shiftTimes(by func(line int) int64) {
-	for i := range l.Statements {
-		l.Statements[i].At += by(l.Statements[i].Line)
-	}
-	for i := range l.Sink.Marks {
-		l.Sink.Marks[i].At += by(l.Sink.Marks[i].Line)
-	}
-	for i := range l.Sink.Parts {
-		p := &l.Sink.Parts[i]
-		p.Activity = p.Moved(by(p.From))
-	}
 }
