@@ -94,7 +94,7 @@ func (j truthJudge) states(states report.States) {
 	}
 }
 
-var statedBound = regexp.MustCompile(`(no leader for |down for )?at (least|most) ([\d.]+) (m?s)\b`)
+var statedBound = regexp.MustCompile(`(no (?:lasting )?leader for |down for )?at (least|most) ([\d.]+) (m?s)\b`)
 
 // bounds checks each "at least" against the longest that its subject can have lasted, and each "at most" against the
 // duration of the fault.
@@ -105,9 +105,11 @@ func (j truthJudge) bounds(n report.Incident) {
 		stated, err := time.ParseDuration(m[3] + m[4])
 		require.NoError(j.t, err)
 		switch {
+		case m[2] == "most" && m[1] == "no lasting leader for ":
+			assert.GreaterOrEqual(j.t, stated+timingSlack, j.longestWithoutLeader(n), m[0])
 		case m[2] == "most":
 			assert.GreaterOrEqual(j.t, stated+timingSlack, j.shortestFault(from, to), m[0])
-		case m[1] == "no leader for ":
+		case strings.HasSuffix(m[1], "leader for "):
 			assert.LessOrEqual(j.t, stated-timingSlack, j.longestWithoutLeader(n), m[0])
 		case !began.IsZero():
 			assert.LessOrEqual(j.t, stated-timingSlack, to.Sub(began), m[0])

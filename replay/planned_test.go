@@ -42,7 +42,7 @@ func TestAPlannedOperationExplainsTheHarmThatBeginsInIt(t *testing.T) {
 
 			harmAMinuteLater := soundReport(t, oneFile(leads+operation+slow(160*s)))
 			assert.Equal(t, []string{"unknown inferred m0"}, casefile.Causes(&harmAMinuteLater))
-			assert.Contains(t, summaryOf(harmAMinuteLater), "These logs do not show the cause")
+			assert.Contains(t, summaryOf(harmAMinuteLater), "No cause was recognised in these partial logs")
 		})
 	}
 }
@@ -63,7 +63,7 @@ func TestAMemberThatStopsAsItIsRemovedWasMeantTo(t *testing.T) {
 
 	muchLater := soundReport(t, learnsOfItsRemovalAt(900*s))
 	assert.Equal(t, []string{"error stated B"}, casefile.Causes(&muchLater))
-	assert.Contains(t, summaryOf(muchLater), "B cannot run")
+	assert.Contains(t, summaryOf(muchLater), "B could not run")
 }
 
 func soundReport(t *testing.T, files []captured) report.Report {

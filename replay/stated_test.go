@@ -77,7 +77,7 @@ func TestTheMemberWithAnotherClusterIDIsNamed(t *testing.T) {
 			zapAt("warn", 6e6, "request sent was ignored by remote peer due to cluster ID mismatch", fields))})
 	}
 	r := read(t, logs, options()).Report
-	require.Equal(t, []string{"C has another cluster id than A and B, and they refuse each other"}, texts(r, "cluster-mismatch"))
+	require.Equal(t, []string{"C had another cluster id than A and B, and they refused each other"}, texts(r, "cluster-mismatch"))
 	assert.Equal(t, []string{member(2)}, r.Findings[0].Nodes)
 	assert.Empty(t, r.Warnings)
 }

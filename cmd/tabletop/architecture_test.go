@@ -132,7 +132,8 @@ func stages() (all []string) {
 	const (
 		helpers   = "corrected format threshold "
 		reading   = "read/logfile read/roster read/timeline "
-		inferring = "infer/claim infer/election infer/align infer/lifecycle infer/warning infer/coverage infer/evidence infer/support " +
+		inferring = "infer/claim infer/failure infer/election infer/align infer/lifecycle infer/warning infer/coverage " +
+			"infer/evidence infer/support " +
 			"infer/verify infer/pause infer/retold infer/cause infer/leadership infer/paxos infer/tracegen infer/tables " +
 			"infer/analyze infer/settings "
 		accounting = "account/advice account/words account/states account/quote account/loglines account/observe " +

@@ -35,6 +35,7 @@ func TestOnlyReadingMatchesMessages(t *testing.T) {
 		"words", "advice", // They expand the placeholders of their own sentences.
 		"compose.skipCompanions", // It compares the name of a format.
 		"cause.statedFailure",    // It compares the name of a system.
+		"observe.note",           // So does this.
 		"loglines.line",          // It looks at the name of a client.
 		"quote.Operation",        // It picks the fields to show from a line of a client history.
 	}

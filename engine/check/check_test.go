@@ -308,9 +308,9 @@ func TestBurntTerms(t *testing.T) {
 	s.at(10, trace.Campaign, s.c, trace.Event{Term: 6})
 	findings := check.Check(s.Trace()).Findings
 	require.Equal(t, []string{check.BurntTerm, check.BurntTerm}, kinds(findings), "term 6 is undecided")
-	require.Equal(t, "term 2 passed without a leader: A and B campaigned and nobody won", findings[0].Text)
+	require.Equal(t, "term 2 had no winner: A and B campaigned and nobody won", findings[0].Text)
 	require.Equal(t, []trace.Time{1, 3}, []trace.Time{findings[0].From, findings[0].To})
-	require.Equal(t, "term 3 passed without a leader: A campaigned and lost", findings[1].Text)
+	require.Equal(t, "term 3 had no winner: A campaigned and lost", findings[1].Text)
 	require.Empty(t, check.Invariants(s.Trace()))
 }
 

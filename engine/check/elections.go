@@ -104,7 +104,7 @@ func burnt(t *trace.Trace, order []*contest) []Finding {
 		if len(f.Nodes) > 1 {
 			campaigned = "campaigned and nobody won"
 		}
-		f.Text = fmt.Sprintf("term %d%s passed without a leader: %s %s", c.term, OfGroup(f.Group), namesOf(t, f.Nodes), campaigned)
+		f.Text = fmt.Sprintf("term %d%s had no winner: %s %s", c.term, OfGroup(f.Group), namesOf(t, f.Nodes), campaigned)
 		found = append(found, f)
 	}
 	return found

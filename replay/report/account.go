@@ -188,6 +188,9 @@ func (r *Report) accountOf(cluster, index int) Account {
 			a.More++
 		default:
 			other := OtherIncident{Number: i + 1, Cluster: n.Cluster, From: n.From, Text: cmp.Or(n.Title, n.Headline)}
+			if n.Logged != "" { // The harm says more than one kind of line does, and the list has room for only one.
+				other.Text = cmp.Or(n.Harm, other.Text)
+			}
 			a.Others = append(a.Others, other)
 		}
 	}

@@ -123,6 +123,29 @@ func TestUTF16(t *testing.T) {
 	}
 }
 
+// PowerShell writes UTF-16 when the output of kubectl is redirected to a file.
+func TestADumpInUTF16IsSplitLikeOneInUTF8(t *testing.T) {
+	const dump = "==== START logs for container etcd of pod kube-system/etcd-a ====\nfirst\n" +
+		"==== END logs for container etcd of pod kube-system/etcd-a ====\n" +
+		"==== START logs for container etcd of pod kube-system/etcd-b ====\nsecond\n" +
+		"==== END logs for container etcd of pod kube-system/etcd-b ====\n"
+	wide := binary.LittleEndian.AppendUint16(nil, 0xfeff)
+	for _, unit := range utf16.Encode([]rune(dump)) {
+		wide = binary.LittleEndian.AppendUint16(wide, unit)
+	}
+
+	want, _ := open(source.Limits{}, file("dump", []byte(dump)))
+	got, skipped := open(source.Limits{}, file("dump", wide))
+
+	require.Empty(t, skipped)
+	require.Len(t, want, 2)
+	require.Len(t, got, 2)
+	for i := range want {
+		assert.Equal(t, want[i].Path, got[i].Path)
+		assert.Equal(t, content(t, want[i]), content(t, got[i]))
+	}
+}
+
 func TestNotText(t *testing.T) {
 	random := make([]byte, 20_000)
 	for i, r := 0, rand.New(rand.NewPCG(1, 2)); i < len(random); i++ {

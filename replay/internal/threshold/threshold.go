@@ -80,3 +80,7 @@ const (
 	// MaxNames is the maximum number of nodes or files that one text in a report lists by name.
 	MaxNames = 20
 )
+
+// ShortestReign is how long a leader must last to count as one. A winner that meets a higher term in the first answers
+// to its heartbeat is deposed within milliseconds.
+const ShortestReign = 100_000

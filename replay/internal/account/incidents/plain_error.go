@@ -2,9 +2,6 @@ package incidents
 
 import (
 	"slices"
-	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/read/wording"
@@ -27,9 +24,7 @@ func (k *chain) simplifyErrors() {
 		plain := claim.Quote(wording.ChainEnd(string(raw)))
 		// A last part such as "900.000s, while max allowed is: 0.500s" makes no sense without the words before it.
 		// Nor does one that begins with an ID.
-		word, _, _ := strings.Cut(string(plain), " ")
-		isID := len(word) >= 16 && strings.Trim(word, "0123456789abcdef,") == ""
-		if first, _ := utf8.DecodeRuneInString(word); !unicode.IsLetter(first) || isID {
+		if !wording.BeginsWithWord(string(plain)) {
 			plain = raw
 		}
 		why, _ := fault.Value("why").(claim.Claim)

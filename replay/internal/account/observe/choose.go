@@ -44,15 +44,19 @@ func Gravest(all []*Observation, least Gravity) *Observation {
 }
 
 // fitnessAsHeadline ranks a member's trouble, and any election, above a line that another program may have written. The
-// lines of a recovery come after all trouble.
+// lines of a recovery come after all trouble. A message that no dialect knows, or a mere delay, says less than the rest.
 func (o *Observation) fitnessAsHeadline() int {
 	isMembersTrouble := len(o.Writers) > 0 && (o.Gravity >= Doubt || o.IsElection())
+	isKnownTrouble := o.Kind != claim.None && o.Gravity >= Symptom && len(o.Writers) > 0
+	isMereDelay := kinds[o.Kind].measured && o.Gravity < Failure
 	switch {
 	case len(o.Writers) == 0 && o.Gravity < Failure:
 		return 0
 	case kinds[o.Kind].recovery:
 		return 1
-	case isMembersTrouble || o.Gravity == Fatal:
+	case o.Gravity >= Cause, o.IsElection(), isKnownTrouble && !isMereDelay:
+		return 4
+	case isMembersTrouble:
 		return 3
 	}
 	return 2

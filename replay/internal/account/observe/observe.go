@@ -201,10 +201,11 @@ func (s *Set) add(e entry) *Observation {
 			delete(s.open, serious)
 		}
 	}
+	s.reclassify(&e)
 	o := s.open[e.topic]
 	// The figures of an earlier slow spell would be taken for those of this fault.
 	beginsSpell := o != nil && statesFault && kinds[e.kind].measured && e.From.Sub(o.To) > threshold.CauseEstimate
-	if o == nil || beginsSpell || s.hasEnded(o, e.From) {
+	if o == nil || beginsSpell || s.hasEnded(o, &e) {
 		o = &Observation{Span: e.Span, Cluster: e.cluster, Kind: e.kind, topic: e.topic, quoteRank: -1}
 		s.open[e.topic], s.All = o, append(s.All, o)
 	}
@@ -232,12 +233,26 @@ func (s *Set) add(e entry) *Observation {
 	return o
 }
 
-// hasEnded reports whether a line at the given time begins a new observation of the same topic. A message that repeats
-// steadily stays one observation through any incident. One that breaks off belongs to the incident in which it returns.
-func (s *Set) hasEnded(o *Observation, next corrected.Time) bool {
+// reclassify makes a routine observation a serious one, if its warning goes on after the writer has finished starting.
+func (s *Set) reclassify(e *entry) {
+	routine := e.topic
+	routine.routine = true
+	o := s.open[routine]
+	if e.routine || e.kind != claim.None || o == nil || s.open[e.topic] != nil || e.From > o.To+threshold.CauseEstimate {
+		return
+	}
+	delete(s.open, routine)
+	o.topic, s.open[e.topic] = e.topic, o
+}
+
+// hasEnded reports whether an entry begins a new observation of the same topic. A message that repeats
+// steadily stays one observation through any incident. One that breaks off belongs to the incident in which it returns,
+// and so does one that another node takes up.
+func (s *Set) hasEnded(o *Observation, e *entry) bool {
 	const longestBreak = 15 * 60_000_000
-	gap := next.Sub(o.To)
-	if gap <= max(threshold.CauseEstimate, 2*o.longestGap) {
+	next, gap := e.From, e.From.Sub(o.To)
+	repeatsSteadily := slices.Contains(o.Writers, e.writer) && gap <= 2*o.longestGap
+	if gap <= threshold.CauseEstimate || repeatsSteadily {
 		return false
 	}
 	edges := s.edges[o.Cluster]

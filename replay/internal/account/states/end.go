@@ -292,7 +292,9 @@ func (c *cluster) finalVoters() (e voterSet) {
 		}
 	}
 	if c.group != nil && len(e.all) > 0 {
-		member := e.all[0]
+		// A node without a log may have left the voters, and would then be listed only by an outdated configuration.
+		hasLog := func(n roster.NodeIndex) bool { return c.Evidence.Node(n).HasLines }
+		member := e.all[max(0, slices.IndexFunc(e.all, hasLog))]
 		if last := c.lastLeader(); last != nil && !removed(last.Node) {
 			member = last.Node
 		}

@@ -86,6 +86,8 @@ func troubled(f *cause.Fault) claim.Nodes {
 		return nil
 	case f.Kind == claim.CameBackEmpty, f.Kind == claim.NotInConfiguration, isAlarm(f):
 		return nil
+	case f.Kind == claim.DifferentClusters: // The lines do not show which of the two is misconfigured.
+		return f.Nodes
 	case f.Cause == report.CauseError: // The first node logged the error. The other nodes are only mentioned in it.
 		return f.Nodes[:min(1, len(f.Nodes))]
 	}
@@ -355,7 +357,9 @@ func (c *cluster) readmission(n roster.NodeIndex, removed corrected.Time) correc
 	for i := range c.Findings {
 		says := &c.Findings[i].Claim
 		adds := says.Kind == claim.Added || says.Kind == claim.AddedAsLearner || says.Kind == claim.GivenVote
-		if adds && says.Nodes[0] == n && says.To() > removed {
+		// Only the old identity was removed.
+		isNewMember := says.Kind == claim.NewIdentity
+		if (adds || isNewMember) && says.Nodes[0] == n && says.To() > removed {
 			return max(removed, says.From())
 		}
 	}

@@ -37,8 +37,8 @@ const (
 
 // causeSentences are the patterns for faults and for their evidence.
 var causeSentences = map[claim.Kind]string{
-	claim.Unrecognised: "[{nearest}, and {logsMissing:these logs do not show why|no reason for that was recognised}]" +
-		"[{!nearest}{logsMissing:these logs do not show the cause|no cause was recognised}]",
+	claim.Unrecognised: "[{nearest}, and no reason for that was recognised]" +
+		"[{!nearest}no cause was recognised][{logsMissing} in these partial logs]",
 	claim.Crashed:  "{nodes} crashed or {nodes:was|were} killed" + away,
 	claim.ShutDown: were + " shut down cleanly" + away,
 	claim.ShutDownSlowly: "{nodes} was told to stop and took {lingered} to exit" +
@@ -104,17 +104,17 @@ var causeSentences = map[claim.Kind]string{
 	claim.NemesisSplit:  "the nemesis split {nodes} from {otherSide}" + lasting,
 	claim.NemesisCut:    "the nemesis cut {links}" + lasting,
 
-	claim.Removed:         "{node} cannot run, because it was removed from the cluster",
+	claim.Removed:         "{node} could not run, because it had been removed from the cluster",
 	claim.HandshakeFailed: "a TLS handshake of {node} failed" + often + withError,
 	claim.UnreachedByTLS:  "{node} could not reach {peer}[ for {length}], because TLS failed" + withError,
 	claim.Unreached:       "{node} could not reach {peers}[ for {lasted}]" + withError,
 	claim.ClockOff:        "{node} logged" + often + " that a clock is off" + withError,
 	claim.PeerClockOff: "{node} logged" + often +
 		" that the clock of {peer} differs from its own by [{varies}up to ]{offset}",
-	claim.OtherCluster:       "{node} has another cluster id than {peers}, and they refuse each other",
+	claim.OtherCluster:       "{node} had another cluster id than {peers}, and they refused each other",
 	claim.SecondCatalog:      "{nodes} {new:began|loaded} a second catalog, with {new:a new|another} cluster ID",
-	claim.DifferentClusters:  "{nodes} have different cluster ids and refuse each other",
-	claim.PeerOfOtherCluster: "{node} and a peer belong to different clusters and refuse each other" + withError,
+	claim.DifferentClusters:  "{nodes} had different cluster ids and refused each other",
+	claim.PeerOfOtherCluster: "{node} and a peer belonged to different clusters and refused each other" + withError,
 	claim.NoSpace: "the database of {nodes} reached its quota[ of {quota}]" +
 		stillRefusesWrites +
 		"[{closed}. The cluster refused writes for {length}, until the NOSPACE alarm was disarmed]" +

@@ -29,7 +29,7 @@ var findingSentences = map[claim.Kind]string{
 		"[. It may have been awake for the {maybeAwake} before that too, as it may not have been paused]",
 	claim.Because: "[{what}: ]{why}",
 
-	claim.NoLeader:     "there was no {paused:running |}leader{group}" + noLeaderFor,
+	claim.NoLeader:     "there was no {paused:running |}{interrupted:lasting |}leader{group}" + noLeaderFor,
 	claim.NoLeaderSeen: "these logs show no running leader{group}" + noLeaderFor,
 	claim.KnewNoLeader: "{nodes} knew of no leader{group}" + noLeaderFor,
 	claim.EndUnlogged: "{node} could not reach a majority[ ({missed} did not answer)] and stepped down as leader" +

@@ -28,7 +28,7 @@ const (
 // shortSentences are the patterns for headlines. Each is one sentence. They omit details, but must not sound more
 // certain than the full patterns.
 var shortSentences = map[claim.Kind]string{
-	claim.Unrecognised:         "{logsMissing:these logs do not show the cause|no cause was recognised}",
+	claim.Unrecognised:         "no cause was recognised[{logsMissing} in these partial logs]",
 	claim.Crashed:              "{nodes} crashed or {nodes:was|were} killed" + cameBackEmpty,
 	claim.ShutDown:             were + " shut down" + cameBackEmpty,
 	claim.ShutDownSlowly:       "{nodes} was told to stop",
@@ -75,7 +75,7 @@ var shortSentences = map[claim.Kind]string{
 	claim.WrongAnswers:  "clients got {count:wrong answer}",
 	claim.LostQuorum:    "{leaderless}",
 	claim.LongestOfGaps: "{gap}",
-	claim.NoLeader:      "there was no {paused:running |}leader{group}" + shortLength,
+	claim.NoLeader:      "there was no {paused:running |}{interrupted:lasting |}leader{group}" + shortLength,
 	claim.NoLeaderSeen:  "these logs show no running leader{group}" + shortLength,
 	claim.KnewNoLeader:  "{nodes} knew of no leader{group}" + shortLength,
 	claim.EndUnlogged:   "{node} could not reach a majority and stepped down as leader",

@@ -53,7 +53,7 @@ var summarySentences = map[claim.Kind]string{
 	claim.TwoLeaders: "{node} and {peer} both claimed to lead for {length}" +
 		"[{paused}, most of it while {node} was paused]. " +
 		termsDiffered +
-		"[{!oldTerm}Both claimed term {term}, which Raft must never allow]",
+		"[{!oldTerm}Both claimed term {term}, which Raft never allows within one cluster]",
 	claim.WritesRefused: "the cluster refused writes" +
 		"[{!endUnlogged}" + forOrFrom + "]" +
 		"[{endUnlogged} {from:from} on" + endUnlogged + "]",

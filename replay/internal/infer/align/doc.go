@@ -6,6 +6,6 @@
 // The two lines about a new connection form a pair that is accurate only to 250 ms, and Cassandra's logs have no other
 // pairs.
 //
-// A clock that was stepped is reported as a finding. If it was set back by over a second, the order of a process's
-// lines takes precedence over their timestamps.
+// A clock that was stepped is reported as a finding. Times that go back within one file are left as they were logged,
+// because lines that were pasted out of order look the same.
 package align

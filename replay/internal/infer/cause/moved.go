@@ -8,21 +8,15 @@ import (
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
-	"tabletop/replay/text"
 )
 
-var (
-	seenElsewhere = evidence.Where(func(f *timeline.Fact) bool {
-		return f.Says(text.Note) && f.Statement.Reason == text.ReasonNewAddress
-	})
-	missing = evidence.Where(func(f *timeline.Fact) bool { return f.Says(f.Kind) && timeline.MissesPeer(f) })
-)
+var missing = evidence.Where(func(f *timeline.Fact) bool { return f.Says(f.Kind) && timeline.MissesPeer(f) })
 
 // moved finds a node that its peers lost and then met at another address. A process keeps its address, so the node must
 // have restarted, whether or not its own log shows that.
 func (f *finder) moved(n roster.NodeIndex) {
 	handled := evidence.Dawn
-	for _, seen := range f.Reported(roster.None, n, seenElsewhere) {
+	for _, seen := range f.Reported(roster.None, n, evidence.NewAddresses) {
 		// Every peer logs the node's new address, so skip further lines about a move that was just handled.
 		if seen.At <= handled+threshold.LateReport {
 			continue
@@ -33,6 +27,12 @@ func (f *finder) moved(n roster.NodeIndex) {
 			continue
 		}
 		missed := runs[len(runs)-1].From(f.lastSignOfLife(n, runs[len(runs)-1].Last().At)).First()
+		// Peers keep calling the old address after the new process has begun its log, which dates no absence.
+		logBeginsLater := f.Node(n).HasLines && runs[0].First().At < f.First(n) && f.First(n) < seen.At
+		if logBeginsLater {
+			before := f.Reported(roster.None, n, missing).From(runs[0].First().At).Before(f.First(n))
+			missed = before.From(f.lastSignOfLife(n, before.Last().At)).First()
+		}
 		if missed == nil || f.Restarted(n, missed.At, seen.At) {
 			continue
 		}
@@ -41,6 +41,9 @@ func (f *finder) moved(n roster.NodeIndex) {
 			back = min(back, wrote)
 		}
 		span := claim.Span{From: claim.Moment{At: missed.At, Bound: claim.Noticed}, To: claim.Moment{At: back, Bound: claim.About}}
+		if _, hasStart := f.Start(n, back); logBeginsLater && !hasStart {
+			span.To.Bound = claim.Upper
+		}
 		says := claim.New(claim.CameBackElsewhere).Over(span).By(missed.Ref, seen.Ref).
 			With("address", claim.Quote(seen.Statement.PeerAddress))
 		f.addAbsent(n, missed.At-threshold.TooLate, seen.At)

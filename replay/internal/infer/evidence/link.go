@@ -153,3 +153,8 @@ func (r *Record) StatedReason(f *timeline.Fact) string {
 	}
 	return ""
 }
+
+// NewAddresses selects the lines that show a peer at another address than before.
+var NewAddresses = Where(func(f *timeline.Fact) bool {
+	return f.Says(text.Note) && f.Statement.Reason == text.ReasonNewAddress
+})

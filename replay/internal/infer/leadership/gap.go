@@ -44,6 +44,8 @@ type draftGap struct {
 	from, to claim.Moment
 	open     bool
 	paused   bool // paused means that the gap began with a pause of the leader.
+	// interrupted means that a leader was elected within the gap, and was deposed at once.
+	interrupted bool
 	// mayHideLeader means that the logs have no terms, which could rule out a leader that they do not show.
 	mayHideLeader bool
 	// lastLeaderSign is the last time at which the group is known to have had a leader before the gap, or 0.
@@ -62,12 +64,29 @@ func (g *Group) findGaps() {
 	g.addChangesWithoutTerms()
 	slices.SortStableFunc(all, func(a, b draftGap) int { return cmp.Compare(a.from.At, b.from.At) })
 	for len(all) > 0 {
-		s := all[0]
-		for all = all[1:]; len(all) > 0 && all[0].from.At < s.to.At; all = all[1:] {
+		s, parts := all[0], all
+		// A leader that is deposed as soon as it is elected serves nobody, so it does not end the gap.
+		for all = all[1:]; len(all) > 0 && all[0].from.At < s.to.At+threshold.ShortestReign; all = all[1:] {
+			s.interrupted = s.interrupted || all[0].from.At >= s.to.At
 			s.join(all[0])
 		}
-		g.Gaps = append(g.Gaps, g.gap(s))
+		g.addGap(s, parts[:len(parts)-len(all)])
 	}
+}
+
+// addGap adds a gap that was merged from some parts. If it is only the view of a node that had lost touch, a change of
+// leader at its end is a gap of its own.
+func (g *Group) addGap(s draftGap, parts []draftGap) {
+	gap := g.gap(s)
+	change := slices.IndexFunc(parts, func(part draftGap) bool { return part.noQuorum == nil && part.to.At == s.to.At })
+	if !gap.Contradicted || change <= 0 {
+		g.Gaps = append(g.Gaps, gap)
+		return
+	}
+	s.to, s.endLine = claim.Moment{At: parts[change].from.At - 1, Bound: claim.Lower}, s.lines[0]
+	view := g.gap(s)
+	view.Contradicted = true
+	g.Gaps = append(g.Gaps, view, g.gap(parts[change]))
 }
 
 func (s *draftGap) join(o draftGap) {
@@ -207,6 +226,9 @@ func (g *Group) backdate(s *draftGap, l *election.Leadership) {
 	}
 	if l.SteppedDown {
 		earlier(claim.At(l.To), l.Node, l.Last)
+	} else if f := g.Raft.Within(l.From, s.from.At).Find(stepDownOf(l.Node)); f != nil {
+		// Only its followers show this leadership, because the leader's log begins after its election.
+		earlier(claim.At(f.At), l.Node, f.Ref)
 	}
 	// Also look for a pause of the leader that ended just before the gap. A leader that resumes and steps down at once
 	// has served no client in between, so the gap really began with the pause.
@@ -227,6 +249,10 @@ func (g *Group) backdate(s *draftGap, l *election.Leadership) {
 	if p := g.pauses.During(l.Node, s.from.At, woke); p != nil && !p.Doubtful() {
 		s.paused = earlier(p.Span().From, l.Node)
 	}
+}
+
+func stepDownOf(n roster.NodeIndex) func(*timeline.Fact) bool {
+	return func(f *timeline.Fact) bool { return f.Node == n && f.Says(text.StepsDown) }
 }
 
 // failedHandover returns the line in which a leader gave up handing over during its shutdown, or nil if there is none.
@@ -265,6 +291,7 @@ func (g *Group) gap(s draftGap) Gap {
 	atMost := claim.If(mayBeginEarlier && !s.open, claim.AtMost(s.to.At.Sub(s.lastLeaderSign)))
 	gap.Claim = claim.New(claim.NoLeader).
 		With("paused", claim.Flag(s.paused)).
+		With("interrupted", claim.Flag(s.interrupted && !s.paused)).
 		With("atMost", atMost).
 		Of(s.nodes...).In(g.Group).Over(span).By(s.lines...).By(s.endLine)
 	if s.noQuorum != nil {

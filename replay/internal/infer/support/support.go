@@ -57,6 +57,9 @@ func (j Judge) covered(c claim.Claim) bool {
 	lacksLog := func(n roster.NodeIndex) bool { return !j.logs(n, c.From()) && !j.logs(n, c.To()) }
 	switch c.Kind {
 	case claim.Paused:
+		if c.Basis != claim.Stated && j.calledAtOldAddress(c.Nodes[0], c.To()) {
+			return false
+		}
 		return c.Basis != claim.Absent || j.showsUsualPace(c.Nodes[0], c.From(), c.To()) || j.backInTouch(c.Nodes[0], c.To())
 	case claim.NoLeader:
 		voters, _ := c.Value("voters").(claim.Nodes)
@@ -75,6 +78,13 @@ func (j Judge) covered(c claim.Claim) bool {
 	// Any other claim needs the logs of the nodes that it is about, or those of two witnesses.
 	witnesses := slices.DeleteFunc(slices.Clone(j.Logged(c.Nodes[0])), lacksLog)
 	return !slices.ContainsFunc(c.Nodes, lacksLog) || len(witnesses) >= 2
+}
+
+// calledAtOldAddress reports whether the peers learned the address of a node's process only after the given time. Until
+// then they got no answer, even while it ran.
+func (j Judge) calledAtOldAddress(n roster.NodeIndex, at corrected.Time) bool {
+	seen := j.Reported(roster.None, n, evidence.NewAddresses).After(at).First()
+	return seen != nil && !j.Started(n, at, seen.At)
 }
 
 // logs reports whether a node's log would have its warnings from the given time.

@@ -62,7 +62,10 @@ func (k *Checker) sameLeader(c *claim.Claim) verdict {
 	case claim.Leads:
 		return verdictOf(!k.ledWhileDown(c))
 	case claim.NoLeader:
-		return verdictOf(!slices.ContainsFunc(inside, elected))
+		lasted := func(l claim.Claim) bool {
+			return elected(l) && (l.Span().Open || l.To().Sub(l.From()) >= threshold.ShortestReign)
+		}
+		return verdictOf(!slices.ContainsFunc(inside, lasted))
 	case claim.RemainedLeader, claim.LedThroughout, claim.Healthy:
 		// The all-clear covers the whole logs, which may begin with a cluster's first election.
 		if c.Kind != claim.RemainedLeader && len(inside) > 0 && len(k.began(c, evidence.Dawn, c.From()+slack-1)) == 0 {

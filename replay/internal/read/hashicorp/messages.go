@@ -40,8 +40,8 @@ const (
 	vaultJoins = "Vault, to join its cluster"
 )
 
-// leadershipLost is what Consul and Nomad log after raft has stepped down. It counts only in an excerpt that lacks
-// raft's own line.
+// leadershipLost is what Consul and Nomad log after raft has stepped down. It counts only in an excerpt that does
+// not show the server leading.
 const leadershipLost = "cluster leadership lost"
 
 // replicationStarts is the text of the note for raft's line "added peer, starting replication". A leader logs that for

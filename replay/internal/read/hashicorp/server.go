@@ -18,7 +18,7 @@ type serverState struct {
 	learner     string // This is the peer that the server most recently added as a non-voter.
 	campaigning bool
 	leads       bool
-	roleKnown   bool // A line of raft has shown that the server became leader or follower.
+	leadKnown   bool // A line of raft has shown that the server led.
 	stopping    bool
 	stoppedAt   int64 // This is when the server last logged that it shuts down. Leaving the cluster does not count.
 	sealed      bool
@@ -72,12 +72,12 @@ func (c *logCompleter) apply(s *serverState, st says) {
 		}
 		c.onRoleChange(s, st)
 	case st.Kind == text.StepsDown && st.Text == leadershipLost:
-		if !s.roleKnown {
+		if !s.leadKnown {
 			st.Text = ""
 			c.keep(st)
 		}
 	case st.Kind == text.StepsDown:
-		st.Term, s.leads, s.roleKnown = s.term, false, true
+		st.Term, s.leads, s.leadKnown = s.term, false, true
 		c.keep(st)
 	case st.Kind == text.Members && len(st.Yes) > 0:
 		st.Text = ""
@@ -207,5 +207,6 @@ func (c *logCompleter) onRoleChange(s *serverState, st says) {
 	if leader.Peer != "" {
 		c.derive(st, leader)
 	}
-	s.leads, s.campaigning, s.roleKnown = st.Role == trace.Leader, false, true
+	s.leads, s.campaigning = st.Role == trace.Leader, false
+	s.leadKnown = s.leadKnown || s.leads
 }

@@ -3,6 +3,8 @@ package wording
 import (
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 )
 
 // ChainEnd returns the root cause in a message of wrapped errors. Each layer of a program wraps an error as "context:
@@ -65,7 +67,8 @@ var symptoms = []string{
 	"refused", "reset by peer", "broken pipe", "eof", "i/o timeout", "timed out", "timeout exceeded",
 	"deadline exceeded", "no route to host", "unreachable", "host is down", "not connected", "closed",
 	"canceled", "cancelled", "aborted", "shut down", "shutting down", "stopped",
-	"failed to find local node", // Callers get this error from an etcd member that is shutting down.
+	"lead thread didn't get connection", // Consul's callers get this while another caller's dial fails.
+	"failed to find local node",         // Callers get this error from an etcd member that is shutting down.
 }
 
 // Symptom reports whether an error only says that a peer did not answer, and not why.
@@ -82,4 +85,13 @@ func Failure(message string) bool { return saysAny(message, failures) }
 func saysAny(message string, phrases []string) bool {
 	lower := strings.ToLower(message)
 	return slices.ContainsFunc(phrases, func(words string) bool { return strings.Contains(lower, words) })
+}
+
+// BeginsWithWord reports whether a part of a message begins with a word, and not with a figure or an ID.
+func BeginsWithWord(part string) bool {
+	const shortestID = 16
+	word, _, _ := strings.Cut(part, " ")
+	isID := len(word) >= shortestID && strings.Trim(word, "0123456789abcdef,") == ""
+	first, _ := utf8.DecodeRuneInString(word)
+	return unicode.IsLetter(first) && !isID
 }
