@@ -41,7 +41,8 @@ func (p *Plan) ring() bool {
 	if !p.wide() {
 		return p.narrowRing()
 	}
-	const radius, clients = 34, 136
+	const radius = 34
+	clients := p.forClients(136)
 	p.Middle = draw.Point{X: (p.Size.X + clients) / 2, Y: p.Size.Y / 2}
 	p.Radii = draw.Point{X: min(156, p.Size.X*0.16), Y: min(170, p.Size.Y/2-radius-14)}
 	// With four members, no node is at the very top or bottom of the ring, so the ring can be taller.
@@ -81,9 +82,18 @@ func (p *Plan) ring() bool {
 	return true
 }
 
+// forClients returns the given room, or none if there are no clients, as in the servers' logs of a ring.
+func (p *Plan) forClients(room float32) float32 {
+	if len(p.Clients) == 0 {
+		return 0
+	}
+	return room
+}
+
 // narrowRing lays out a ring on a narrow stage, with a column of states on each side and the clients along the top.
 func (p *Plan) narrowRing() bool {
-	const radius, state, top = 28, 96, pillHigh + 20
+	const radius, state = 28, 96
+	top := 20 + p.forClients(pillHigh)
 	n, wide, bottom := len(p.Members), min(204, p.Size.X*0.3), p.Size.Y-4
 	p.Middle = draw.Point{X: p.Size.X / 2, Y: (top + bottom) / 2}
 	p.Radii = draw.Point{X: 1, Y: min(150, (bottom-top)/2-radius-8)}
