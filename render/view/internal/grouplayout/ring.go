@@ -137,7 +137,7 @@ func (p *Plan) narrowRing() bool {
 // below it.
 func (p *Plan) uprightRing() {
 	const radius, state = 26, 96
-	top, bottom := float32(pillHigh+22), p.Size.Y-2
+	top, bottom := 22+p.forClients(pillHigh), p.Size.Y-2
 	p.Middle = draw.Point{X: p.Size.X / 2, Y: (top + bottom) / 2}
 	p.Radii = draw.Point{X: p.Size.X * 0.36, Y: min(130, (bottom-top)/2-state-radius)}
 	// Four members are at the corners and not at the top and bottom, so the ring can be taller.
