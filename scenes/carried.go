@@ -17,6 +17,9 @@ func CarriedStops(t *trace.Trace) (stops []Stop) {
 		stop.setFocus(f, false)
 		stop.shown.omit = f.Omit
 		stop.shown.subjectCount = copy(stop.shown.subjects[:], f.Subjects)
+		if len(f.Subjects) > mostSubjects {
+			stop.shown.moreSubjects = new(f.Subjects[mostSubjects:])
+		}
 		stops = append(stops, stop)
 	}
 	return stops

@@ -55,7 +55,7 @@ func (r *runner) explain(s *stop, out *Stop) []stopsubject.Resolved {
 	}
 	other := stop{conditions: s.reasons[i].conditions}
 	out.shown.drawn = r.judge.MetBy(other.conditions)
-	describesMissedStop := func(p stopsubject.Resolved) bool { return p.Label != "" || p.Condition != nil }
+	describesMissedStop := func(p stopsubject.Resolved) bool { return p.Label != "" || p.Condition != nil || p.Passes }
 	kept := slices.DeleteFunc(s.resolvePoints(r.variant.ID, r.resolve), describesMissedStop)
 	return append(kept, other.resolvePoints(r.variant.ID, r.resolve)...)
 }

@@ -31,10 +31,12 @@ type shown struct {
 
 	subjects     [mostSubjects]query.Subject
 	subjectCount int
-	dim, inbox   bool
-	omit         query.Omitted
-	names        *query.Names
-	waiting      *[]trace.WaitingRequest
+	// moreSubjects has those beyond the array, such as the many replicas that a stop of logs can point at.
+	moreSubjects, played *[]query.Subject
+	dim, inbox           bool
+	omit                 query.Omitted
+	names                *query.Names
+	waiting              *[]trace.WaitingRequest
 	// drawn is the event that the stop's picture shows. The player may halt some events later, because each stop needs
 	// an event of its own (see StopEvents). moved is the number of those events.
 	drawn, moved trace.EventID
@@ -46,6 +48,12 @@ func (s Stop) Focus() query.Focus {
 		Diagram: s.shown.diagram, Tablet: s.shown.tablet, ValuesStyle: s.shown.style, View: s.shown.view, CloseUp: s.shown.closeUp,
 		Nodes: s.shown.nodes[:s.shown.count], Subjects: s.shown.subjects[:s.shown.subjectCount],
 		Dim: s.shown.dim, Inbox: s.shown.inbox, Omit: s.shown.omit, Names: s.shown.names, Moved: s.shown.moved,
+	}
+	if s.shown.moreSubjects != nil {
+		f.Subjects = slices.Concat(f.Subjects, *s.shown.moreSubjects)
+	}
+	if s.shown.played != nil {
+		f.Played = *s.shown.played
 	}
 	if s.shown.waiting != nil {
 		f.Waiting = *s.shown.waiting

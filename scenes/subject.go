@@ -9,16 +9,21 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/reference"
 	"tabletop/scenes/internal/stopsubject"
 )
 
 // mostSubjects is the maximum number of subjects that one stop can point at.
-const mostSubjects = 6
+const mostSubjects = 9
 
-// point parses the rest of a line "point": "SUBJECT [since MARK] [: LABEL]".
+// point parses the rest of a line "point": `["WORDS"] SUBJECT [since MARK] [: LABEL]`.
 func (p *parser) point(l line, text string) error {
 	if p.last == nil {
 		return errors.New("there is no stop above it")
+	}
+	phrase, text, err := cutPhrase(text)
+	if err != nil {
+		return err
 	}
 	subject, label := cutAtColon(text)
 	form, since, _ := strings.Cut(subject, " since ")
@@ -28,6 +33,7 @@ func (p *parser) point(l line, text string) error {
 		return fmt.Errorf("%q: want %s", subject, stopsubject.Forms)
 	}
 	at.Line, at.Variants, at.Label, at.Since = l.at, l.variants, label, strings.TrimSpace(since)
+	at.Phrase = phrase
 	if since != "" && !p.marked(at.Since) {
 		return fmt.Errorf("there is no mark %q above", at.Since)
 	}
@@ -38,6 +44,19 @@ func (p *parser) point(l line, text string) error {
 		}
 	}
 	return cmp.Or(p.known(at.Node), p.known(at.Peer), p.checkPossible(at))
+}
+
+// cutPhrase takes the quoted words from the beginning of a line "point", if it has any.
+func cutPhrase(text string) (phrase, rest string, err error) {
+	quoted, isQuoted := strings.CutPrefix(text, `"`)
+	if !isQuoted {
+		return "", text, nil
+	}
+	phrase, rest, isClosed := strings.Cut(quoted, `"`)
+	if phrase = strings.TrimSpace(phrase); !isClosed || phrase == "" {
+		return "", "", errors.New(`want words of the stop's text between two quotes, as in: point "the leader" A`)
+	}
+	return phrase, strings.TrimSpace(rest), nil
 }
 
 // checkPossible returns an error if no run of the scene can have a point's subject.
@@ -62,10 +81,15 @@ func (s *stop) pointsIn(variant string) []stopsubject.Point {
 	return slices.DeleteFunc(slices.Clone(s.points), isForOthers)
 }
 
-// resolvePoints returns the stop's lines "point" or, if the variant has none, a point for each of its conditions.
+// resolvePoints returns the stop's lines "point". If the variant has none for the stop's picture, it adds a point for
+// each of the stop's conditions.
 func (s *stop) resolvePoints(variant string, resolve func(string) (trace.NodeID, error)) []stopsubject.Resolved {
 	points := s.pointsIn(variant)
-	if len(points) == 0 {
+	stays := s.caption + "\n" + told(s.note, variant)
+	for i, p := range points {
+		points[i].Passes = reference.In(told(s.watch, variant), p.Phrase) && !reference.In(stays, p.Phrase)
+	}
+	if !slices.ContainsFunc(points, func(p stopsubject.Point) bool { return !p.Passes }) {
 		for i := range s.conditions {
 			points = append(points, stopsubject.Of(&s.conditions[i]))
 		}
@@ -77,7 +101,11 @@ func (s *stop) resolvePoints(variant string, resolve func(string) (trace.NodeID,
 // is the event of the previous stop's picture. If the trace has nothing that matches the given points, the picture
 // points at the stop's node.
 func (r filler) subjects(c *trace.Cursor, s *Stop, points []stopsubject.Resolved, before trace.EventID) {
-	found := stopsubject.Finder{Marks: r.marks, Group: r.group, Fill: r.filled}.Subjects(c, points, before)
+	finder := stopsubject.Finder{Marks: r.marks, Group: r.group, Fill: r.filled}
+	if played := finder.Played(c, points); len(played) > 0 {
+		s.shown.played = &played
+	}
+	found := finder.Subjects(c, points, before)
 	if found == nil && s.Node != 0 {
 		found = []query.Subject{{Kind: query.NodeSubject, Node: s.Node}}
 	}

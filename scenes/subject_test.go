@@ -52,5 +52,30 @@ func TestAStopsSubjectIsWhatItsConditionsMatchedOrItsAuthorNames(t *testing.T) {
 
 func TestAStopPointsAtNoMoreThanFit(t *testing.T) {
 	_, err := withScript("stop ready A\ncaption Many." + strings.Repeat("\npoint A", mostSubjects+1))
-	assert.EqualError(t, err, "x.scene:24: point: want at most 6 below a stop")
+	assert.EqualError(t, err, "x.scene:27: point: want at most 9 below a stop")
+}
+
+func TestAPointQuotesTheWordsThatReferToIt(t *testing.T) {
+	sc, err := withScript(`lead A
+create-table orders
+stop answered create orders OK
+watch The client asks {A}.
+caption {A}'s memory has it: the client is told.
+point "{A}'s memory" memory A : here
+point "asks" message client A create
+point "is told" message B C nonesuch`)
+	require.NoError(t, err)
+	run, err := sc.Run(Options{})
+	require.NoError(t, err)
+	focus := run.Stops[0].Focus()
+	require.Len(t, focus.Subjects, 1)
+	assert.Equal(t, []string{"A's memory", "here"}, []string{focus.Subjects[0].Phrase, focus.Subjects[0].Words})
+	require.Len(t, focus.Played, 2)
+	assert.Equal(t, query.MessageSubject, focus.Played[0].Kind, "only the sentence of the step names it")
+	assert.Equal(t, query.Subject{Phrase: "is told"}, focus.Played[1], "the run has no such message")
+
+	for _, line := range []string{`point "open A`, `point "" A`} {
+		_, err := withScript("stop ready A\ncaption Ready.\n" + line)
+		assert.ErrorContains(t, err, "between two quotes", line)
+	}
 }

@@ -9,16 +9,20 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 
 	"tabletop/cmd/tabletop/internal/logfs"
+	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/cmd/tabletop/internal/runprint"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/replay"
 	"tabletop/replay/source"
 	"tabletop/scenes"
+	"tabletop/scenes/storyboard"
 )
 
 // runFlags are what a run can be told.
@@ -196,6 +200,9 @@ func runAndReport(sc *scenes.Scene, f runFlags, s streams) error {
 	if err := writeTrace(f.trace, run.Trace); err != nil {
 		return err
 	}
+	if err := warnOfReferences(run, f.options); err != nil {
+		return err
+	}
 	if f.asJSON {
 		err = printJSON(s.out, run.Report())
 	} else {
@@ -258,5 +265,24 @@ func reportTrace(path string, t *trace.Trace, f runFlags, s streams) error {
 		return printJSON(s.out, runprint.TraceReport(t, report))
 	}
 	runprint.Trace(s.out, t, report)
+	return nil
+}
+
+// warnOfReferences adds to a run's warnings those about its references. It does so only for the scene's own seed and
+// settings, because another run may rightly lack something.
+func warnOfReferences(run *scenes.Run, o scenes.Options) error {
+	hasPhrase := func(s query.Subject) bool { return s.Phrase != "" }
+	refers := func(s scenes.Stop) bool {
+		return slices.ContainsFunc(s.Focus().Subjects, hasPhrase) || len(s.Focus().Played) > 0
+	}
+	isOwnRun := run.Seed == run.Scene.Seed && len(run.Changed()) == 0
+	if !isOwnRun || !slices.ContainsFunc(run.WithNamedStops().Stops, refers) {
+		return nil
+	}
+	lesson, err := storyboard.Play(run.Scene, o) // The pictures need details that a plain run does not record.
+	if err != nil {
+		return err
+	}
+	run.Warnings = append(run.Warnings, material.ReferenceWarnings(lesson)...)
 	return nil
 }

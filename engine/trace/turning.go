@@ -49,7 +49,22 @@ type StopSubject struct {
 	// Words is a label to draw beside the node or link. It is used if the picture has no symbol for what a log line
 	// says.
 	Words string `json:"words,omitempty"`
+	// Part narrows the subject down to something that Node has or has sent. With a part, Peer does not mean a link.
+	Part   SubjectPart `json:"part,omitempty"`
+	Tablet string      `json:"tablet,omitempty"` // Tablet is the id of the tablet, for PartReplica.
+	// Phrase is the words of the stop's caption that refer to the subject, or "".
+	Phrase string `json:"phrase,omitempty"`
 }
+
+// SubjectPart says what of a node a stop points at.
+type SubjectPart string
+
+// The parts.
+const (
+	PartMemory  SubjectPart = "memory"
+	PartReplica SubjectPart = "replica"
+	PartReport  SubjectPart = "report" // Node's last registration with the master Peer, or its last full report to it.
+)
 
 // LogLine is a line of a log or of a client history, as a stop quotes it.
 type LogLine struct {

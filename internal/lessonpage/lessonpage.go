@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/reference"
 	"tabletop/scenes"
 )
 
@@ -19,7 +20,9 @@ type Lesson struct {
 	// Picture returns the HTML of the picture of the stop at a position. Position 0 is asked for only if the run has no
 	// stops.
 	Picture func(position int, description string) string
-	Lines   [][]trace.LogLine // for a recorded lesson, the log lines that support each stop
+	// References returns how the words look that refer to that picture. It may be nil.
+	References func(position int) []reference.Reference
+	Lines      [][]trace.LogLine // for a recorded lesson, the log lines that support each stop
 	// Figures are the pictures that follow the last stop: the diagram of the lesson's race, and the proposed cures.
 	Figures []Figure
 	// OnScreen numbers the stops as the player does, folds those that Step skips, and links to the ticket.
@@ -131,7 +134,9 @@ func (l Lesson) stop(p *page, i int) {
 	if number != "" {
 		p.text(number + ". ")
 	}
-	if stop.Occurred {
+	if stop.Occurred && l.References != nil {
+		p.raw(reference.HTML(trace.Visible(stop.Caption), l.References(i+1)))
+	} else if stop.Occurred {
 		p.text(stop.Caption)
 	} else {
 		p.raw("<s>" + escaped(stop.Caption) + "</s>")

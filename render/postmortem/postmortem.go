@@ -18,6 +18,7 @@ import (
 	"tabletop/assets"
 	"tabletop/engine/trace"
 	"tabletop/internal/colors"
+	"tabletop/internal/reference"
 	"tabletop/render/slide"
 	"tabletop/replay/report"
 )
@@ -116,7 +117,7 @@ func (p *page) stop(story *slide.Story, i int) error {
 	}
 	p.raw("\n<section>")
 	p.element("p", "small", story.When(place.At))
-	p.element("h2", "", fmt.Sprintf("%d. %s", i+1, stop.Caption))
+	p.raw(fmt.Sprintf("<h2>%d. %s</h2>", i+1, reference.HTML(trace.Visible(stop.Caption), story.References(i+1))))
 	if grounds.Reworded {
 		p.element("p", "small", slide.RewordedMark)
 	}

@@ -2,10 +2,12 @@ package slide
 
 import (
 	"regexp"
+	"strconv"
 	"strings"
 	"unicode"
 
 	"tabletop/assets"
+	"tabletop/internal/reference"
 	"tabletop/render/draw"
 )
 
@@ -16,7 +18,7 @@ func (c *Camera) say(box draw.Rect, text string) {
 	var size float32
 	var room int
 	for _, size = range []float32{22, 20.5, 18, leastText, 13} {
-		lines, room = wrapped(text, size, box.Dx()), max(1, int(box.Dy()/(size*lineHeight)))
+		lines, room = wrapped(text, size, box.Dx()-c.roomForReferences(text, size)), max(1, int(box.Dy()/(size*lineHeight)))
 		if len(lines) <= room {
 			break
 		}
@@ -25,10 +27,62 @@ func (c *Camera) say(box draw.Rect, text string) {
 		lines = append(lines[:room-1], strings.Join(lines[room-1:], " "))
 	}
 	top := box.Min.Y + (box.Dy()-size*lineHeight*float32(len(lines)))/2
-	for i, line := range lines {
-		at := draw.Point{X: box.Min.X, Y: top + size*lineHeight*float32(i) + size}
-		c.list.Text(at, fitted(line, draw.SansMedium, size, box.Dx()), style(draw.SansMedium, size, draw.Text, draw.Left))
+	for i := range lines {
+		lines[i] = fitted(lines[i], draw.SansMedium, size, box.Dx())
 	}
+	c.write(draw.Point{X: box.Min.X, Y: top + size}, lines, size, size*lineHeight)
+}
+
+// numberWidth is the room that the number of a reference takes before its words, in units of the text's size.
+const numberWidth = 1.25
+
+// roomForReferences returns by how much a text gets wider through the numbers and the weight of its references.
+func (c *Camera) roomForReferences(text string, size float32) (room float32) {
+	for _, span := range reference.Split(text, c.references) {
+		if span.Reference == nil {
+			continue
+		}
+		room += assets.Width(int(draw.SansSemi), size, span.Text) - assets.Width(int(draw.SansMedium), size, span.Text)
+		if span.Reference.Number > 0 {
+			room += numberWidth * size
+		}
+	}
+	return room
+}
+
+// write sets the lines of a sentence, with the words that refer to the picture in their colours.
+func (c *Camera) write(start draw.Point, lines []string, size, pitch float32) {
+	// A line break takes the place of a space, and may stand within a reference.
+	wrappedText, at := strings.Join(lines, "\n"), start
+	for _, span := range reference.Split(strings.Join(lines, " "), c.references) {
+		text := style(draw.SansMedium, size, draw.Text, draw.Left)
+		if r := span.Reference; r != nil {
+			text = style(draw.SansSemi, size, r.Ink, draw.Left)
+			at.X += c.number(at, size, r)
+		}
+		for i, piece := range strings.Split(wrappedText[:len(span.Text)], "\n") {
+			if i > 0 {
+				at = draw.Point{X: start.X, Y: at.Y + pitch}
+			}
+			// An SVG viewer would drop the spaces at the ends of a text.
+			words := strings.TrimLeft(piece, " ")
+			indent := assets.Width(int(text.Font), size, piece[:len(piece)-len(words)])
+			c.list.Text(at.Add(indent, 0), strings.TrimRight(words, " "), text)
+			at.X += assets.Width(int(text.Font), size, piece)
+		}
+		wrappedText = wrappedText[len(span.Text):]
+	}
+}
+
+// number draws the number of a reference on a baseline, if it has one, and returns the width that it takes.
+func (c *Camera) number(at draw.Point, size float32, r *reference.Reference) float32 {
+	if r.Number == 0 {
+		return 0
+	}
+	centre := at.Add(0.52*size, -0.36*size)
+	c.list.Circle(centre, 0.52*size, draw.Style{Fill: draw.Solid(r.Solid)})
+	c.list.Text(centre.Add(0, 0.27*size), strconv.Itoa(r.Number), style(draw.SansSemi, 0.75*size, r.OnSolid, draw.Center))
+	return numberWidth * size
 }
 
 // wrapped breaks a text into lines at its spaces, but for those between a number and its unit. A word that is longer

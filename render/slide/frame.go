@@ -56,6 +56,7 @@ type Camera struct {
 	glided      float32
 	step        *view.Step // the motion that leads to the stop stepStop
 	stepStop    int
+	references  []view.Reference // those of the frame that was drawn last
 }
 
 // NewCamera returns a camera that stands before the first event.
@@ -110,7 +111,9 @@ func (c *Camera) Frame() *draw.List {
 
 func (c *Camera) stage(l *draw.List) {
 	if micros, ok := c.Player.Played(); ok {
-		c.stepTo(c.Player.StopInSight()).Draw(l, micros)
+		step := c.stepTo(c.Player.StopInSight())
+		step.Draw(l, micros)
+		c.references = step.References()
 		return
 	}
 	c.look(c.Player)
@@ -119,6 +122,7 @@ func (c *Camera) stage(l *draw.List) {
 	first := len(l.Ops)
 	c.model.Stage(l, c.shown)
 	l.Scale(first, scale)
+	c.references = c.model.References(c.shown)
 }
 
 func (c *Camera) learns() bool { return len(c.story.Stops) > 0 && !c.story.Details }

@@ -24,6 +24,7 @@ import (
 func (m *Model) Stage(l *draw.List, layout Layout) {
 	layout = m.suited(layout)
 	if m.showsTimeline() {
+		m.memory().named = nil
 		m.paintTimeline(l, layout)
 		return
 	}
@@ -91,6 +92,7 @@ func (m *Model) paint(l *draw.List, layout Layout) {
 	point := func(picture highlight.Picture) {
 		highlight.CrossOut(f, &k.board)
 		k.marks = highlight.Point(f, &k.board, picture, m.Targets, m.Pointed)
+		k.named = highlight.Named(f, &k.board, picture, m.Lit)
 	}
 	m.writeFootnote(layout)
 	switch {

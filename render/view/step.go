@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/highlight"
 	"tabletop/render/view/internal/stepplan"
 	"tabletop/render/view/internal/transition"
 	"tabletop/render/view/internal/viewmodel"
@@ -30,6 +31,9 @@ type Step struct {
 	// transition is kept for the further frames of the phase that was drawn last.
 	transition *transition.Transition
 	phase      *stepplan.Phase
+
+	namedAtEnd []highlight.Mark // namedAtEnd has the subjects with a phrase that the second picture draws.
+	references []Reference      // references is nil until it is asked for.
 }
 
 // NewStep plans the motion between the pictures of two models of one trace, on a stage of the given size. The step
@@ -39,12 +43,15 @@ func NewStep(from, to Model, size draw.Point, sentence string) *Step {
 	s.from, s.fromLayout = from.stop(size)
 	var layout Layout
 	s.to, layout = to.stop(size)
+	s.namedAtEnd = to.kept.named
+	to.Focus.Subjects = slices.Concat(to.Focus.Subjects, to.Focus.Played)
 	s.target = to
 	s.plan = stepplan.New(stepplan.Step{
 		Request:       to.request(),
 		From:          s.from,
 		To:            s.to,
 		OnStage:       layout.nodes(),
+		Joins:         func(a, b trace.NodeID) bool { return layout.group == nil || layout.group.Joins(a, b) },
 		ShowsTime:     to.showsTime(layout),
 		Resizes:       layout.resizesFrom(s.fromLayout),
 		ReadingMicros: wordMicros * int64(len(strings.Fields(sentence))),
@@ -128,7 +135,7 @@ func (s *Step) modelAt(at stepplan.Position, playback *viewmodel.Playback) Model
 	s.cursor.Seek(at.Event)
 	m := s.target
 	m.Cursor, m.At, m.playback = s.cursor, at.At, playback
-	m.Targets, m.ReducedMotion = nil, false
+	m.Targets, m.ReducedMotion, m.Lit = nil, false, ""
 	return m
 }
 

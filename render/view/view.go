@@ -70,8 +70,12 @@ type Model struct {
 	Narrated *trace.EventID
 	// OneRequest makes a simulated ring show the narrated or latest request, instead of comparing its last two ballots.
 	OneRequest bool
-	// Storing has the requests whose values are still moving to a disk. Their answers are not drawn yet.
+	// Storing has no effect.
+	//
+	// Deprecated: A Step plays an answer only after the value has been stored.
 	Storing []trace.EventID
+	// Lit is the phrase of the subjects whose words the viewer points at, or "".
+	Lit string
 	// Targets are the nodes that the learner is asked to act on, and Pointed is the one whose name they point at. The picture
 	// marks both.
 	Targets []trace.NodeID
@@ -133,6 +137,7 @@ type kept struct {
 	pen     part.Pen
 	board   canvas.Board
 	marks   []highlight.Mark
+	named   []highlight.Mark
 }
 
 // memory returns the room that earlier frames made.
@@ -175,7 +180,6 @@ func (m *Model) request() viewmodel.Request {
 		AllMessages:   m.AllMessages,
 		ReducedMotion: m.ReducedMotion,
 		Playback:      m.playback,
-		Storing:       m.Storing,
 	}
 	r.Narrated = viewmodel.NarratedAt(r.State, orNone(m.Narrated))
 	if m.OneRequest && !r.Lens {

@@ -225,7 +225,7 @@ func TestHit(t *testing.T) {
 	require.Equal(t, view.Target{Message: trace.NoEvent}, m.Hit(layout, draw.Point{X: 700, Y: 380}))
 	var l draw.List
 	m.Stage(&l, layout)
-	label := slices.IndexFunc(l.Ops, func(op draw.Op) bool { return op.String == "I lead term 4" })
+	label := slices.IndexFunc(l.Ops, func(op draw.Op) bool { return op.String == "heartbeat" })
 	hit := m.Hit(layout, l.Ops[label].At)
 	require.Equal(t, trace.Heartbeat, tr.Events[hit.Message].Kind)
 	require.Zero(t, hit.Node)

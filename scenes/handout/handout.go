@@ -6,9 +6,11 @@ import (
 	"fmt"
 	"html"
 
+	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/internal/lessonpage"
 	"tabletop/scenes"
+	"tabletop/scenes/storyboard"
 )
 
 // Lesson is a run together with the pictures and log lines for its handout.
@@ -28,6 +30,8 @@ type Figure struct{ Title, Description, Picture string }
 // HTML returns the handout as a <main> element. All text from the scene is escaped.
 func (l Lesson) HTML() string {
 	page := lessonpage.Lesson{Run: l.Run, Lines: l.Lines, Picture: l.picture}
+	story := storyboard.StoryOf(l.Run, check.Illegal(l.Run.Trace, l.Run.Findings))
+	page.References = story.References
 	for _, figure := range l.Figures {
 		picture := image(` class="wide"`, figure.Picture, figure.Description)
 		page.Figures = append(page.Figures, lessonpage.Figure{Title: figure.Title, Picture: picture})

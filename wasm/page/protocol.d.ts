@@ -825,6 +825,14 @@ export interface Rebuilt {
   of: number;
 }
 
+export interface Reference {
+  words: string;
+  number: number;
+  ink: string;
+  solid: string;
+  on_solid: string;
+}
+
 export interface Reply {
   error?: string;
   notice?: string;
@@ -1142,6 +1150,7 @@ export interface View {
   changes: Changes | null;
   question: DrillQuestion | null;
   checks: DrillCheck[];
+  references: Reference[];
 }
 
 export interface Waking {

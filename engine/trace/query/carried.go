@@ -4,12 +4,13 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // FocusOf returns what the picture should show and highlight at a stop of the lesson that is stored in a trace.
 func FocusOf(t *trace.Trace, s trace.Stop) (f Focus) {
 	if s.Turn != nil {
-		f = focusOfTurn(t, s.Turn)
+		f = focusOfTurn(t, s.Turn, s.Event)
 		f.Omit |= OmitIdleServers
 		return f
 	}
@@ -34,13 +35,22 @@ func FocusOf(t *trace.Trace, s trace.Stop) (f Focus) {
 
 // focusOfTurn returns what the picture should show and highlight at a turning point of an incident. A trace file may
 // name nodes that it does not contain, and those are skipped.
-func focusOfTurn(t *trace.Trace, turn *trace.TurningPoint) (f Focus) {
+func focusOfTurn(t *trace.Trace, turn *trace.TurningPoint, at trace.EventID) (f Focus) {
 	f.Waiting = turn.Waiting
 	for _, about := range turn.Subjects {
 		s := Subject{Kind: NodeSubject, Node: t.Lookup(about.Node), Peer: t.Lookup(about.Peer), Words: about.Words}
+		s.Phrase = about.Phrase
 		switch {
 		case s.Node == 0:
 			continue
+		case about.Part == trace.PartMemory:
+			s.Kind, s.Shelf = ShelfSubject, trace.Memory
+		case about.Part == trace.PartReplica:
+			s.Kind, s.Shelf, s.Name = CellSubject, trace.Disk, vocab.Replica.Key(about.Tablet)
+		case about.Part == trace.PartReport:
+			if s.Kind, s.Event = MessageSubject, lastFullReport(t, s.Node, s.Peer, at); s.Event == trace.NoEvent {
+				continue
+			}
 		case t.Node(s.Node).Kind == trace.Client:
 			s.Kind, s.Event = AnswerSubject, trace.NoEvent
 		case s.Peer != 0:
@@ -61,6 +71,18 @@ func focusOfTurn(t *trace.Trace, turn *trace.TurningPoint) (f Focus) {
 		f.Nodes = nil
 	}
 	return f
+}
+
+// lastFullReport returns the last registration or full report that a server has sent to a master by an event, or NoEvent.
+func lastFullReport(t *trace.Trace, server, master trace.NodeID, by trace.EventID) trace.EventID {
+	for id := by; id >= 0; id-- {
+		if e := &t.Events[id]; e.Kind == trace.Request && e.Node == server && e.Peer == master {
+			if kind := vocab.KindOf(t, e); kind == vocab.Register || kind == vocab.FullReport {
+				return id
+			}
+		}
+	}
+	return trace.NoEvent
 }
 
 // WrongAnswers returns the lesson's wrong answers as a set.

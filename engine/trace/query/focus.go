@@ -64,6 +64,8 @@ type Focus struct {
 	CloseUp bool
 	// The remaining fields cannot be written in the text form of a focus (see Show).
 	Subjects []Subject
+	// Played has further subjects, which are drawn during the step to the stop and need not remain in its picture.
+	Played []Subject
 	// Waiting has the requests to draw beside the servers that hold them.
 	Waiting []trace.WaitingRequest
 	// Dim is true if a scene asks to dim everything but the Subjects. The picture does not dim anything; it outlines
@@ -91,7 +93,7 @@ func (f Focus) Opening() Focus {
 	if !f.Only && !isArrangedByNames {
 		f.Nodes = nil
 	}
-	f.Tablet, f.Subjects, f.Dim, f.Moved = "", nil, false, 0
+	f.Tablet, f.Subjects, f.Played, f.Dim, f.Moved = "", nil, nil, false, 0
 	return f
 }
 

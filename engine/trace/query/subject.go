@@ -63,6 +63,9 @@ type Subject struct {
 	Name     string
 	Words    string   // Words is a label to draw beside the subject, or "".
 	Measured Measured // Measured applies only to an OutageSubject.
+	// Phrase is the words with which the sentence beside the picture refers to the subject, or "". They get the
+	// subject's colour and number. Several subjects may share a phrase.
+	Phrase string
 }
 
 // Measured is how long an outage lasted on a real cluster. The zero value says that it was not measured.

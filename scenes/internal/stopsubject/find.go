@@ -26,9 +26,12 @@ func (f Finder) Subjects(c *trace.Cursor, points []Resolved, before trace.EventI
 	var fresh, older []query.Subject
 	for _, p := range points {
 		subject, made, found := f.find(c, p)
-		subject.Words = f.Fill(c, p.Label)
+		if found && p.Kind == query.MessageSubject && p.Condition == nil {
+			subject = f.preferCause(c, p, subject, points, before)
+		}
+		subject.Words, subject.Phrase = f.Fill(c, p.Label), f.Fill(c, p.Phrase)
 		switch {
-		case !found || slices.Contains(fresh, subject):
+		case !found || p.Passes || slices.Contains(fresh, subject):
 		case p.Condition == nil || made > before && !p.Condition.Not:
 			fresh = append(fresh, subject)
 		case !slices.Contains(older, subject):
@@ -39,6 +42,24 @@ func (f Finder) Subjects(c *trace.Cursor, points []Resolved, before trace.EventI
 		return older
 	}
 	return fresh
+}
+
+// Played returns what is to be seen only during the step to a stop. If the trace has nothing for a point's phrase, the
+// result has a subject without a kind, which no picture draws, so that the author can be warned.
+func (f Finder) Played(c *trace.Cursor, points []Resolved) (all []query.Subject) {
+	for _, p := range points {
+		if p.Phrase == "" {
+			continue
+		}
+		switch subject, _, found := f.find(c, p); {
+		case !found:
+			all = append(all, query.Subject{Phrase: f.Fill(c, p.Phrase)})
+		case p.Passes:
+			subject.Phrase = f.Fill(c, p.Phrase)
+			all = append(all, subject)
+		}
+	}
+	return all
 }
 
 // find returns the node, message or other subject that p describes, as of the cursor. The result made is the event that
@@ -95,9 +116,7 @@ func (f Finder) findMessage(c *trace.Cursor, p Resolved) (s query.Subject, made 
 	made = send
 	if p.Condition == nil {
 		for ; send >= 0; send-- {
-			e := t.Events[send]
-			between := (p.From == 0 || e.Node == p.From) && (p.To == 0 || e.Peer == p.To)
-			if between && e.Kind.IsSend() && strings.HasPrefix(t.Text(e.Text), p.Name) {
+			if p.matches(t, send) {
 				break
 			}
 		}

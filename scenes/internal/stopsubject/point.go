@@ -25,6 +25,10 @@ type Point struct {
 	Since    string
 	Label    string // the author's text for the subject, with its placeholders
 	Measured query.Measured
+	// Phrase is the words of the stop's text that refer to the subject, with their placeholders. Passes is true if only
+	// the sentence of the step has them, so that the subject is played but is not in the stop's picture.
+	Phrase string
+	Passes bool
 	// Condition is the condition from which the point was derived. It is nil for a line "point".
 	Condition *condition.Condition
 }

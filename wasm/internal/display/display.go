@@ -14,6 +14,7 @@ import (
 	"tabletop/render/slide"
 	"tabletop/render/view"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/motion"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
 )
@@ -30,6 +31,8 @@ type Display struct {
 	viewerChoice
 	race    racePicture
 	planned plannedStep
+	motion  motion.Frame
+	lit     string // the words of the sentence at which the viewer points
 	// asked is the paused node for which the learner wants to choose which waiting message it reads first; 0 for none.
 	asked      trace.NodeID
 	size       draw.Point // the stage's size in CSS pixels
@@ -142,7 +145,7 @@ func (d *Display) Show(r *runs.Content, p *player.Player) {
 	d.run, d.player = r, p
 	d.beside, d.seen = nil, 0
 	d.lastDescribed = nil
-	d.picture.landings, d.picture.landedUpTo = nil, p.Cursor().Event()
+	d.motion = motion.Frame{}
 	if d.selectedID() == "" {
 		d.model.Selected = 0
 	}
@@ -223,7 +226,6 @@ func (d *Display) Follow() {
 
 // FollowAtOnce is Follow without the nodes gliding to their places.
 func (d *Display) FollowAtOnce() {
-	d.picture.landings, d.picture.landedUpTo = nil, d.player.Cursor().Event()
 	d.Follow()
 	d.picture.glided = 1
 }

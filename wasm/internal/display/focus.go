@@ -199,7 +199,7 @@ func (d *Display) setFocus(p *Pane) {
 	}
 	// The viewer has changed the stop's picture.
 	if d.chosen != nil || d.selection() != 0 && f.Diagram == query.MapDiagram {
-		f.Subjects, f.Dim = nil, false
+		f.Subjects, f.Played, f.Dim = nil, nil, false
 	}
 	p.model.Focus, p.model.Since = f, since
 }

@@ -4,9 +4,10 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
-	"tabletop/render/draw"
+	"tabletop/engine/trace/query"
 	"tabletop/render/player"
 	"tabletop/render/view"
+	"tabletop/wasm/internal/motion"
 )
 
 // narratedRequest returns the event of the request that a sandbox's narration is about, or nil.
@@ -21,41 +22,67 @@ func (p *Pane) narratedRequest() *trace.EventID {
 	return &event
 }
 
-// landingMicros is how long a value takes to reach a disk. The answer is hidden meanwhile, so this must be shorter than
-// the answer's flight.
-const landingMicros = player.TravelMicros / 2
-
-// landing is a value of the narrated request on its way to a disk.
-type landing struct {
-	view.Landing
-	beganAt int64   // the wall-clock time of its first frame; 0 before that
-	done    float32 // from 0 to 1
+// narratedSubjects returns what the sentences of a live run refer to.
+func (p *Pane) narratedSubjects() []query.Subject {
+	return p.run.Narrator.SubjectsAt(p.player.Cursor().Event(), p.run.Illegal)
 }
 
-// startLandings starts the motion of the values that have been stored since the picture was last composed.
-func (p *picture) startLandings(size draw.Point) {
-	since := p.landedUpTo
-	p.landedUpTo = p.model.Cursor.Event()
-	if p.model.Narrated == nil || p.model.ReducedMotion || p.landedUpTo < since {
-		p.landings = nil
-		return
+// ShowMotion sets which frame of a live run's motion is drawn. It takes effect with the next Follow.
+func (d *Display) ShowMotion(frame motion.Frame) { d.motion = frame }
+
+// PlanOf returns the plan of a live run's leg. It is a motion.Planner.
+func (d *Display) PlanOf(leg *motion.Leg) player.Plan {
+	if d.reducedMotion {
+		return nil
 	}
-	for _, started := range p.model.Landings(since, size) {
-		p.landings = append(slices.Clip(p.landings), landing{Landing: started})
-	}
+	return d.stepAlong(leg)
 }
 
-// advanceLandings moves the values on to a time of the wall clock.
-func (p *picture) advanceLandings(now int64) {
-	var underWay []landing
-	for _, x := range p.landings {
-		if x.beganAt == 0 {
-			x.beganAt = now
-		}
-		x.done = float32(now-x.beganAt) / landingMicros
-		if x.done < 1 {
-			underWay = append(underWay, x)
+func (d *Display) stepAlong(leg *motion.Leg) *view.Step {
+	inputs := d.inputsOfStep(0)
+	inputs.leg = leg
+	if d.planned.inputs == inputs {
+		return d.planned.Step
+	}
+	from, to := d.modelAtPosition(leg.From), d.modelAtPosition(leg.To)
+	for _, s := range from.Focus.Subjects { // The earlier sentence stays for a part of the leg.
+		if s.Kind == query.ShelfSubject || s.Kind == query.CellSubject {
+			to.Focus.Played = append(to.Focus.Played, s)
 		}
 	}
-	p.landings = underWay
+	for _, node := range leg.Nodes {
+		to.Focus.Played = append(to.Focus.Played, query.Subject{Kind: query.NodeSubject, Node: node})
+	}
+	for _, send := range leg.Messages {
+		if e := &d.run.Trace.Events[send]; to.Prominence(send) == query.Shown {
+			to.Focus.Played = append(to.Focus.Played, query.Subject{Kind: query.MessageSubject, Node: e.Node, Peer: e.Peer, Event: send})
+		}
+	}
+	d.planned = plannedStep{Step: view.NewStep(from, to, inputs.size, ""), inputs: inputs}
+	return d.planned.Step
 }
+
+func (d *Display) modelAtPosition(at motion.Position) view.Model {
+	return d.modelAfter(func(p *player.Player) { at.MoveTo(p) })
+}
+
+// composeLeg makes the picture a frame of a live run's motion, and reports whether there is such a frame.
+func (d *Display) composeLeg() bool {
+	frame := d.motion
+	switch {
+	case frame.Leg == nil || !d.Animates():
+		return false
+	case frame.IsPlanned:
+		d.showStep(d.stepAlong(frame.Leg), frame.Micros)
+	default:
+		d.picture.model = d.modelAtPosition(frame.Leg.From)
+		d.picture.layOut(d.placeLanes(0))
+	}
+	return true
+}
+
+// Follows reports whether the picture draws any of some messages that the narration follows.
+func (d *Display) Follows(sends []trace.EventID) bool { return slices.ContainsFunc(sends, d.slowsFor) }
+
+// Animates reports whether the narrated parts of a live run are played by plans.
+func (d *Display) Animates() bool { return d.Learning() && !d.reducedMotion }

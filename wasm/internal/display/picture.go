@@ -32,9 +32,6 @@ type picture struct {
 	from    view.Layout // where the nodes glide from
 	glided  float32     // how much of the glide is done, from 0 to 1
 	beganAt int64       // the wall-clock time at which the glide began; 0 before its first frame
-
-	landings   []landing
-	landedUpTo trace.EventID // the last event whose landings have been started
 }
 
 const (
@@ -62,9 +59,7 @@ func (d *Display) compose() {
 		d.markTargets(m)
 		d.player.SetPace(d.slowsFor)
 		d.player.SetLingering(d.lingers)
-		size := d.placeLanes(d.player.StopInSight())
-		d.picture.startLandings(size)
-		d.picture.layOut(size)
+		d.picture.layOut(d.placeLanes(d.player.StopInSight()))
 	case d.beside == nil:
 		d.picture.layOut(d.size)
 	default:
@@ -99,6 +94,10 @@ func (d *Display) pictureModel(p *Pane) *view.Model {
 		if m.HasTabletServers() { // Following a request through the masters' logs would hide the soft state.
 			m.Narrated = nil
 		}
+	}
+	m.Lit = d.lit
+	if d.Learning() && p.run.Narrator != nil && d.chosen == nil {
+		m.Focus.Subjects, m.Focus.Played = p.narratedSubjects(), nil
 	}
 	wantsRace := d.asked != 0 || p.run.Scene.Challenge != nil
 	atRest := !p.player.Playing() && !p.player.Moving()
@@ -240,10 +239,8 @@ func (p *picture) layOut(size draw.Point) {
 
 func (p *picture) shown() view.Layout { return p.layout.Glide(p.from, p.glided) }
 
-// Gliding reports whether nodes or values are on their way to new places.
-func (d *Display) Gliding() bool {
-	return !d.isEmpty() && (d.picture.glided < 1 || len(d.picture.landings) > 0)
-}
+// Gliding reports whether nodes are on their way to new places.
+func (d *Display) Gliding() bool { return !d.isEmpty() && d.picture.glided < 1 }
 
 // Glide moves the nodes on, and reports whether any moved; now is the wall clock in microseconds.
 func (d *Display) Glide(now int64) bool {
@@ -251,10 +248,6 @@ func (d *Display) Glide(now int64) bool {
 		return false
 	}
 	p := &d.picture
-	p.advanceLandings(now)
-	if p.glided >= 1 {
-		return true
-	}
 	if p.beganAt == 0 {
 		p.beganAt = now
 	}
@@ -268,15 +261,8 @@ func (p *picture) draw(l *draw.List) {
 		return
 	}
 	first := len(l.Ops)
-	for _, x := range p.landings {
-		p.model.Storing = append(p.model.Storing, x.Request)
-	}
 	p.model.Stage(l, p.shown())
-	p.model.Storing = nil
 	l.Scale(first, p.scale)
-	for _, x := range p.landings {
-		x.Draw(l, x.done)
-	}
 }
 
 func (d *Display) drawPicture(l *draw.List) {
@@ -299,8 +285,8 @@ func (d *Display) SetLearn(on bool) {
 	}
 }
 
-// Point marks the node whose name the viewer points at, or none.
-func (d *Display) Point(id string) { d.picture.pointed = d.run.Trace.Lookup(id) }
+// Point marks what the viewer points at in the text: the node with an id, or the subjects of a phrase. Either may be "".
+func (d *Display) Point(id, phrase string) { d.picture.pointed, d.lit = d.run.Trace.Lookup(id), phrase }
 
 // Image renders the Learn picture, with any timeline below it, at a width in pixels.
 func (d *Display) Image(p assets.Palette, width float32) *image.RGBA {

@@ -5,6 +5,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/player"
 	"tabletop/render/view"
+	"tabletop/wasm/internal/motion"
 	"tabletop/wasm/internal/runs"
 )
 
@@ -18,6 +19,7 @@ type plannedStep struct {
 type stepInputs struct {
 	run        *runs.Content
 	stop       int
+	leg        *motion.Leg // leg is set instead of stop in a live run.
 	size       draw.Point
 	leastLabel float32
 	choice     viewerChoice
@@ -27,7 +29,7 @@ type stepInputs struct {
 	brief      *view.Brief
 }
 
-// setPlans makes the player follow planned steps in the Learn layout. A live run has no stops to plan for.
+// setPlans makes the player follow planned steps in the Learn layout. A live run has legs instead of stops.
 func (d *Display) setPlans() {
 	if !d.Learning() || d.run.Growing() {
 		d.player.SetPlans(nil)
@@ -36,12 +38,16 @@ func (d *Display) setPlans() {
 	d.player.SetPlans(func(stop int) player.Plan { return d.stepTo(stop) })
 }
 
-// stepTo returns the motion that leads to a stop.
-func (d *Display) stepTo(stop int) *view.Step {
-	inputs := stepInputs{
+func (d *Display) inputsOfStep(stop int) stepInputs {
+	return stepInputs{
 		run: d.run, stop: stop, size: d.placeLanes(stop), leastLabel: d.leastLabel, brief: d.half.brief,
 		choice: d.viewerChoice, selected: d.selection(), mode: d.model.Mode, inspected: d.model.Inspected,
 	}
+}
+
+// stepTo returns the motion that leads to a stop.
+func (d *Display) stepTo(stop int) *view.Step {
+	inputs := d.inputsOfStep(stop)
 	if d.planned.inputs == inputs {
 		return d.planned.Step
 	}
@@ -55,9 +61,14 @@ func (d *Display) stepTo(stop int) *view.Step {
 
 // modelAt returns the model of the Learn picture when the player rests at a stop.
 func (d *Display) modelAt(stop int) view.Model {
+	return d.modelAfter(func(p *player.Player) { p.SeekStop(stop) })
+}
+
+// modelAfter returns the model of the Learn picture when a player rests where seek has put it.
+func (d *Display) modelAfter(seek func(*player.Player)) view.Model {
 	branch, _ := d.player.Branch()
 	pane := Pane{run: d.run, player: player.New(branch), model: d.model, plansStep: true}
-	pane.player.SeekStop(stop)
+	seek(pane.player)
 	pane.model.Cursor, pane.model.At, pane.model.Flights = pane.player.Cursor(), pane.player.At(), nil
 	d.setFocus(&pane)
 	return *d.pictureModel(&pane)
@@ -65,15 +76,18 @@ func (d *Display) modelAt(stop int) view.Model {
 
 // composeStep makes the picture a frame of the step that is played, and reports whether there is such a step.
 func (d *Display) composeStep() bool {
-	p := &d.picture
-	p.step = nil
+	d.picture.step = nil
 	played, inStep := d.player.Played()
-	if !inStep || p.recalled > 0 {
-		return false
+	if !inStep || d.picture.recalled > 0 {
+		return d.composeLeg()
 	}
-	p.step, p.played = d.stepTo(d.player.StopInSight()), played
-	p.model = p.step.Model(played)
+	d.showStep(d.stepTo(d.player.StopInSight()), played)
+	return true
+}
+
+func (d *Display) showStep(step *view.Step, played int64) {
+	p := &d.picture
+	p.step, p.played, p.model = step, played, step.Model(played)
 	p.layout, p.scale = p.model.Fit(d.planned.inputs.size)
 	p.glided = 1
-	return true
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
@@ -40,6 +41,22 @@ func RequestSentence(t *trace.Trace, id trace.EventID, alarms []check.Finding) (
 	asked := requestAt(t, id)
 	_, wrong = asked.contradicted(alarms)
 	return asked.sentence(alarms), wrong
+}
+
+// AnswerSubject returns the place in a client's card that shows how a request has ended, and the words of
+// RequestSentence that say the same. The event is the request's Return.
+func AnswerSubject(t *trace.Trace, id trace.EventID) (subject query.Subject, phrase string) {
+	r := requestAt(t, id)
+	subject = query.Subject{Kind: query.AnswerSubject, Node: r.Client, Event: trace.NoEvent}
+	w := r.wording()
+	sentence := r.sentence(nil)
+	// The sentence has the first of these that applies.
+	for _, phrase := range []string{r.failedStep(), r.failure(w), r.claim(), w.done, "got it"} {
+		if phrase != "" && strings.Contains(sentence, phrase) {
+			return subject, phrase
+		}
+	}
+	return subject, ""
 }
 
 // Alarm describes one of a run's alarms, and returns the event that shows it.

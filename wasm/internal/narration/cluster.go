@@ -323,7 +323,7 @@ func (c *cluster) readCell(change *trace.Change) {
 		g := c.group(change.Group)
 		g.members[change.Node].stored = text != "" && !vocab.ParseReplicaState(text).Removed()
 		if !g.name.isTablet() {
-			c.tablets[tablet] = g
+			c.tablets[tablet], g.name.tablet = g, tablet
 			c.nameTablet(tablet)
 		}
 	}

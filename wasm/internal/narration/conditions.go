@@ -47,6 +47,9 @@ func (n *Narrator) updateHealth(g *group) {
 			g.loss = c.recovery
 		}
 		f := fact{topic: topic{kind: majorityBack, group: g.name}, causes: known(g.loss)}
+		if g.loss.what == restarted || g.loss.what == resumed {
+			f.causes = g.returned(before, g.loss.what)
+		}
 		n.announce(f, func() bool { return c.exists(g) && !g.lacksMajority })
 	}
 	if g.leader != 0 || g.name.isKey() {
@@ -54,6 +57,16 @@ func (n *Narrator) updateHealth(g *group) {
 	} else if g.loss.what == noCause {
 		g.loss = c.lossOfLeader(g)
 	}
+}
+
+// returned lists the voters that were missing before, and work now. One command may have brought several back.
+func (g *group) returned(before health, how causeKind) (all []cause) {
+	for _, missing := range before.missing {
+		if slices.Contains(g.working, missing.node) {
+			all = append(all, cause{what: how, node: missing.node})
+		}
+	}
+	return all
 }
 
 // judgeNewMasters announces the masters that have caught up and got their votes.

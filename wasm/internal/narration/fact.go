@@ -101,6 +101,7 @@ type fact struct {
 // groupName is how the picture names a raft group. The group of the masters, or of a store's members, has only an id.
 type groupName struct {
 	id     trace.GroupID
+	tablet string // the tablet's id
 	table  string
 	number int
 	key    string // set only for the replicas of a key in a ring

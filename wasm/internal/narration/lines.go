@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/wasm/internal/inspect"
 	"tabletop/wasm/internal/protocol"
 )
@@ -103,17 +104,18 @@ func (w wording) mentions(b *bulletin, f *fact) bool {
 
 // line is one line of the news: its sentences, and the facts that they mention.
 type line struct {
-	text  string
-	facts story
+	text     string
+	facts    story
+	subjects []query.Subject
 }
 
 func (l *line) fits(sentence string) bool {
 	return l.text == "" || len(l.text)+len(sentence) < longestLine
 }
 
-func (l *line) add(sentence string, facts story) {
-	l.text = strings.TrimSpace(l.text + " " + sentence)
-	l.facts = append(l.facts, facts...)
+func (w wording) add(l *line, facts story) {
+	l.text = strings.TrimSpace(l.text + " " + w.sentence(facts))
+	l.facts, l.subjects = append(l.facts, facts...), append(l.subjects, w.subjects(facts)...)
 }
 
 type layout struct{ headline, aside line }
@@ -127,17 +129,17 @@ func (l *layout) mentions(f *fact) bool {
 // are too young to be troubles, and then one other piece of news.
 func (w wording) layOut(b *bulletin, headline *fact) *layout {
 	l, first := &layout{}, storyOf(headline, b.facts)
-	l.headline.add(w.sentence(first), first)
+	w.add(&l.headline, first)
 	for _, f := range b.facts {
 		if f.isHarm() && !l.mentions(f) {
 			s := slices.DeleteFunc(storyOf(f, b.facts), (*fact).isLastingHarm)
-			l.aside.add(w.sentence(s), s)
+			w.add(&l.aside, s)
 		}
 	}
 	if s := l.otherStory(b, headline); s != nil {
 		text := w.sentence(s)
 		if text != l.headline.text && l.aside.fits(text) { // The user may have made the same request twice.
-			l.aside.add(text, s)
+			w.add(&l.aside, s)
 		}
 	}
 	return l

@@ -48,11 +48,15 @@ type Narrator struct {
 	proposals []*proposal
 
 	bulletins  []bulletin
+	named      namedSubjects
 	changes    []Change
 	highlights []Highlight
 	slowed     []trace.EventID
 	lingering  []trace.EventID
-	examples   [purposes]int // how many messages of each purpose have been slowed since the last command
+	exchanges  []Exchange
+	// exchangeCounts says how many exchanges of each purpose have begun since the last command.
+	exchangeCounts [purposes]int
+	examples       [purposes]int // how many messages of each purpose have been slowed since the last command
 
 	// listsNews says that news items are also added to the highlights. It becomes true at a client's first request to a
 	// tablet, or when a ring gets a workload. It stays false in all other runs, because links name highlights by number,

@@ -15,7 +15,10 @@ import (
 // sentence can say what a node was doing.
 func (n *Narrator) noteAction() {
 	n.cluster.main.campaigns, n.examples = 0, [purposes]int{}
-	n.cluster.suspicions = nil
+	n.cluster.suspicions, n.exchangeCounts = nil, [purposes]int{}
+	if x := n.openExchange(); x != nil { // What the user has done begins something new.
+		x.Until = n.step.at - 1
+	}
 	id := n.step.first
 	for other := id; other <= n.step.last; other++ {
 		if e := &n.trace.Events[other]; e.Kind == trace.Wipe && e.Group == 0 { // A wipe may begin with a crash.
@@ -111,6 +114,8 @@ func (n *Narrator) noteCampaign(g *group, id trace.EventID) {
 		return
 	}
 	g.campaigns++
+	n.news.drop(func(it *item) bool { return it.kind == voteRefused && it.group == g.name }) // The voter may now agree.
+	n.cluster.changed = true
 	switch {
 	case n.step.action != nil:
 		m.motive = cause{what: toldToCampaign, node: candidate}

@@ -33,12 +33,13 @@ func (n *Narrator) SlowsAfter(event trace.EventID) bool {
 // the first few examples of its purpose, such as copying a tablet.
 func (n *Narrator) markPace(send trace.EventID, followed bool) {
 	purpose := n.purposeOf(send)
-	isExample := purpose != noPurpose && n.examples[purpose] < examplesShown
+	isExample := purpose != noPurpose && n.examples[purpose] < purpose.examplesShown()
 	if !followed && !isExample || query.ProminenceOf(n.trace, send, trace.NoEvent) != query.Shown {
 		return
 	}
 	n.examples[purpose]++
 	n.slowed = append(n.slowed, send)
+	n.markExchange(send, purpose)
 	if purpose == rebuildsMemory || purpose == copiesTablet {
 		n.lingering = append(n.lingering, send)
 	}
@@ -68,6 +69,7 @@ type purpose uint8
 
 const (
 	noPurpose purpose = iota
+	electsMainLeader
 	electsLeader
 	informsLeader
 	rebuildsMemory
@@ -75,8 +77,14 @@ const (
 	purposes // the number of purposes
 )
 
-// examplesShown is how many messages of each purpose slow time down after a command. There may be hundreds of tablets.
-const examplesShown = 6
+// examplesShown returns how many messages of the purpose slow time down after a command. There may be hundreds of
+// tablets, whereas the masters' election is followed through a few failed campaigns.
+func (p purpose) examplesShown() int {
+	if p == electsMainLeader {
+		return 20
+	}
+	return 6
+}
 
 func (n *Narrator) purposeOf(send trace.EventID) purpose {
 	c, e := &n.cluster, &n.trace.Events[send]
@@ -86,6 +94,8 @@ func (n *Narrator) purposeOf(send trace.EventID) purpose {
 	}
 	kind, label := vocab.KindOf(n.trace, asked), n.trace.Text(asked.Text)
 	switch {
+	case (kind == vocab.Vote || kind == vocab.PreVote) && asked.Group == c.main.name.id && c.main.leader == 0:
+		return electsMainLeader
 	case kind == vocab.Vote && c.group(asked.Group).members[asked.Node].role == trace.Candidate:
 		return electsLeader
 	case strings.HasPrefix(label, vocab.FetchLabel):

@@ -100,8 +100,8 @@ var causeWords = map[causeKind][2]string{
 	waitedForDisk:  {"was waiting for its disk"},
 	steppedDown:    {"stepped down"},
 	handedOver:     {"handed over"},
-	restarted:      {"is back"},
-	resumed:        {"is awake again"},
+	restarted:      {"is back", "are back"},
+	resumed:        {"is awake again", "are awake again"},
 }
 
 // because returns a clause such as ", because ts-2 and ts-3 crashed", or nothing if no cause is known.
@@ -125,7 +125,7 @@ func (w wording) because(causes []cause) string {
 		case reconnected:
 			return ", now that a cut is healed"
 		case restarted, resumed:
-			return ", now that " + w.names(nodes) + " " + words[0]
+			return ", now that " + w.names(nodes) + " " + inflect(len(nodes) > 1, words[0], words[1])
 		case toldToCampaign:
 			return ", because it was told to campaign"
 		case reachedNoQuorum:

@@ -48,19 +48,19 @@ func (w wording) sentence(s story) string {
 	case maintenanceEnds:
 		return node + " has left maintenance. It can get new replicas again, and its own can be replaced."
 	case presumedDead:
-		return fmt.Sprintf("%s presumes %s dead after %s without a heartbeat, and puts no new replicas there.",
-			w.name(f.peer), w.names(s.nodes()), trace.Duration(f.silence))
+		return fmt.Sprintf("%s %s %s dead after %s without a heartbeat, and puts no new replicas there.",
+			w.name(f.peer), presumes, w.names(s.nodes()), trace.Duration(f.silence))
 	case rebuilding:
-		return fmt.Sprintf("%s knows a tablet server only once that has registered again: %d of %d so far.", node, f.count, f.of)
+		return fmt.Sprintf("%s %s only once that has registered again: %d of %d so far.", node, knowsServer, f.count, f.of)
 	case rebuilt:
 		if f.emptyDisk {
 			return node + " knows the tablet servers again, but it has no vote among the masters."
 		}
-		return fmt.Sprintf("%s has rebuilt its memory: %s registered with it again.", node,
+		return fmt.Sprintf("%s has rebuilt %s: %s registered with it again.", node, itsMemory,
 			trace.Counted(f.count, "tablet server"))
 	case reported:
-		return fmt.Sprintf("%s learns the state of the tablets anew, and has full reports from %s.",
-			node, trace.Counted(f.count, "server"))
+		return fmt.Sprintf("%s learns the state of the tablets anew, and has %s from %s.",
+			node, fullReports, trace.Counted(f.count, "server"))
 	case taskWithoutLeader:
 		return node + " has work for a tablet, but cannot send it, because it does not know who leads the tablet."
 	case countedDown:
@@ -101,8 +101,8 @@ func (w wording) fault(f *fact) string {
 			"It gets new ones only for a new table or a repair."
 	case startsAgain && f.emptyDisk:
 		return node + " restarts with an empty disk and a new uuid, which the other masters do not know."
-	case startsAgain && w.trace.Node(f.node).Kind != trace.Client:
-		return node + " restarts. Only what was on its disk has survived."
+	case w.keepsOnlyItsDisk(f):
+		return node + " restarts. Only what was on " + itsDisk + " has survived."
 	case e.Kind == trace.Start && w.trace.Node(f.node).Kind == trace.TabletServer:
 		return node + " starts without replicas. It gets some only for a new table or a repair."
 	}
@@ -127,6 +127,13 @@ func (w wording) fault(f *fact) string {
 		return fmt.Sprintf("%s %s %s.", text, node, roles[0])
 	}
 	return text + " It " + strings.Join(roles, ", and ") + "."
+}
+
+// keepsOnlyItsDisk reports whether a fault's sentence tells of one server that restarts with its disk.
+func (w wording) keepsOnlyItsDisk(f *fact) bool {
+	startsAlone := w.trace.Events[f.event].Kind == trace.Start && w.trace.Reason(f.event).Rule == ""
+	hasItsData := f.again && !f.emptyDisk && !f.wasReplaced
+	return startsAlone && hasItsData && w.trace.Node(f.node).Kind != trace.Client
 }
 
 func (w wording) leadership(s story) string {
@@ -179,7 +186,7 @@ func (w wording) loser(s story) string {
 		if f.peer == e.Node {
 			reason = ", because it was the leader itself"
 		}
-		return fmt.Sprintf("%s refused %s its vote%s.", w.name(e.Node), w.name(e.Peer), reason)
+		return fmt.Sprintf("%s %s %s its vote%s.", w.name(e.Node), refused, w.name(e.Peer), reason)
 	case cannotWin:
 		return fmt.Sprintf("%s campaigns to lead %s, but cannot reach a majority.", node, groups)
 	case deposed:

@@ -66,6 +66,7 @@ func (n *Narrator) markStep() {
 		if kind.IsSend() {
 			n.markPace(id, followed)
 		}
+		n.markOutcome(id)
 		if weight := n.weight(id, followed); weight > heaviest {
 			change.Event, heaviest = id, weight
 		}

@@ -111,7 +111,7 @@ func (n *Navigator) order(racer *int, animate bool) error {
 	case atWaking && n.showsWaking: // The diagram shows the whole new order at once.
 		return n.changeRun(false, func() error {
 			err := n.session.PutFirst(*racer, true)
-			n.session.FinishWaking()
+			n.session.FinishMotion()
 			return err
 		})
 	case atWaking:

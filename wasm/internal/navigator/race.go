@@ -77,7 +77,7 @@ func (n *Navigator) showWaking(on bool) error {
 	}
 	n.showsWaking = on
 	return n.session.Apply(false, func() error {
-		n.session.FinishWaking()
+		n.session.FinishMotion()
 		return nil
 	})
 }

@@ -35,6 +35,18 @@ type View struct {
 	Changes  *Changes       `json:"changes"`
 	Question *DrillQuestion `json:"question"`
 	Checks   []DrillCheck   `json:"checks"`
+	// References are the words that refer to things in the picture, if the text that is shown has them.
+	References []Reference `json:"references"`
+}
+
+// Reference is some words, with the colour and the number of the thing in the picture that they refer to. A colour is
+// the name of a CSS custom property.
+type Reference struct {
+	Words   string `json:"words"`
+	Number  int    `json:"number"` // 0 for none
+	Ink     string `json:"ink"`
+	Solid   string `json:"solid"`
+	OnSolid string `json:"on_solid"`
 }
 
 // Decision is a lesson's question of how the run should go on. Each answer leads to a variant of the lesson.

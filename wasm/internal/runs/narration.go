@@ -59,6 +59,21 @@ func (r *Live) RunToChange(after trace.EventID) {
 	})
 }
 
+// RunToEndOf runs the engine until an exchange of messages is over, or a challenge is solved. It reports whether that
+// was still in the future.
+func (r *Live) RunToEndOf(exchange narration.Exchange) (grew bool) {
+	unsolved := r.Engine.Solved == nil
+	solves := func() bool { return unsolved && r.Engine.Solved != nil }
+	// Each further message of the exchange postpones its end.
+	for reached := r.Trace.End(); reached < exchange.Until && !solves(); {
+		reached, grew = exchange.Until, true
+		r.Engine.Until(engine.Position{At: reached}, solves)
+		r.Narrator.CatchUp()
+		exchange, _ = r.Narrator.ExchangeAt(exchange.First, 0)
+	}
+	return grew
+}
+
 func (r *Live) Subject(stop int) trace.EventID {
 	if r.Stops[stop].Line != 0 {
 		return trace.NoEvent

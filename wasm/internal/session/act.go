@@ -53,7 +53,7 @@ func (s *Session) fork(a engine.Act) error {
 // be menu.AskMove or menu.HealMove, which each stand for several commands.
 func (s *Session) act(text string, animate bool) error {
 	if !s.player.Playing() {
-		s.player.Stop() // Stop completes any step that is under way.
+		s.FinishMotion()
 	}
 	command, err := engine.ParseCommand(text)
 	switch {

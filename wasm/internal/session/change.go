@@ -50,8 +50,9 @@ func (s *Session) stepToChange(animate bool) {
 	if choice, comes := firstChoice(s.Trace(), here, next.End); comes && s.inChallenge() {
 		next.End, s.notice = choice, ""
 	}
-	s.player.StepTo(next.End)
-	if !animate {
-		s.player.Stop()
+	if animate {
+		s.stepTo(next.End, 0)
+	} else if next.End > here {
+		s.player.SeekEvent(next.End)
 	}
 }

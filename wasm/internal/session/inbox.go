@@ -77,7 +77,7 @@ func (s *Session) holdForRequest(action trace.EventID) bool {
 	if s.Display.Selected() != t.Events[send].Peer {
 		s.Display.Deselect()
 	}
-	s.player.StepTo(protocol.EventID(len(t.Events)))
+	s.stepTo(protocol.EventID(len(t.Events)), 0)
 	return true
 }
 
@@ -102,7 +102,7 @@ func (s *Session) hold(first *int) error {
 		return errors.New("hold: option is the lane that is to come first: 0 or 1")
 	}
 	s.pacing = pacing{held: true, asks: true, first: first, wasPlaying: s.player.Playing() || s.pacing.wasPlaying}
-	s.player.Stop()
+	s.FinishMotion()
 	return nil
 }
 

@@ -79,7 +79,7 @@ var decoders = map[string]decoder{
 	"select":  func(s *Session, x protocol.Intent) error { return s.Display.SelectNode(x.Node, x.On) },
 	"show":    func(s *Session, x protocol.Intent) error { return s.Display.ChooseDiagram(x.Text) },
 	"learn":   infallible(func(s *Session, x protocol.Intent) { s.SetLearn(x.On) }),
-	"point":   infallible(func(s *Session, x protocol.Intent) { s.Display.Point(x.Node) }),
+	"point":   infallible(func(s *Session, x protocol.Intent) { s.Display.Point(x.Node, x.Text) }),
 	"motion":  infallible(func(s *Session, x protocol.Intent) { s.Display.SetReducedMotion(x.Reduced) }),
 	"belief":  infallible(func(s *Session, x protocol.Intent) { s.Display.ShowBelief(x.On) }),
 	"marks":   infallible(func(s *Session, x protocol.Intent) { s.Display.ShowMarks(x.On) }),

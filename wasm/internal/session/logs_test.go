@@ -39,6 +39,13 @@ func importOnce(t *testing.T, scene string) imported {
 	for _, f := range recorded.Files(scene) {
 		files = append(files, source.File{Name: f.Name, Size: int64(len(f.Bytes)), ReaderAt: bytes.NewReader(f.Bytes)})
 	}
+	result := importFiles(t, files)
+	imports.Store(scene, result)
+	return result
+}
+
+func importFiles(t *testing.T, files []source.File) imported {
+	t.Helper()
 	o := formats.All()
 	o.Stops = true
 	m, err := replay.Read(files, o)
@@ -55,15 +62,17 @@ func importOnce(t *testing.T, scene string) imported {
 	}
 	logs, err := json.Marshal(l)
 	require.NoError(t, err)
-	result := imported{logs: logs, trace: b.String()}
-	imports.Store(scene, result)
-	return result
+	return imported{logs: logs, trace: b.String()}
 }
 
 // read gives the session a recorded scene's logs, after edit has changed them. It returns the number of the import.
 func read(t *testing.T, s *Session, scene string, edit ...func(*workerproto.Logs)) *int {
 	t.Helper()
-	made := importOnce(t, scene)
+	return importOnce(t, scene).giveTo(t, s, edit...)
+}
+
+func (made imported) giveTo(t *testing.T, s *Session, edit ...func(*workerproto.Logs)) *int {
+	t.Helper()
 	var l workerproto.Logs
 	require.NoError(t, json.Unmarshal(made.logs, &l))
 	for _, change := range edit {

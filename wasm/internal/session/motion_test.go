@@ -97,6 +97,9 @@ func TestEveryStepOfTheListedLessonsCanBeFollowed(t *testing.T) {
 			seconds = append(seconds, f.seconds())
 			assert.GreaterOrEqual(t, f.seconds(), float64(len(strings.Fields(stop.Watch)))/4, name)
 			assert.Less(t, f.seconds(), 12.0, name)
+			// The first 0.3 s only bring in the highlights. The last phase lasts as long, and only fades too.
+			hasMotion := !slices.Equal(f[4].Ops, f[len(f)-5].Ops)
+			assert.False(t, hasMotion && slices.Equal(f[4].Ops, f[5].Ops), "%s stands still after half a second", name)
 
 			do(t, s, protocol.Intent{Type: "seek", Step: new(i + 1), ByPosition: true})
 			require.True(t, slices.Equal(frameOf(s).Ops, f[len(f)-1].Ops), "%s ends in its picture", name)

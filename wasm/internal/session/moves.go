@@ -72,7 +72,7 @@ func (s *Session) askMaster(id, table string, animate bool) error {
 	actions := s.actionsSoFar()
 	request := trace.EventID(actions[len(actions)-1].Before)
 	s.holdForRequest(request)
-	s.player.Stop()
+	s.FinishMotion()
 	s.pacing = pacing{wasPlaying: wasPlaying}
 	client := s.Trace().Events[request].Node
 	if err := s.actAt(s.cursor(), resumeCommand(s.Trace(), master, client), animate); err != nil {

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -8,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
-	"tabletop/engine/trace/vocab"
 	"tabletop/internal/shortrun"
+	"tabletop/render/draw"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -45,31 +46,90 @@ func TestSkippingRightAfterACrashSoonShowsTheWholeRepair(t *testing.T) {
 	assert.Nil(t, v.Place().Live.Timer)
 }
 
-func TestSlowMotionKeepsAFailoverShort(t *testing.T) {
-	for _, node := range []string{"ts-2", "M1"} {
-		v := viewer{learning(t, "kudu-live"), t}
-		v.script("crash " + node)
-		assert.Less(t, v.secondsUntil(t, "none failed"), 5.0)
+func TestSlowMotionKeepsATabletsFailoverShort(t *testing.T) {
+	v := viewer{learning(t, "kudu-live"), t}
+	v.script("crash ts-2")
+	assert.Less(t, v.secondsUntil(t, "none failed"), 5.0)
+}
+
+// secondsDrawn plays until the headline contains some words, and returns for how long each text of the picture was drawn.
+func (v viewer) secondsDrawn(t *testing.T, words string) map[string]float64 {
+	seconds := map[string]float64{}
+	v.do(protocol.Intent{Type: "play"})
+	for now := int64(1); !strings.Contains(v.headline(), words) || v.motion.Busy(); now += filmMicros {
+		require.Less(t, now, int64(30e6))
+		v.Tick(now)
+		for _, text := range slices.Compact(slices.Sorted(slices.Values(drawnWords(v.Session)))) {
+			seconds[text] += filmMicros / 1e6
+		}
 	}
+	return seconds
+}
+
+func TestACrashedMastersMemoryDropsAwayAndEachOutcomeOfTheElectionIsHeld(t *testing.T) {
+	v := viewer{learning(t, "kudu-live"), t}
+	v.do(protocol.Intent{Type: "seek", AtUs: new(trace.Time(9e6))})
+	ops := frameOf(v.Session).Ops
+	inMemory := ops[slices.IndexFunc(ops, func(op draw.Op) bool { return op.String == "ts-1" && op.At.X < 640 })].At
+	v.do(protocol.Intent{Type: "act", Text: "crash M1", Animate: true})
+	hasDropped := func(l *draw.List) bool {
+		isBelow := func(op draw.Op) bool {
+			return op.String == "ts-1" && op.At.X == inMemory.X && inMemory.Y+5 < op.At.Y && op.At.Y < inMemory.Y+25
+		}
+		return slices.ContainsFunc(l.Ops, isBelow)
+	}
+	assert.True(t, slices.ContainsFunc(record(t, v.Session), hasDropped))
+
+	seconds := v.secondsDrawn(t, "M2 is elected")
+	assert.Greater(t, seconds["still trusts the"], 2.0)
+	assert.Greater(t, seconds["elected:"], 2.0)
+	assert.Nil(t, v.Place().News.Aside, "the refusal is no news any more")
 }
 
 func TestEachRegistrationWithARestartedMasterCanBeRead(t *testing.T) {
 	v := viewer{learning(t, "kudu-live"), t}
 	v.script("crash M2", "3s", "restart M2")
-	v.do(protocol.Intent{Type: "play"})
-	onWire := map[trace.EventID]int64{}
-	playUntil(t, v.Session, func() bool {
-		for _, f := range v.player.Cursor().Flights() {
-			if vocab.KindOf(v.Trace(), &v.Trace().Events[f.Send]) == vocab.Register {
-				onWire[f.Send] += frameMicros
+	seconds := v.secondsDrawn(t, "M2 has rebuilt its memory")
+	for _, server := range []string{"ts-1", "ts-2", "ts-3", "ts-4"} {
+		assert.Greater(t, seconds[server+": full report"], 0.8, server)
+	}
+}
+
+func TestTheReportsThatAreDrawnGoToTheMasterThatTheSentenceNames(t *testing.T) {
+	for script, master := range map[string]string{
+		"crash M1 M2 M3,6s,restart M1 M2 M3,3300ms": "M2",
+		"crash M1,4s,restart M1,50ms":               "M1",
+	} {
+		v := viewer{learning(t, "kudu-live"), t}
+		v.do(protocol.Intent{Type: "seek", AtUs: new(trace.Time(9e6))})
+		v.script(strings.Split(script, ",")...)
+		news := v.Place().News
+		require.NotNil(t, news.Aside, script)
+		require.Regexp(t, master+" (has rebuilt|knows a tablet server)", news.Main.Text+" "+news.Aside.Text)
+		m, layout, _ := v.Display.OnStage()
+		for _, sentence := range m.Sentences(layout) {
+			if strings.Contains(sentence, "register") || strings.Contains(sentence, "report") {
+				assert.Contains(t, sentence, "to "+master, script)
 			}
 		}
-		return strings.Contains(v.headline(), "M2 has rebuilt its memory")
-	})
-	assert.Len(t, onWire, 4)
-	for _, micros := range onWire {
-		assert.Greater(t, micros, int64(800_000))
 	}
+}
+
+func TestStopLeavesAPlayedExchangeWhereItIsAndCompletesAStep(t *testing.T) {
+	v := viewer{learning(t, "sandbox-etcd"), t}
+	v.script("5s", "put x 1")
+	v.do(protocol.Intent{Type: "play"})
+	playUntil(t, v.Session, func() bool { return v.motion.Frame().Micros > 1e6 })
+	shown := v.Event()
+	v.do(protocol.Intent{Type: "stop"})
+	assert.Equal(t, shown, v.Event())
+	assert.False(t, v.Moving())
+
+	next, _ := v.run.Data().Narrator.NextChange(shown)
+	v.do(protocol.Intent{Type: "step", Unit: UnitChange, Animate: true})
+	assert.True(t, v.Moving())
+	v.do(protocol.Intent{Type: "stop"})
+	assert.Equal(t, next.End, v.Event())
 }
 
 func TestEachStepFromACrashToItsRepairSaysSomethingNew(t *testing.T) {

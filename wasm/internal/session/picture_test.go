@@ -85,7 +85,7 @@ func TestEachMessageOfAWriteIsSeenToTravel(t *testing.T) {
 				onWire[f.Send] += frameMicros
 			}
 		}
-		assert.Equal(t, s.Trace().End(), s.player.At(), "the engine does not run ahead of the picture")
+		assert.Less(t, s.Trace().End()-s.player.At(), trace.Time(100_000), "the engine is ahead by one exchange at most")
 		return strings.Contains(s.Place().Caption, "returns")
 	})
 	assert.GreaterOrEqual(t, len(onWire), 6, "a request, two appends, two acknowledgements and an answer")

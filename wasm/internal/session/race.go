@@ -114,7 +114,7 @@ func (s *Session) PutFirst(lane int, animate bool) error {
 func (s *Session) Wake(animate bool) error {
 	in, _ := s.askedInbox()
 	first := in.Racers()[*s.pacing.first].Sender
-	s.player.Stop()
+	s.FinishMotion()
 	return s.actAt(s.cursor(), resumeCommand(s.Trace(), in.Node, first), animate)
 }
 

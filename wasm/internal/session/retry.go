@@ -32,7 +32,7 @@ func (s *Session) retry(orPresent bool) error {
 			break
 		}
 	}
-	s.player.Stop()
+	s.FinishMotion()
 	s.enter(b.Parent)
 	seekCursor(s.player, b.From, b.At)
 	s.notice = "Went back " + trace.Counted(undone, "action") + ", to where it can still work."

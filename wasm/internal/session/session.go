@@ -17,6 +17,7 @@ import (
 	"tabletop/wasm/internal/display"
 	"tabletop/wasm/internal/library"
 	"tabletop/wasm/internal/live"
+	"tabletop/wasm/internal/motion"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
 )
@@ -37,6 +38,7 @@ type Session struct {
 	original  *Session        // on the cure screen, the session of the run without the change
 	timeline  timeline
 	pacing    pacing
+	motion    motion.Queue
 	readCache readCommandCache
 	offers    []engine.Offer // the commands that the system supports; cached when a menu first needs them
 
@@ -67,6 +69,10 @@ func (s *Session) Apply(animate bool, change func() error) error {
 	s.player.Accompany(s.Display.Pace())
 	s.Display.AskOrderAt(s.askedNode())
 	s.review()
+	if !s.Display.Learning() {
+		s.endMotion()
+	}
+	s.Display.ShowMotion(s.motion.Frame())
 	if animate {
 		s.Display.Follow()
 	} else {
@@ -86,7 +92,7 @@ func (s *Session) start(main runs.Source, o scenes.Options) {
 	s.run = main.Open()
 	s.tree, s.earlier = runs.NewTree(s.run.Data().Scene, o, main), nil
 	s.player = player.New(s.playable())
-	s.pacing = pacing{}
+	s.pacing, s.motion = pacing{}, motion.Queue{}
 	s.Display.Reset(s.run.Data(), s.player)
 	s.show()
 }
@@ -99,7 +105,7 @@ func (s *Session) enter(n int) {
 
 // enterWith is like enter, but takes the branch's run from the caller, so that a live run need not be replayed.
 func (s *Session) enterWith(n int, r runs.Run) {
-	s.tree.Current, s.run = n, r
+	s.tree.Current, s.run, s.motion = n, r, motion.Queue{}
 	s.player.Switch(s.playable())
 	s.show()
 }
@@ -138,19 +144,19 @@ func (s *Session) Tick(now int64) bool {
 	if s.original != nil && s.original.Tick(now) {
 		glided = true
 	}
-	s.tickWaking(now)
-	if !s.player.Tick(now) {
+	if !s.advance(now) {
 		return glided
 	}
 	solved := s.run.Data().Solved
 	justSolved := solved > 0 && before < solved && solved <= s.player.Cursor().Event()
 	if justSolved && s.player.Playing() {
-		s.player.Stop()
+		s.Stop()
 		s.player.SeekEvent(solved)
 	}
 	if r, ok := s.run.(*runs.Live); ok && r.CheckIsDue(now, s.player.Playing()) {
 		s.review()
 	}
+	s.Display.ShowMotion(s.motion.Frame())
 	s.Display.Follow()
 	return true
 }
@@ -223,9 +229,8 @@ func (s *Session) Moving() bool {
 	return s.playerMoves() || s.Display.Gliding() || originalMoves
 }
 
-// playerMoves reports whether the player is moving. The short pauses between the messages that a resumed node reads
-// count as moving.
-func (s *Session) playerMoves() bool { return s.player.Moving() || len(s.pacing.ahead) > 0 }
+// playerMoves reports whether the player is moving. The rest after a leg of a live run counts as moving.
+func (s *Session) playerMoves() bool { return s.player.Moving() || s.motion.Busy() }
 
 // Notice returns the message for the user about a side effect of the last intent, if there is one.
 func (s *Session) Notice() string { return s.notice }

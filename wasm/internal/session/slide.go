@@ -63,7 +63,7 @@ func (s *Session) story() *slide.Story {
 // Handout returns the open run as the HTML of one page to read, for a run of which the site has no article.
 func (s *Session) Handout() string {
 	r, story := s.run.Data(), s.story()
-	content := lessonpage.Lesson{Run: r.Run, OnScreen: true}
+	content := lessonpage.Lesson{Run: r.Run, References: story.References, OnScreen: true}
 	content.Picture = func(position int, description string) string { return inlinepicture.Stop(story, position, description) }
 	for _, grounds := range r.Grounds {
 		content.Lines = append(content.Lines, grounds.Lines)

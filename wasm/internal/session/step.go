@@ -42,6 +42,7 @@ func (s *Session) moveBy(unit string, move func()) error {
 		}
 	}
 	s.pacing = pacing{}
+	s.endMotion()
 	move()
 	return nil
 }
@@ -64,7 +65,7 @@ func (s *Session) stepForward(animate bool) {
 // Stop halts the run, and completes a step under way.
 func (s *Session) Stop() {
 	s.pacing = pacing{}
-	s.player.Stop()
+	s.FinishMotion()
 	if s.original != nil {
 		s.original.player.Stop()
 		s.original.Display.Follow()

@@ -20,15 +20,13 @@ import (
 // waking would be missed, because it takes only a few milliseconds.
 type pacing struct {
 	held       bool
-	asks       bool            // whether the learner has asked to choose what a paused node reads first
-	first      *int            // which of two waiting messages the learner has put first; nil for no choice
-	wasPlaying bool            // whether the run was playing, so that the next action makes it play again
-	ahead      []trace.EventID // the remaining events to pause at while a resumed node reads its messages
-	restsUntil int64           // the wall-clock time at which the current pause ends; 0 while the player moves
+	asks       bool // whether the learner has asked to choose what a paused node reads first
+	first      *int // which of two waiting messages the learner has put first; nil for no choice
+	wasPlaying bool // whether the run was playing, so that the next action makes it play again
 }
 
 const (
-	restMicros    = 900_000
+	readingMicros = 900_000   // the rest after each message that the node reads, in wall time
 	longestWaking = 1_000_000 // in simulated microseconds
 )
 
@@ -42,10 +40,13 @@ func (s *Session) paceAction(action trace.EventID, animate bool) {
 	if !animate || !s.Display.Learning() {
 		return
 	}
+	s.showFault(action)
 	switch w, wakes := s.lastWaking(); {
 	case wakes && (wantsRace || w.First != 0):
-		s.player.Stop()
-		s.pacing = pacing{held: true, wasPlaying: wasPlaying, ahead: s.runWaking(w)}
+		s.pacing = pacing{held: true, wasPlaying: wasPlaying}
+		for _, read := range s.runWaking(w) {
+			s.stepTo(read, readingMicros)
+		}
 	case wantsRace && s.holdForRequest(action):
 		s.pacing = pacing{held: true, asks: asked, wasPlaying: wasPlaying}
 	case wasPlaying && !s.player.Playing():
@@ -77,28 +78,6 @@ func (s *Session) runWaking(w inbox.Waking) (rests []trace.EventID) {
 		}
 	}
 	return slices.Compact(append(rests, protocol.EventID(len(t.Events))))
-}
-
-// tickWaking advances the display of a resumed node: after a short pause, it steps to the next message that the node
-// reads. The parameter now is the wall clock in microseconds.
-func (s *Session) tickWaking(now int64) {
-	switch p := &s.pacing; {
-	case len(p.ahead) == 0 || s.player.Moving():
-	case p.restsUntil == 0:
-		p.restsUntil = now + restMicros
-	case now >= p.restsUntil:
-		s.player.StepTo(p.ahead[0])
-		p.ahead, p.restsUntil = p.ahead[1:], 0
-	}
-}
-
-// FinishWaking skips the rest of the step-by-step display of a resumed node reading its messages, and goes to its end.
-func (s *Session) FinishWaking() {
-	s.player.Stop()
-	if ahead := s.pacing.ahead; len(ahead) > 0 {
-		s.player.SeekEvent(ahead[len(ahead)-1])
-	}
-	s.pacing.ahead, s.pacing.restsUntil = nil, 0
 }
 
 func (s *Session) actionsSoFar() []scenes.Action {
@@ -136,7 +115,7 @@ func (s *Session) reorder(first trace.NodeID, animate bool) error {
 	if !ok || first == 0 {
 		return errors.New("reorder: the last action has woken no node that had two senders to choose from")
 	}
-	s.player.Stop()
+	s.FinishMotion()
 	return s.actAt(live.Cursor{Events: int(w.Resume), At: t.TimeOf(w.Resume)}, resumeCommand(t, w.Node, first), animate)
 }
 

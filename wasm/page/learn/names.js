@@ -12,15 +12,16 @@ import { el } from "../lib/dom.js";
 const afterNode = /^(?:[.,:;?!'’]|$| (?:\w*[^\Wsu]s|and|or|still|now|never|also|alone|had|can|cannot|could|will|would|did|may|must|then|too)\b(?!['’]))/;
 
 /** @param {string} text */
-const escaped = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+export const escaped = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
 
 /**
  * @param {string} text
  * @param {State} state
  * @param {string[]} others the names of tables and clients
+ * @param {string} [following] the words after the text, if it is only a part of its sentence
  * @returns {(string | HTMLElement)[]}
  */
-export function withNames(text, state, others) {
+export function withNames(text, state, others, following = "") {
   const nodes = new Map(state.nodes.filter((n) => n.kind !== "client").map((n) => [n.name, n]));
   const names = [...nodes.keys(), ...others].filter(Boolean).sort((a, b) => b.length - a.length);
   if (!names.length) return [text];
@@ -29,7 +30,7 @@ export function withNames(text, state, others) {
     if (i % 2 === 0) return part;
     if (!node) return el("code", {}, part);
     const opens = /[.?!:] $/.test(parts[i - 1]) || (i === 1 && !parts[0]);
-    return part === "A" && opens && !afterNode.test(parts[i + 1]) ? part
+    return part === "A" && opens && !afterNode.test(parts[i + 1] + following) ? part
       : el("b", { class: "node", translate: "no", "data-node": node.id }, part);
   });
 }

@@ -11,6 +11,7 @@ import { attemptWords, stopWords, watchWords } from "./lessonwords.js";
 import { liveWords } from "./livewords.js";
 import { withNames } from "./names.js";
 import { Overflow } from "./overflow.js";
+import { withReferences } from "./references.js";
 
 /** @import { Glossary } from "../lesson/glossary.js" */
 /** @import { Quiz } from "../lesson/quiz.js" */
@@ -46,6 +47,7 @@ export class LearnText {
   turn = "";
   hints = 0;
   scene = "";
+  pointed = JSON.stringify(["", ""]);
   /** While a step is played or rewound, this is the stop that it leads to. Otherwise it is 0. */
   heading = 0;
   praise = el("p", { id: "solved", class: "good", role: "status" });
@@ -65,11 +67,21 @@ export class LearnText {
     this.lines = lines;
     this.quiz = quiz;
     this.glossary = glossary;
-    /** @param {EventTarget | null} target */
-    const point = (target) =>
-      learning() && simulator.call({ type: "point", node: (target instanceof HTMLElement && target.dataset.node) || "" });
-    element("text").addEventListener("pointerover", (event) => point(event.target));
-    element("text").addEventListener("pointerleave", () => point(null));
+    for (const type of ["pointerover", "focusin"]) element("text").addEventListener(type, (event) => this.point(event.target));
+    for (const type of ["pointerleave", "focusout"]) element("text").addEventListener(type, () => this.point(null));
+  }
+
+  /**
+   * Lights the node or the thing that some words refer to.
+   * @param {EventTarget | null} target
+   */
+  point(target) {
+    const { node = "", words = "" } = target instanceof HTMLElement ? target.dataset : {};
+    const pointed = JSON.stringify([node, words]);
+    if (pointed === this.pointed || !learning()) return;
+    this.pointed = pointed;
+    // The words may lose the focus because a new state replaces them, and the simulator cannot be called meanwhile.
+    queueMicrotask(() => this.simulator.call({ type: "point", node, text: words }));
   }
 
   /**
@@ -94,10 +106,10 @@ export class LearnText {
     element("text").classList.toggle("under-way", !!this.heading);
     const words = screens[state.screen].words?.({ ...this.services, state, lesson, view }) ??
       wakingWords(state, view) ?? this.ofRun(state, lesson, view);
-    const shown = JSON.stringify([state.scene, words]), fresh = shown !== this.shown;
+    const shown = JSON.stringify([state.scene, words, view.references]), fresh = shown !== this.shown;
     // A screen reader cannot keep up with a playing run.
     element("caption").setAttribute("aria-live", state.live && state.playing ? "off" : "polite");
-    if (fresh) this.write(words, state, lesson);
+    if (fresh) this.write(words, state, lesson, view.references);
     this.shown = shown;
     this.ask(state, lesson, view);
     const showsTempo = state.moving && (state.playing || state.in_sight !== state.step || state.live);
@@ -126,11 +138,19 @@ export class LearnText {
    * @param {Words} words
    * @param {State} state
    * @param {Lesson} lesson
+   * @param {View["references"]} references
    */
-  write({ caption, struck, below, note, tone, watch, stop }, state, lesson) {
-    const named = (/** @type {string} */ text) => withNames(text, state, lesson.names);
+  write({ caption, struck, below, note, tone, watch, stop }, state, lesson, references) {
+    const bold = (/** @type {string} */ text, following = "") => withNames(text, state, lesson.names, following);
+    const named = (/** @type {string} */ text) => withReferences(text, references, bold);
+    // Words that the caption has may mean something else in the note.
+    const ofNote = references.filter(({ words }) => !caption.includes(words));
+    const noted = (/** @type {string} */ text) => withReferences(text, ofNote, bold);
+    // Words that go away tell nobody that the pointer has left them.
+    const hadFocus = !!document.activeElement?.matches(".reference");
+    this.point(null);
     // URLs in a trace are untrusted, so they do not become links.
-    const linked = (/** @type {string} */ text) => (lesson.trace ? named(text) : withLinks(text, named));
+    const linked = (/** @type {string} */ text) => (lesson.trace ? noted(text) : withLinks(text, noted));
     element("caption").className = [tone, watch && "watch", caption.length > 100 && "longer"].filter(Boolean).join(" ");
     element("caption").title = "";
     // Hide the "what to watch" text from screen readers, which would still be speaking it when the result appears.
@@ -139,6 +159,8 @@ export class LearnText {
     } else {
       fill(element("caption"), struck && el("s", {}, struck), ...named(caption), below && el("small", {}, " ", below));
     }
+    for (const hidden of element("caption").querySelectorAll("[aria-hidden] .reference")) hidden.removeAttribute("tabindex");
+    if (hadFocus) element("step").focus();
     if (stop?.clock) element("caption").dataset.clock = stop.clock;
     else delete element("caption").dataset.clock;
     fill(element("lines"), ...this.lines.of(stop, lesson));

@@ -11,7 +11,8 @@ import { unpacked } from "../runtime/program.js";
 
 /**
  * The Go package material writes these types, and explains their fields.
- * @typedef {{at: string, caption: string, note: string, picture: string, skipped: boolean, preview: boolean}} Still
+ * @typedef {{at: string, caption: string, marked: string, note: string, picture: string, skipped: boolean,
+ *   preview: boolean}} Still
  * @typedef {{variant: string, seed: string, stops: Still[]}} Lesson
  */
 
@@ -129,7 +130,7 @@ function showStill(still) {
   fill(element("note"), !!still?.note && el("p", {}, still.note));
   if (!still) return;
   if (still.preview) element("still").append(el("p", {}, "Preview. Step starts at the beginning."));
-  element("caption").textContent = still.caption;
+  element("caption").innerHTML = still.marked; // The site has escaped this text too.
   element("caption").classList.toggle("longer", still.caption.length > 100);
   element("text").scrollTop = 0;
 }

@@ -84,6 +84,7 @@ func (a *Article) body() (string, error) {
 		return "", a.failure
 	}
 	page := lessonpage.Lesson{Run: a.lesson.Run, Picture: a.stopPicture, OnScreen: true}
+	page.References = a.lesson.Story.References
 	// A drill's stops would give away its solution.
 	if a.scene.IsDrill() {
 		page.Run = &scenes.Run{Scene: a.scene, Seed: a.scene.Seed, Variant: scenes.Variant{ID: a.scene.DefaultVariant}}

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"tabletop/internal/inlinepicture"
+	"tabletop/internal/reference"
 	"tabletop/scenes"
 )
 
@@ -22,6 +23,7 @@ type Stills struct {
 type Still struct {
 	At      string `json:"at"` // How an address names the stop.
 	Caption string `json:"caption"`
+	Marked  string `json:"marked"` // Marked is the caption as HTML, with its references.
 	Note    string `json:"note"`
 	Picture string `json:"picture"` // HTML
 	Skipped bool   `json:"skipped"` // Step passes over it.
@@ -40,6 +42,7 @@ func (a *Article) Stills() Stills {
 		if !stop.Occurred {
 			still.Caption, still.Note = stop.Instead, "This run did not go as the lesson tells."
 		}
+		still.Marked = reference.HTML(still.Caption, a.lesson.Story.References(i+1))
 		still.Skipped = !slices.Contains(run.Path(), i+1)
 		still.Picture = inlinepicture.Stop(&a.lesson.Story, i+1, still.Caption)
 		stops = append(stops, still)
@@ -58,5 +61,6 @@ func (a *Article) openingStill() Still {
 		story.Focus.Subjects = nil // No caption explains why they would be highlighted.
 	}
 	picture := inlinepicture.Stop(&story, position, "The cluster")
-	return Still{At: "0", Caption: story.Opening, Note: a.scene.Story, Picture: picture, Preview: previewed > 0}
+	return Still{At: "0", Caption: story.Opening, Marked: reference.HTML(story.Opening, nil), Note: a.scene.Story,
+		Picture: picture, Preview: previewed > 0}
 }

@@ -139,9 +139,12 @@ func (b *Board) Where(s query.Subject) (shape part.Shape, found bool) {
 				// preferred.
 				shape = d.Shape
 			case d.Box != shape.Box:
-				loud := shape.Loud && d.Loud
-				shape = part.Region(paint.Union(shape.Box, d.Box))
-				shape.Loud = loud
+				both := part.Region(paint.Union(shape.Box, d.Box))
+				both.Loud = shape.Loud && d.Loud
+				if shape.Tone == d.Tone {
+					both.Tone = d.Tone
+				}
+				shape = both
 			}
 		}
 		if !shape.Box.Empty() {

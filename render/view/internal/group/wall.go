@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/annotation"
 	"tabletop/render/view/internal/eventtext"
@@ -30,6 +31,12 @@ func (g *Picture) drawWalls() {
 	}
 	for _, b := range borders {
 		g.openWall(b)
+	}
+	for _, link := range split {
+		for _, b := range g.Plan.Borders([][2]trace.NodeID{link}) {
+			wall := part.Shape{Box: draw.Bounds([]draw.Point{b.From, b.To}).Grow(2), Tone: part.Alarm, Loud: true}
+			g.Board.Drew(query.Subject{Kind: query.LinkSubject, Node: link[0], Peer: link[1]}, wall)
+		}
 	}
 	// A member that is cut off from all others has its own label, which says that this is inferred.
 	isCutOff := func(id trace.NodeID) bool {

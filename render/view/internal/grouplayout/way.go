@@ -73,9 +73,15 @@ func (p *Plan) Paths() *route.Router {
 	return r
 }
 
-// Shortcut implements route.Map. The coordinator view draws only the messages that the coordinator sends or receives.
+// Joins reports whether messages between two nodes are drawn. The coordinator view has only those that the coordinator
+// sends or receives.
+func (p *Plan) Joins(a, b trace.NodeID) bool {
+	return p.Kind != Coordinator || a == p.Members[0] || b == p.Members[0]
+}
+
+// Shortcut implements route.Map.
 func (p *Plan) Shortcut(m *viewmodel.Message) (route.Way, bool) {
-	return nil, p.Kind == Coordinator && m.Event.Node != p.Members[0] && m.Event.Peer != p.Members[0]
+	return nil, !p.Joins(m.Event.Node, m.Event.Peer)
 }
 
 // Walled implements route.Map. It reports whether a fault is drawn as the wall of a partition.

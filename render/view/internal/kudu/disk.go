@@ -208,7 +208,7 @@ func (s *shelf) addEntries(log query.Log) {
 	}
 	showsDropped := log.Truncated.To > 0 && s.Frame.Now()-s.Frame.Trace().TimeOf(log.Truncated.Event) < droppedStays
 	first := log.Last - min(log.Last, last) // A workload makes a log far too long to read in every frame.
-	if len(s.Frame.Focus.Subjects) > 0 {
+	if len(s.Frame.Focus.Subjects) > 0 && !s.Frame.Unscripted() {
 		first = 0
 	}
 	for _, e := range log.Entries(first) {

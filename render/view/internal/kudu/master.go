@@ -22,12 +22,15 @@ func (k *Picture) drawMasters() {
 	for _, m := range k.World.Masters {
 		place, disc := k.Layout.Master(m.ID), depict.Node(m.Node)
 		k.Board.Drew(query.Subject{Kind: query.NodeSubject, Node: m.ID}, k.pen.Card(place.Box, disc.Life))
-		// The timer is drawn only once heartbeats stay away, because a ring that filled twice a second would distract.
-		isKnown := !k.Frame.Finding() && !m.Stranger()
-		if isKnown && m.Runs() && !m.Leads() && m.MissesLeader() {
+		// Unless it is a subject, the timer is drawn only once heartbeats stay away. A ring that filled twice a second
+		// would distract.
+		isKnown, timeout := !k.Frame.Finding() && !m.Stranger(), query.Subject{Kind: query.TimeoutSubject, Node: m.ID}
+		if isKnown && m.Runs() && !m.Leads() && (m.MissesLeader() || k.Board.About(timeout)) {
 			disc.HasTimer, disc.TimeLeft = m.Timeout >= 0, m.Timeout
 		}
-		k.pen.Node(place.At, place.Radius, disc)
+		if shape := k.pen.Node(place.At, place.Radius, disc); disc.HasTimer {
+			k.Board.Drew(timeout, shape)
+		}
 		switch {
 		case k.Frame.Finding():
 		case m.Stranger():

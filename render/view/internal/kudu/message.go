@@ -95,7 +95,7 @@ func (k *Picture) wordsOf(m *viewmodel.Message) string {
 	case m.Form == viewmodel.Report:
 		words = t.Node(m.Event.Node).Name + ": " + eventtext.ReportName(t, m.Send)
 	case m.Form == viewmodel.Heartbeat && m.Event.Term != 0 && t.Node(m.Event.Node).Kind == trace.Master:
-		words = "I lead " + paint.TermWords(uint64(m.Event.Term))
+		words = "heartbeat (" + paint.TermWords(uint64(m.Event.Term)) + ")"
 	}
 	return words
 }

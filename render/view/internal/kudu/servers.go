@@ -41,7 +41,8 @@ func (k *Picture) drawServers() {
 		k.Board.Drew(query.Subject{Kind: query.ShelfSubject, Node: n, Shelf: trace.Memory}, row)
 		for tablet, box := range k.Matrix.Replicas(n) {
 			key := vocab.Replica.Key(tablet.Tablet)
-			k.Board.DrewIn(query.Subject{Kind: query.CellSubject, Node: n, Shelf: trace.Disk, Name: key}, box)
+			replica := part.Shape{Box: box, Tone: k.mark(tablet.TabletName).Tone()}
+			k.Board.Drew(query.Subject{Kind: query.CellSubject, Node: n, Shelf: trace.Disk, Name: key}, replica)
 		}
 	}
 }

@@ -55,7 +55,7 @@ func (k *Picture) registerTablets() {
 	const margin = 3
 	for number, column := range k.Matrix.TabletColumns() {
 		column = draw.Rect{Min: column.Min.Add(-margin, 2), Max: column.Max.Add(margin, margin)}
-		k.Board.DrewIn(tabletSubject(number), column)
+		k.Board.Drew(tabletSubject(number), part.Shape{Box: column, Tone: part.Data(number - 1)})
 	}
 }
 

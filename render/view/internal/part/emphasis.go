@@ -1,6 +1,9 @@
 package part
 
 import (
+	"cmp"
+
+	"tabletop/internal/reference"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 )
@@ -9,8 +12,9 @@ import (
 type Shape struct {
 	Box    draw.Rect
 	corner float32
-	wrong  bool // wrong makes the halo red.
 	dashed bool
+	Tone   Tone // Tone is the part's own colour. Alarm makes its halo red.
+	Number int  // Number is that of a message.
 	// Loud is true if the part stands out by itself, and needs no halo.
 	Loud bool
 	// over draws the part's badges, which a halo must not cross. It may be nil.
@@ -24,7 +28,7 @@ func shapeOf(box draw.Rect, corner float32, tone Tone, state State) Shape {
 	return Shape{
 		Box:    box,
 		corner: corner,
-		wrong:  tone == Alarm,
+		Tone:   tone,
 		dashed: state == Pending || state == Absent,
 		Loud:   state == Loud,
 	}
@@ -38,7 +42,7 @@ func (p *Pen) Emphasize(s Shape) {
 		s.Box, s.corner = s.Box.Grow(aroundRegion), shelfCorner
 	}
 	color := Accent.palette().solid
-	if s.wrong {
+	if s.Tone == Alarm {
 		color = draw.Alarm
 	}
 	p.list.Rect(s.Box.Grow(band/2), s.corner+band/2, draw.Style{Stroke: draw.Fade(color, 0.22), Width: band})
@@ -47,6 +51,25 @@ func (p *Pen) Emphasize(s Shape) {
 		line.Dash = p.dashed(color).Dash
 	}
 	p.list.Rect(s.Box, s.corner, line)
+	if s.over != nil {
+		s.over()
+	}
+}
+
+// signal returns the tone in which a part stands out: its own or, if it has none, that of a halo.
+func (s Shape) signal() Tone { return max(s.Tone, Accent) }
+
+// Reference returns how the words that refer to the part look.
+func (s Shape) Reference(words string) reference.Reference {
+	c := s.signal().palette()
+	return reference.Reference{Words: words, Ink: c.ink, Solid: c.solid, OnSolid: c.onSolid, Number: s.Number}
+}
+
+// Light marks the part whose words the viewer points at. The part may have a halo already, so this band is much wider.
+func (p *Pen) Light(s Shape) {
+	const band = 10
+	corner, color := cmp.Or(s.corner, shelfCorner), s.signal().palette().solid
+	p.list.Rect(s.Box.Grow(band/2), corner+band/2, draw.Style{Stroke: draw.Fade(color, 0.45), Width: band})
 	if s.over != nil {
 		s.over()
 	}

@@ -97,7 +97,7 @@ func (p *Pen) Message(box draw.Rect, m Message) Shape {
 		line.Tone, line.State = Accent, Bare
 		p.contents(draw.Box(inside.Min.X, top+float32(i)*m.pitch(), inside.Dx(), m.pitch()), line, ink, line.About == nil)
 	}
-	return Shape{Box: pill, corner: corner, wrong: m.Tone == Alarm, Loud: true}
+	return Shape{Box: pill, corner: corner, Tone: m.Tone, Number: m.Number, Loud: true}
 }
 
 // Dot draws a message that has no label. Routine traffic gets a smaller and paler one.

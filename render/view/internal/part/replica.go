@@ -59,7 +59,7 @@ func replicaCorner(box draw.Rect) float32 { return min(valueCorner+1, min(box.Dx
 func (p *Pen) Replica(box draw.Rect, r Replica) Shape {
 	style, ink := p.surface(r.Tone(), Held)
 	style.Width = wire
-	words, shape := strconv.Itoa(r.Number), shapeOf(box, replicaCorner(box), Plain, Absent)
+	words, shape := strconv.Itoa(r.Number), shapeOf(box, replicaCorner(box), r.Tone(), Absent)
 	switch r.State {
 	case Serves:
 		shape.dashed = false

@@ -27,6 +27,8 @@ type message struct {
 	distance int
 	// accompanies says that the message is only the copy of one that matters. Its effects are one exchange further away.
 	accompanies bool
+	// repeats says that the message is one of several equal heartbeats, which travel faster than a single message.
+	repeats bool
 	// repetitions has the sends of all equal requests, this one included, if there are enough to count them.
 	repetitions []trace.EventID
 }
@@ -40,6 +42,12 @@ func (p *planner) findCauses(changes [][]trace.EventID) {
 			p.addGoal(m.Send, 0)
 		} else {
 			alike = append(alike, m.Send)
+		}
+	}
+	for _, s := range p.Focus.Subjects {
+		if s.Kind == query.MessageSubject || s.Phrase != "" && s.Sends(s.Event) && s.Event != trace.NoEvent {
+			p.addGoal(s.Event, 0)
+			p.addHeartbeatsBefore(s)
 		}
 	}
 	slices.Sort(alike)
@@ -62,6 +70,21 @@ func (p *planner) findCauses(changes [][]trace.EventID) {
 	}
 	for _, m := range slices.Clone(p.messages) {
 		p.addBroadcast(m)
+	}
+}
+
+// addHeartbeatsBefore adds the heartbeats that precede one which the sentence refers to, so that it is seen to repeat.
+func (p *planner) addHeartbeatsBefore(s query.Subject) {
+	const timesSeen = 3
+	last, seen := &p.trace.Events[s.Event], 1
+	if last.Kind != trace.Heartbeat || s.Phrase == "" {
+		return
+	}
+	for id := s.Event - 1; id > p.From.Event && seen < timesSeen; id-- {
+		if e := &p.trace.Events[id]; e.Peer == last.Peer && saySame(e, last) && p.canTravel(id) {
+			p.note(id, 0).repeats = true
+			seen++
+		}
 	}
 }
 
@@ -263,7 +286,8 @@ func (p *planner) canTravel(send trace.EventID) bool {
 	e, arrival := &p.trace.Events[send], p.trace.Arrival(send)
 	_, ends := p.ends[send]
 	isUnderWay := p.contains(send) || ends || send <= p.From.Event && arrival > p.From.Event
-	hasPath := e.Node != e.Peer && slices.Contains(p.OnStage, e.Node) && slices.Contains(p.OnStage, e.Peer)
+	areOnStage := slices.Contains(p.OnStage, e.Node) && slices.Contains(p.OnStage, e.Peer)
+	hasPath := e.Node != e.Peer && areOnStage && p.Joins(e.Node, e.Peer)
 	isStated := e.Prov != trace.Inferred || arrival != trace.NoEvent && p.trace.Events[arrival].Prov != trace.Inferred
 	// The operating system resets a crashed node's connections. Played, that would look as if the node still ran.
 	isReset := vocab.RoutineOf(p.trace, send) == vocab.Closing

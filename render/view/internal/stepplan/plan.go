@@ -1,4 +1,5 @@
-// Package stepplan decides what is played between two stops, and for how long.
+// Package stepplan decides what is played between two positions of a run, and for how long. They are two stops of a
+// lesson or an incident, or the ends of an exchange in a live run.
 //
 // It starts from what the second stop points at. It finds the events that visibly change those subjects (changes.go),
 // follows their causes back to the messages that led to them (causes.go), and looks up where each new value came from
@@ -45,6 +46,8 @@ type Step struct {
 	viewmodel.Request
 	From, To Stop
 	OnStage  []trace.NodeID
+	// Joins reports whether the picture has a path for messages between two nodes of OnStage.
+	Joins func(a, b trace.NodeID) bool
 	// Draw returns the picture at a position, without messages and highlights.
 	Draw func(Position) *transition.Picture
 	// ShowsTime says that the picture changes as time passes, as a timeout's bar does.
@@ -79,6 +82,11 @@ type Phase struct {
 	legs     []leg
 }
 
+// moves reports whether more happens in a phase than a fade.
+func (p Phase) moves() bool {
+	return p.Kind == Travel || p.Kind == Wait || len(p.Motion.Transfers)+len(p.Motion.Lost) > 0
+}
+
 // leg is the part of its path that a message covers in one phase.
 type leg struct {
 	*message
@@ -89,8 +97,18 @@ type leg struct {
 // Plan has the phases of a step, in order.
 type Plan []Phase
 
-// longestMicros is the duration beyond which a step leaves out the more distant causes of its subject.
-const longestMicros = 8_000_000
+// pace limits the duration of a step.
+type pace struct {
+	// longestMicros is the duration beyond which a step leaves out the more distant causes of its subject. If it is
+	// still too long, it is played faster, but takes at least leastPercent of its time.
+	longestMicros, leastPercent int64
+}
+
+var (
+	lessonPace = pace{longestMicros: 8_000_000, leastPercent: 80}
+	// The cluster of a live run stands still during a step, and the user is waiting to act again.
+	livePace = pace{longestMicros: 4_000_000, leastPercent: 33}
+)
 
 // planner has what has been found out about a step so far.
 type planner struct {
@@ -121,15 +139,18 @@ func New(s Step) Plan {
 		return p.schedule(0)
 	}
 	p.findCauses(p.findChanges())
-	plan := p.schedule(0)
+	plan, limit := p.schedule(0), lessonPace
+	if s.Unscripted() {
+		limit = livePace
+	}
 	for distance := 1; distance <= farthestCause; distance++ {
 		longer := p.schedule(distance)
-		if longer.Micros() > longestMicros {
+		if longer.Micros() > limit.longestMicros {
 			break
 		}
 		plan = longer
 	}
-	plan.hurry(s.ReadingMicros)
+	plan.hurry(limit, s.ReadingMicros)
 	return plan
 }
 
@@ -160,9 +181,8 @@ func (p Plan) Micros() (sum int64) {
 }
 
 // hurry shortens a step that is too long even with only its direct causes, as far as the eye can still follow.
-func (p Plan) hurry(readingMicros int64) {
-	const leastPercent = 80
-	percent := max(leastPercent, 100*longestMicros/p.Micros())
+func (p Plan) hurry(limit pace, readingMicros int64) {
+	percent := max(limit.leastPercent, 100*limit.longestMicros/p.Micros())
 	if percent >= 100 || p.Micros()*percent/100 <= readingMicros {
 		return
 	}
@@ -197,7 +217,7 @@ func (p *Phase) Position(t *trace.Trace, part float32) Position {
 // Messages returns the messages to draw when a part of the phase is done, and the run is at the given event.
 func (p *Phase) Messages(part float32, event trace.EventID) (all []viewmodel.Flight) {
 	for _, l := range p.legs {
-		flight := viewmodel.Flight{Send: l.send, Progress: l.from + (l.to-l.from)*transition.Eased(part)}
+		flight := viewmodel.Flight{Send: l.send, Progress: l.from + (l.to-l.from)*settled(part)}
 		if l.counted {
 			flight.Count, _ = slices.BinarySearch(l.repetitions, event+1)
 		}
@@ -208,3 +228,6 @@ func (p *Phase) Messages(part float32, event trace.EventID) (all []viewmodel.Fli
 	}
 	return all
 }
+
+// settled makes a message start at once, and slow down as it arrives.
+func settled(part float32) float32 { return part * (1 + part*(1-part)) }

@@ -11,6 +11,10 @@ import (
 
 // copyEffects returns the tablet copies that the step completes. The trace records their sources apart from any cell.
 func (p *planner) copyEffects() (all []effect) {
+	// In logs, copies go on beside everything else. They would distract from a sentence that names other things.
+	if p.Logged && slices.ContainsFunc(p.Focus.Subjects, func(s query.Subject) bool { return s.Phrase != "" }) {
+		return nil
+	}
 	isOutside := func(c *query.TabletCopy) bool { return !p.contains(c.Completed) || c.Source == 0 }
 	copies := slices.DeleteFunc(slices.Clone(p.State.AllTablets().Copies), isOutside)
 	for _, c := range latest(copies, mostLandmarks) {

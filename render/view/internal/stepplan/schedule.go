@@ -16,6 +16,7 @@ const (
 	holdMicros     = 500_000
 	unpackMicros   = 800_000 // for a value that travels on from a message's label
 	travelMicros   = 1_000_000
+	repeatMicros   = 600_000
 	faultMicros    = 700_000
 	lossMicros     = 1_400_000
 	placeMicros    = 1_400_000
@@ -61,13 +62,15 @@ func (p *planner) schedule(distance int) Plan {
 	}
 	slices.SortStableFunc(tasks, func(a, b task) int { return cmp.Compare(a.event, b.event) })
 
-	hold := s.open()
+	s.open()
 	for _, t := range tasks {
 		t.do()
 	}
 	s.close()
 	s.shortenWaits()
-	s.plan[hold].Micros += max(0, p.ReadingMicros-s.plan.Micros())
+	if !p.Unscripted() { // The sentence of a live run stays after the step.
+		s.addReadingTime()
+	}
 	return s.plan
 }
 
@@ -121,13 +124,24 @@ func (s *scheduler) addMoving(phase Phase, targets map[*message]float32) {
 		switch {
 		case s.isCounting(m, phase.To.Event):
 			phase.legs = append(phase.legs, leg{message: m, from: 0.5, to: 0.5, counted: true})
-		case m.end <= s.now.Event:
+		case m.end <= s.now.Event, from == 1 && s.waitsBehindAnother(m):
 		case seen || moves:
 			s.progress[m] = max(from, to)
 			phase.legs = append(phase.legs, leg{message: m, from: from, to: s.progress[m]})
 		}
 	}
 	s.plan, s.now = append(s.plan, phase), phase.To
+}
+
+// waitsBehindAnother reports whether an earlier message has come the same way and is still unread. Only that one is
+// drawn, because their labels would lie on each other.
+func (s *scheduler) waitsBehindAnother(m *message) bool {
+	e := &s.trace.Events[m.send]
+	return slices.ContainsFunc(s.played, func(other *message) bool {
+		earlier := &s.trace.Events[other.send]
+		isUnread := s.progress[other] == 1 && other.end > s.now.Event
+		return other.send < m.send && isUnread && earlier.Node == e.Node && earlier.Peer == e.Peer
+	})
 }
 
 // isCounting reports whether a message is repeated between now and an event.
@@ -140,8 +154,8 @@ func (s *scheduler) justBefore(id trace.EventID) Position {
 	return Position{Event: max(s.now.Event, id-1), At: max(s.now.At, s.trace.TimeOf(id))}
 }
 
-// open brings in the new subjects, and returns the index of the phase in which the viewer reads the sentence.
-func (s *scheduler) open() (hold int) {
+// open brings in the new subjects.
+func (s *scheduler) open() {
 	placements := s.placements()
 	var withheld transition.Cutout
 	for _, motion := range placements {
@@ -150,17 +164,39 @@ func (s *scheduler) open() (hold int) {
 	opening := Phase{Kind: Open, Micros: fadeMicros, To: s.now, Withheld: withheld}
 	if s.Resizes {
 		opening.Micros = travelMicros
+	} else if s.Unscripted() { // It has no highlights to bring in, and the user waits for the effect of a click.
+		opening.Micros = fadeMicros / 2
 	}
 	s.add(opening)
-	hold = len(s.plan)
-	// The viewer begins to read before anything moves. After a longer pause they would press Step again.
-	reading := max(holdMicros, min(s.ReadingMicros/2-fadeMicros, 2*holdMicros))
-	s.add(Phase{Kind: Hold, Micros: reading, To: s.now, Withheld: withheld})
 	for _, motion := range placements {
 		s.add(Phase{Kind: Change, Micros: placeMicros, To: s.now, Motion: motion, Withheld: withheld})
 		withheld = withheld.Without(motion.Values())
 	}
-	return hold
+}
+
+// addReadingTime gives the viewer time to read the sentence. Something must move right after the press, or they would
+// press again. So the first motion is slow instead, and any time that is still missing comes before the step's end.
+func (s *scheduler) addReadingTime() {
+	beginning := max(holdMicros, min(s.ReadingMicros/2-fadeMicros, 2*holdMicros))
+	if first := slices.IndexFunc(s.plan, Phase.moves); first >= 0 {
+		s.plan[first].Micros += beginning
+	} else {
+		s.holdBefore(len(s.plan)-1, beginning)
+	}
+	if missing := s.ReadingMicros - s.plan.Micros(); missing > 0 {
+		s.holdBefore(len(s.plan)-1, missing)
+	}
+}
+
+// holdBefore inserts a pause before the phase with an index.
+func (s *scheduler) holdBefore(i int, micros int64) {
+	before := s.plan[i-1]
+	hold := Phase{Kind: Hold, Micros: micros, From: before.To, To: before.To, Withheld: s.plan[i].Withheld}
+	for _, l := range before.legs {
+		l.from = l.to
+		hold.legs = append(hold.legs, l)
+	}
+	s.plan = slices.Insert(s.plan, i, hold)
 }
 
 // waitFor lets time pass until an event is about to happen, if that takes long and can be seen.
@@ -242,7 +278,11 @@ func (s *scheduler) deliver(m *message) {
 	if to.At-s.now.At < longGap { // Nothing else may change while the viewer follows the message.
 		to.Event = s.now.Event
 	}
-	s.addMoving(Phase{Kind: Travel, Micros: travelMicros, To: to}, targets)
+	phase := Phase{Kind: Travel, Micros: travelMicros, To: to}
+	if m.repeats {
+		phase.Micros = repeatMicros
+	}
+	s.addMoving(phase, targets)
 }
 
 // count runs through the repetitions of a request, and rests on their number.

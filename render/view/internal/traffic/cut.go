@@ -46,7 +46,11 @@ func (t *Painter) DrawCuts() {
 			p.Badge(part.Cross, cut.At, radius, part.Quiet)
 		}
 		p.Take(draw.Ring(cut.At, radius+3))
-		t.Board.DrewIn(query.Subject{Kind: query.LinkSubject, Node: cut.A, Peer: cut.B}, draw.Ring(cut.At, radius+1))
+		symbol := part.Region(draw.Ring(cut.At, radius+1))
+		if cut.Blocks() {
+			symbol.Tone = part.Alarm
+		}
+		t.Board.Drew(query.Subject{Kind: query.LinkSubject, Node: cut.A, Peer: cut.B}, symbol)
 	}
 }
 

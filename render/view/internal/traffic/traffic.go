@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
-	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/paint"
@@ -70,6 +69,9 @@ func (t *Painter) DrawMessages() {
 		case trip.Faint, trip.Wordless && trip.Arrived:
 		case trip.Wordless:
 			p.Dot(trip.At, tone(trip.Message), f.Crowded)
+			if f.Playback != nil && f.IsSubject(trip.Send) {
+				t.Board.Drew(trip.Subject(), part.Shape{Box: draw.Ring(trip.At, 6), Tone: tone(trip.Message), Loud: true})
+			}
 		default:
 			labelled = append(labelled, trip)
 		}
@@ -81,9 +83,9 @@ func (t *Painter) DrawMessages() {
 			cmp.Compare(a.Way.Length(), b.Way.Length()), // A short path has fewer places for a label.
 		)
 	})
-	room, order := mostLabels, t.readingOrder(labelled)
+	room, numbers := mostLabels, t.numbers(labelled)
 	for _, trip := range labelled {
-		if room > 0 && t.drawLabel(trip, slices.Index(order, trip)+1) {
+		if room > 0 && t.drawLabel(trip, numbers[trip]) {
 			room--
 		} else if !trip.Arrived && (!f.Still(trip.Message) || p.Free(paint.Around(trip.At, 2, 2))) {
 			p.Dot(trip.At, tone(trip.Message), false)
@@ -91,33 +93,6 @@ func (t *Painter) DrawMessages() {
 	}
 	p.Into(t.layer, t.drawArrows)
 	t.labelCuts()
-}
-
-// readingOrder returns the messages of the node whose inbox the stop points at, in the order in which that node reads or
-// sends them. Their order matters only if there are several, and one is still unread. Otherwise it returns nil.
-func (t *Painter) readingOrder(trips []*route.Trip) (order []*route.Trip) {
-	subjects := t.Frame.Subjects()
-	i := slices.IndexFunc(subjects, func(s query.Subject) bool { return s.Kind == query.InboxSubject })
-	if i < 0 {
-		return nil
-	}
-	node := subjects[i].Node
-	for _, trip := range trips {
-		if trip.Event.Node == node || trip.Event.Peer == node {
-			order = append(order, trip)
-		}
-	}
-	handled := func(trip *route.Trip) trace.EventID {
-		if trip.Event.Node == node {
-			return trip.Send
-		}
-		return t.Frame.ReadAt(trip.Message)
-	}
-	slices.SortStableFunc(order, func(a, b *route.Trip) int { return cmp.Compare(handled(a), handled(b)) })
-	if len(order) < 2 || !slices.ContainsFunc(order, t.travels) {
-		return nil
-	}
-	return order
 }
 
 // layerOf returns a message's position in the drawing order. Messages at rest that the stop points at, or that the viewer

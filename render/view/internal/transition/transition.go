@@ -81,19 +81,6 @@ func New(before, after *Picture, motion Motion) *Transition {
 	return t
 }
 
-// Over returns a transition that only moves values, for a picture that goes on changing meanwhile. See DrawOver.
-func Over(before *Picture, motion Motion) *Transition {
-	return &Transition{Motion: motion, before: before}
-}
-
-// DrawOver is like Draw, for a list that has the later picture already. It takes the values out of their places.
-func (t *Transition) DrawOver(l *draw.List, done float32) {
-	later := Picture{List: *l}
-	later.Erase(t.Values())
-	*l = later.List
-	t.Draw(l, done)
-}
-
 // remove adds a range of the earlier picture's shapes, which the later picture lacks.
 func (t *Transition) remove(first, end int) {
 	for i := first; i < end; i++ {
@@ -127,6 +114,11 @@ func (t *Transition) Draw(l *draw.List, done float32) {
 	for _, s := range t.Lost {
 		s.draw(l, draw.Point{Y: fall * t.before.Scale * done}, 1-within(done, 0.2, 0.8))
 	}
+	t.DrawTransfers(l, done)
+}
+
+// DrawTransfers adds only the values that travel.
+func (t *Transition) DrawTransfers(l *draw.List, done float32) {
 	for _, x := range t.Transfers {
 		t.drawTransfer(l, x, done)
 	}

@@ -49,7 +49,7 @@ func (f *Frame) readClient(id trace.NodeID) Client {
 // the stop points at this client's answer, and in any lesson in which no client keeps writing to tablets.
 func (r *Request) callsShown(client trace.NodeID) Topic {
 	isAnswer := func(s query.Subject) bool { return s.Kind == query.AnswerSubject && s.Node == client }
-	if slices.ContainsFunc(r.Focus.Subjects, isAnswer) || !r.Unscripted() && !r.History.HasWriters() {
+	if !r.Unscripted() && (slices.ContainsFunc(r.Focus.Subjects, isAnswer) || !r.History.HasWriters()) {
 		return Calls
 	}
 	return UserCalls

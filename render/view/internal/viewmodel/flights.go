@@ -1,12 +1,10 @@
 package viewmodel
 
 import (
-	"slices"
 	"sort"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/engine/trace/vocab"
 )
 
 // crowdedAbove is the number of messages in flight above which a frame is crowded, and drops paths and labels.
@@ -55,9 +53,6 @@ func (f *Frame) readMessages() {
 		}
 	}
 	f.readArrived()
-	if len(f.Storing) > 0 {
-		f.Messages = slices.DeleteFunc(f.Messages, func(m Message) bool { return slices.Contains(f.Storing, vocab.RequestOf(t, m.Send)) })
-	}
 }
 
 // extendedProgress returns the progress of a message whose animation lasts longer than its real flight. It reports
@@ -143,12 +138,12 @@ func (f *Frame) readArrived() {
 	if f.current != trace.NoEvent {
 		f.addArrived(f.current)
 	}
-	if f.State.Event() > f.About {
+	if !f.Unscripted() && f.State.Event() > f.About {
 		return
 	}
 	for _, s := range f.Focus.Subjects {
 		sent := s.Sends(s.Event) && s.Event >= 0 && s.Event <= f.State.Event()
-		if sent && (s.Kind == query.MessageSubject || s.Event > f.Since) {
+		if sent && (s.Kind == query.MessageSubject || s.Event > f.Since && !f.Unscripted()) {
 			f.addArrived(s.Event)
 		}
 	}

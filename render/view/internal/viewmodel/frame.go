@@ -32,8 +32,6 @@ type Request struct {
 	Lens bool
 	// Flights lists the messages whose animation lasts longer than their real flight.
 	Flights []Flight
-	// Storing has the requests whose values are still moving to a disk. Their answers are not drawn yet.
-	Storing []trace.EventID
 	// Playback is set between two stops, while a step is played. It then replaces Flights.
 	Playback *Playback
 	Illegal  map[trace.EventID]bool

@@ -87,7 +87,7 @@ func (f *Frame) ReadAt(m *Message) trace.EventID {
 // current event. With AllMessages set, the time does not matter.
 func (f *Frame) Still(m *Message) bool {
 	if f.Playback != nil {
-		return false
+		return m.Arrived
 	}
 	atRest := len(f.Flights) == 0 && (f.AllMessages || f.At == f.Trace().TimeOf(f.State.Event()))
 	return m.Arrived || m.Done == 0 || atRest

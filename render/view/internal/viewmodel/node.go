@@ -91,7 +91,8 @@ func (n *Node) readRole() {
 		n.Started = n.Started || n.Raft.Role.Known()
 		n.Role = trace.Role(n.Raft.Role.V)
 		n.Term, n.TermKnown = uint32(n.Raft.Term.V), n.Raft.Term.Known()
-		if f.Focus.Omit&query.OmitTimeouts == 0 {
+		isSubject := slices.ContainsFunc(f.Focus.Subjects, query.Subject{Kind: query.TimeoutSubject, Node: n.ID}.Includes)
+		if f.Focus.Omit&query.OmitTimeouts == 0 || isSubject {
 			n.Timeout = n.timeoutLeft()
 		}
 	case query.MayRunPaxos(f.Trace(), n.ID):

@@ -51,7 +51,7 @@ func (n *Node) wasPausedAt(arrival trace.EventID) bool {
 
 // Announced returns what the next stop will point at, while the step to it is played.
 func (f *Frame) Announced() []query.Subject {
-	if f.Playback == nil || f.Playback.Bare || f.Lens {
+	if f.Playback == nil || f.Playback.Bare || f.Lens || f.Unscripted() {
 		return nil
 	}
 	return f.Focus.Subjects

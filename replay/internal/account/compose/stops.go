@@ -82,7 +82,13 @@ func (s *stopWriter) stop(n *incidents.Incident, p turning.Point) report.Stop {
 	}
 	stop.Caption = s.words.Caption(p.Says, len(stop.Lines) > 0)
 	for _, about := range p.Subjects {
-		stop.Subjects = append(stop.Subjects, trace.StopSubject{Node: s.id(about.Node), Peer: s.id(about.Peer)})
+		subject := trace.StopSubject{Node: s.id(about.Node), Peer: s.id(about.Peer), Part: about.Part, Tablet: about.Tablet}
+		// The names of nodes need no phrase, since the page finds them in any text.
+		isNode := about.Part == "" && about.Peer == roster.None && s.Nodes[about.Node].Kind != trace.Client
+		if !isNode {
+			subject.Phrase = s.words.Phrase(p.Says)
+		}
+		stop.Subjects = append(stop.Subjects, subject)
 	}
 	if len(stop.Subjects) > 0 {
 		stop.Subjects[0].Words = s.words.Label(*cmp.Or(p.Marked, &p.Says))

@@ -105,7 +105,7 @@ func (c *cluster) byServers(says claim.Claim, since corrected.Time, findLine fun
 	// A tablet server sends each master a heartbeat every second, so five seconds are enough for several.
 	const heartbeats = 5_000_000
 	var lines evidence.Series
-	var never, unknown claim.Nodes
+	var senders, never, unknown claim.Nodes
 	for _, server := range c.Evidence.Members(says.Nodes[0]) {
 		if c.Nodes[server].Kind != trace.TabletServer {
 			continue
@@ -116,7 +116,7 @@ func (c *cluster) byServers(says claim.Claim, since corrected.Time, findLine fun
 		beginsLater := len(lacking) == 0 && c.Evidence.First(loggedBy(server)) > since
 		switch {
 		case f != nil:
-			lines = append(lines, f)
+			lines, senders = append(lines, f), append(senders, server)
 		case c.Evidence.Unstarted(server, since+heartbeats):
 		case len(lacking) > 0 || beginsLater || c.Evidence.End(server) < since+heartbeats:
 			unknown = append(unknown, server)
@@ -131,6 +131,7 @@ func (c *cluster) byServers(says claim.Claim, since corrected.Time, findLine fun
 	says = says.During(since, since).
 		With("count", claim.Count{N: len(lines)}).
 		With("all", claim.Flag(len(never)+len(unknown) == 0 && len(lines) > 1)).
+		With("peers", senders).
 		With("never", never).
 		With("unknown", unknown)
 	if len(lines) == 0 {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/account/observe"
 	"tabletop/replay/internal/infer/claim"
@@ -85,8 +86,11 @@ func (s *search) pointOf(o *observe.Observation) Point {
 		Phase: cmp.Or(phases[o.Kind], trace.PhaseNoticed),
 		Says:  o.Says().With("lines", claim.If(o.UntoldCount() > 1, claim.Counted(o.Count))).With("until", claim.At(o.To)),
 	}
-	if o.Gravity == observe.Turn && o.To > o.QuotedAt {
-		p.Place = s.placeAt(o.To) // The picture must show all the changes that the caption counts.
+	// The picture must show all the changes that the caption counts, and all the reports that it lists.
+	if o.Kind == claim.WroteRegistration || o.Kind == claim.WroteFullReport {
+		p.Place, p.Diagram = s.placeAt(o.To+threshold.CallLatency), query.MapDiagram
+	} else if o.Gravity == observe.Turn && o.To > o.QuotedAt {
+		p.Place = s.placeAt(o.To)
 	}
 	if s.began.At.Sub(p.At) < noticeablyLater { // The trace may record a fault just after the first line about it.
 		p.Place = last(p.Place, s.began)

@@ -94,8 +94,13 @@ func (p Place) compare(other Place) int {
 	return cmp.Or(cmp.Compare(p.At, other.At), cmp.Compare(p.After, other.After))
 }
 
-// Subject is what the picture highlights: a node, or the link between Node and Peer if Peer is not roster.None.
-type Subject struct{ Node, Peer roster.NodeIndex }
+// Subject is what the picture highlights: a node, a part of it, or else the link between Node and Peer if Peer is not
+// roster.None.
+type Subject struct {
+	Node, Peer roster.NodeIndex
+	Part       trace.SubjectPart
+	Tablet     string
+}
 
 // Silence identifies a gap in a node's log by any time within the gap.
 type Silence struct {
@@ -240,6 +245,9 @@ func (s *search) findNextFault() corrected.Time {
 // add fills in a point's defaults, and keeps the point if its caption passes verification against the logs. By default,
 // the point highlights the caption's first node.
 func (s *search) add(p Point) {
+	if leaders := s.newLeaders(p); len(leaders) > 0 {
+		p.Subjects = leaders
+	}
 	if p.Subjects == nil {
 		p.Subjects = s.subjects(p.Says.Nodes[:min(1, len(p.Says.Nodes))]...)
 	}
@@ -249,6 +257,7 @@ func (s *search) add(p Point) {
 	if len(p.Subjects) == 0 {
 		p.Subjects = s.subjects(s.cluster.servers...)
 	}
+	p.Subjects = append(slices.Clip(p.Subjects), s.partsNamedBy(p)...)
 	if p.Diagram == query.NoDiagram {
 		p.Diagram = s.diagram
 	}

@@ -162,6 +162,26 @@ var stopLabels = map[claim.Kind]string{
 	claim.WroteStillLed:  "refuses {peers}",
 }
 
+// stopPhrases are the words of a caption that refer to what the picture highlights, unless that is a whole node.
+var stopPhrases = map[claim.Kind]string{
+	claim.ServersReported:   "a full report",
+	claim.ServersRegistered: "registered",
+	claim.WroteFullReport:   "a full tablet report",
+	claim.WroteRegistration: "registered",
+	claim.CatalogLoaded:     "the catalog",
+	claim.LedWithoutServers: "no tablet server",
+	claim.NowTabletsElected: "{count:a new leader|new leaders}",
+	claim.NowLinkFailed:     "{oneLink:fails|fail}",
+	claim.NowAcknowledged:   "acknowledged",
+	claim.NowWrongAnswer:    "a wrong answer",
+}
+
+// Phrase returns the words of a claim's caption that refer to the picture, or "".
+func (w *Writer) Phrase(c claim.Claim) string {
+	text, _ := w.fill(stopPhrases[c.Kind], &c)
+	return text
+}
+
 // Caption writes the sentence that the page shows when it pauses an incident. If the log line is shown too, the
 // sentence does not repeat its error.
 func (w *Writer) Caption(c claim.Claim, showsLine bool) string {

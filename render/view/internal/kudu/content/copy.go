@@ -28,6 +28,10 @@ func readCopies(f *viewmodel.Frame) (all []Copy) {
 	if f.Playback != nil { // In a step, the replica itself travels.
 		return nil
 	}
+	isNamed := func(s query.Subject) bool { return s.Phrase != "" }
+	if f.Logged && slices.ContainsFunc(f.Subjects(), isNamed) { // The stop's sentence is about something else.
+		return nil
+	}
 	t, now := f.Trace(), max(f.At, f.Trace().TimeOf(f.State.Event()))
 	for _, c := range f.State.AllTablets().Copies {
 		if c.Began > f.State.Event() {

@@ -76,7 +76,10 @@ func readElection(f *viewmodel.Frame, messagesShown bool) (e Election) {
 			e.Able--
 		}
 	}
-	isAboutReports := f.AtStop() && len(loggedReports(f)) > 0 // The reports' arrows would cross the ballots.
+	isReport := func(s query.Subject) bool {
+		return s.Kind == query.MessageSubject && vocab.KindOf(f.Trace(), &f.Trace().Events[s.Event]).IsReport()
+	}
+	isAboutReports := f.Logged && slices.ContainsFunc(f.Subjects(), isReport) // Their arrows would cross the ballots.
 	if campaign == trace.NoEvent || isAboutReports {
 		return e
 	}
@@ -123,7 +126,9 @@ func (e *Election) count(f *viewmodel.Frame, campaign trace.EventID, config voca
 // campaigns. The second is a campaign that has only just begun or ended. The third is the first stop after the
 // campaign, if that stop points only at nodes, including the candidate. A stop's options can hide the votes.
 func showsCampaign(f *viewmodel.Frame, candidate trace.NodeID, ended trace.EventID, e Election) bool {
-	aboutMore := slices.ContainsFunc(f.Focus.Subjects, func(s query.Subject) bool { return s.Kind != query.NodeSubject })
+	aboutMore := !f.Unscripted() && slices.ContainsFunc(f.Focus.Subjects, func(s query.Subject) bool {
+		return s.Kind != query.NodeSubject && s.Kind != query.TimeoutSubject
+	})
 	if f.Playback != nil && !about(f, candidate, query.NodeSubject) { // It would distract from the step's subject.
 		return false
 	}

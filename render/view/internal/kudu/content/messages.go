@@ -25,7 +25,7 @@ func (w *World) explain(f *viewmodel.Frame) {
 		}
 	}
 	if f.AtStop() {
-		all = append(all, explanation{sends: loggedReports(f)}, explanation{sends: inboxes(f)})
+		all = append(all, explanation{sends: inboxes(f)})
 	}
 	for _, e := range all {
 		for _, send := range e.sends {
@@ -35,7 +35,8 @@ func (w *World) explain(f *viewmodel.Frame) {
 	for i := range f.Messages {
 		m := &f.Messages[i]
 		explains := slices.IndexFunc(all, func(e explanation) bool { return slices.Contains(e.sends, m.Send) })
-		named := slices.ContainsFunc(f.Subjects(), func(s query.Subject) bool { return s.Includes(m.Subject()) })
+		isNamed := func(s query.Subject) bool { return s.Includes(m.Subject()) }
+		named := slices.ContainsFunc(f.Subjects(), isNamed) || f.Unscripted() && slices.ContainsFunc(f.Focus.Subjects, isNamed)
 		// Between servers, a refusal only reports a term or a vote, so it is not drawn as a failure.
 		if m.Form == viewmodel.Refusal && !m.OfClient {
 			m.Form = viewmodel.Answer
@@ -97,7 +98,7 @@ func (c Client) showsRequest() bool {
 	if !c.HasOutcome || c.Return == trace.NoEvent || f.Logged {
 		return false
 	}
-	if f.About != trace.NoEvent || len(f.Focus.Subjects) > 0 {
+	if !f.Unscripted() || f.Playback != nil {
 		return f.AtStop() && about(f, c.ID, query.AnswerSubject)
 	}
 	travels := func(flight viewmodel.Flight) bool { return f.Prominence(flight.Send) == query.Shown }
@@ -153,20 +154,6 @@ func (c Client) request() (e explanation) {
 func isRoutine(t *trace.Trace, send trace.EventID) bool {
 	_, found := vocab.WorkloadOf(t, query.InvokeBehind(t, send))
 	return found
-}
-
-// loggedReports returns the tablet servers' reports that have changed the focused master's memory since the previous
-// stop. It is for imported logs, whose stops do not name messages themselves.
-func loggedReports(f *viewmodel.Frame) (sends []trace.EventID) {
-	if !f.Logged || f.Focus.Diagram != query.MapDiagram || len(f.Focus.Nodes) == 0 {
-		return nil
-	}
-	for cell := range query.Cells(f.Trace(), f.State.Node(f.Focus.Nodes[0]), trace.Memory, vocab.Server) {
-		if send := query.MessageOf(f.Trace(), cell.Source); cell.Source > f.Since && send != trace.NoEvent {
-			sends = append(sends, send)
-		}
-	}
-	return sends
 }
 
 // inboxes returns the messages to draw when a stop points at a node's inbox: the last one that the node has read, and

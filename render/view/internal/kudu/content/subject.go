@@ -134,7 +134,8 @@ func (w *World) compareDisk(m *Master) {
 func (m *Master) isInFocus() bool {
 	f := m.Frame
 	names := func(s query.Subject) bool { return s.Node == m.ID || s.Peer == m.ID }
-	if slices.ContainsFunc(f.Focus.Subjects, names) {
+	// The subjects of a live run change every few seconds, and the masters' disks must not change with them.
+	if !f.Unscripted() && slices.ContainsFunc(f.Focus.Subjects, names) {
 		return true
 	}
 	switch f.Focus.Diagram {

@@ -1,0 +1,52 @@
+package reference
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"tabletop/internal/colors"
+	"tabletop/render/draw"
+)
+
+func bracketed(sentence string, phrases ...string) string {
+	var references []Reference
+	for _, words := range phrases {
+		references = append(references, Reference{Words: words})
+	}
+	var out strings.Builder
+	for _, span := range Split(sentence, references) {
+		if span.Reference != nil {
+			span.Text = "[" + span.Text + "]"
+		}
+		out.WriteString(span.Text)
+	}
+	return out.String()
+}
+
+func TestEachReferenceGetsTheFirstPlaceWhereItsWordsStandWhole(t *testing.T) {
+	assert.Equal(t, "A pre-vote and two votes, then a [vote] and a vote.",
+		bracketed("A pre-vote and two votes, then a vote and a vote.", "vote"))
+	assert.Equal(t, "[the table's rows] and [the table]", bracketed("the table's rows and the table", "the table", "the table's rows"))
+	assert.Equal(t, "Größe ändert [sich]", bracketed("Größe ändert sich", "ndert", "sich", "", "absent"))
+}
+
+func TestHTMLEscapesTheSentenceAndKeepsTheColours(t *testing.T) {
+	answer := Reference{Words: "<b>", Ink: draw.AlarmGlyph, Solid: draw.Alarm, OnSolid: draw.Panel, Number: 2}
+	got := HTML("a & <b>", []Reference{answer})
+	assert.Regexp(t, `^a &amp; <b style="color:var\(--alarmtext,#\w+\)"><span .*>2</span>&lt;b&gt;</b>$`, got)
+	assert.Contains(t, got, colors.Table[draw.Alarm].Hex(false))
+}
+
+func FuzzSplitLosesNothing(f *testing.F) {
+	f.Add("A reads the question first", "the question", "question first")
+	f.Add("\xff-\xff", "\xff", "-")
+	f.Fuzz(func(t *testing.T, sentence, a, b string) {
+		var joined strings.Builder
+		for _, span := range Split(sentence, []Reference{{Words: a}, {Words: b}}) {
+			joined.WriteString(span.Text)
+		}
+		assert.Equal(t, sentence, joined.String())
+	})
+}

@@ -1,0 +1,117 @@
+package session
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/wasm/internal/motion"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
+)
+
+// This file decides which parts of a live run are played by a plan.
+
+// outcomeMicros is how long the result of a campaign stands before the run goes on, so that a room can read it.
+const outcomeMicros = 2_000_000
+
+// advance moves the run on to a time of the wall clock, and reports whether the picture has changed.
+func (s *Session) advance(now int64) bool {
+	before := motion.Of(s.player)
+	if !s.motion.Busy() {
+		changed := s.player.Tick(now)
+		if changed && s.player.Playing() {
+			s.followExchange(before)
+		}
+		return changed
+	}
+	shown := s.motion.Frame()
+	// A leg may begin before the player's position, as that of an action does. Its sentence must not go back.
+	if at := s.motion.Tick(now, s.Display.PlanOf); at.Event > before.Event || at.Event == before.Event && at.At > before.At {
+		at.MoveTo(s.player)
+	}
+	rests := shown.Leg == nil && s.motion.Busy() && s.motion.Frame().Leg == nil
+	return !rests || motion.Of(s.player) != before
+}
+
+// followExchange queues the rest of a narrated exchange of messages, if the running player has come into one.
+func (s *Session) followExchange(from motion.Position) {
+	narrator, here := s.run.Data().Narrator, motion.Of(s.player)
+	if narrator == nil || !s.Display.Animates() {
+		return
+	}
+	exchange, found := narrator.ExchangeAt(here.Event, here.At)
+	if !found || !s.Display.Follows(exchange.Messages) {
+		return
+	}
+	s.grow(func(r *runs.Live) bool { return r.RunToEndOf(exchange) })
+	s.review()
+	exchange, _ = narrator.ExchangeAt(here.Event, here.At)
+	t := s.Trace()
+	if from.Event < exchange.First { // What lies between has been shown in this very frame, and is routine.
+		from = motion.Position{Event: exchange.First - 1, At: t.TimeOf(exchange.First)}
+	}
+	until := min(exchange.Until, t.End())
+	if until <= here.At { // The run has reached its limit.
+		return
+	}
+	leg := s.legBetween(from, motion.Position{Event: t.At(until), At: until})
+	if exchange.Decides {
+		leg.RestMicros = outcomeMicros
+	}
+	s.motion.Add(leg)
+}
+
+func (s *Session) legBetween(from, to motion.Position) motion.Leg {
+	messages, nodes := s.run.Data().Narrator.FollowedBetween(from.Event, to.Event)
+	return motion.Leg{From: from, To: to, Messages: messages, Nodes: nodes}
+}
+
+// stepTo sets out for an event of a live run, after any legs that are queued, and then rests there for some time.
+func (s *Session) stepTo(event trace.EventID, restMicros int64) {
+	from := motion.Of(s.player)
+	if s.motion.Busy() {
+		from = s.motion.End()
+	}
+	if !s.Display.Learning() {
+		s.player.StepTo(event)
+		return
+	}
+	s.player.Stop()
+	if event <= from.Event {
+		return
+	}
+	s.review()
+	leg := s.legBetween(from, motion.Position{Event: event, At: s.Trace().TimeOf(event)})
+	leg.RestMicros = restMicros
+	s.motion.Add(leg)
+	if restMicros == 0 && !s.Display.Animates() {
+		s.endMotion()
+	}
+}
+
+// showFault plays an action that has just been carried out, if it did something to a process, a disk or a link. A
+// request needs no leg of its own, because its messages are an exchange.
+func (s *Session) showFault(first trace.EventID) {
+	isFault := func(e trace.Event) bool {
+		return slices.Contains([]trace.Kind{trace.Command, trace.Start, trace.Pause, trace.Resume, trace.Crash, trace.Wipe}, e.Kind)
+	}
+	t := s.Trace()
+	if s.Display.Animates() && slices.ContainsFunc(t.Events[first:], isFault) {
+		from := motion.Position{Event: first - 1, At: t.End()}
+		s.motion.Add(motion.Leg{From: from, To: motion.Position{Event: protocol.EventID(len(t.Events)), At: t.End()}})
+	}
+}
+
+// endMotion drops the legs that are queued. A step is completed, whereas a run that is playing stays where it is shown.
+func (s *Session) endMotion() {
+	if s.motion.Busy() && !s.player.Playing() {
+		s.motion.End().MoveTo(s.player)
+	}
+	s.motion = motion.Queue{}
+}
+
+// FinishMotion stops the run, at the end of any step that is under way.
+func (s *Session) FinishMotion() {
+	s.endMotion()
+	s.player.Stop()
+}
