@@ -71,6 +71,8 @@ func cassandraSettings() []Setting {
 				"at once, after 2.5 s (a table without a latency history), or never"},
 		{"write-timeout", "duration", "2s", nil, "write_request_timeout"},
 		{"contention-timeout", "duration", "1s", nil, "cas_contention_timeout: for all rounds of a write together"},
+		{"ring-delay", "duration", "5s", nil,
+			"how long a joining or leaving node is pending before it streams rows; Cassandra's default is 30s"},
 	}
 }
 
@@ -93,6 +95,7 @@ func cassandraOptions(c Config) (cassandra.Options, error) {
 		WriteTimeout:      s.Duration("write-timeout"),
 		ContentionTimeout: s.Duration("contention-timeout"),
 		WaitForEcho:       s.Get("participants") == "when-alive",
+		RingDelay:         s.Duration("ring-delay"),
 	}
 	switch s.Get("echo") {
 	case "ahead":
@@ -110,6 +113,9 @@ func cassandraOptions(c Config) (cassandra.Options, error) {
 		if d := s.Duration(key); d < 10_000 || d > 10_000_000 {
 			return o, &SettingError{key, s.Get(key) + ": want 10ms to 10s"}
 		}
+	}
+	if o.RingDelay < 1_000_000 || o.RingDelay > 600_000_000 {
+		return o, &SettingError{"ring-delay", s.Get("ring-delay") + ": want 1s to 10m"}
 	}
 	if n := len(c.Of("nodes")); o.ReplicationFactor > n {
 		return o, &SettingError{"replication-factor",

@@ -115,15 +115,18 @@ type client struct {
 	process *proc.Process
 	calls   []*call
 	policy
-	workload *workload
+	workload    *workload
+	connections []connection // indexed by NodeID-1
 }
 
 func newClient(s *System, id trace.NodeID) *client {
 	return &client{system: s, process: proc.New(s.kernel, s.network, s.record, id, s.options.Machine.process(nil))}
 }
 
-// Start does nothing, because a client has no stored state to load.
-func (*client) Start(trace.EventID) {}
+// Start connects to every node. A client has no stored state to load.
+func (c *client) Start(trace.EventID) {
+	c.connections = slices.Repeat([]connection{{lastRead: c.process.Now()}}, len(c.system.nodes))
+}
 
 // Crash forgets the workload and the calls, so their operations never end in the trace.
 func (c *client) Crash() { c.calls, c.policy, c.workload = nil, policy{}, nil }
@@ -132,6 +135,8 @@ func (c *client) Crash() { c.calls, c.policy, c.workload = nil, policy{}, nil }
 const (
 	callTimer = iota
 	workloadTimer
+	heartbeatTimer
+	heartbeatDeadline
 )
 
 func (c *client) begin(k *call, cause trace.EventID) {
@@ -159,6 +164,11 @@ func (c *client) send(k *call) {
 		k.coordinator = c.chooseCoordinator(k)
 		progress.Avoided = without(c.silent, []trace.NodeID{k.coordinator})
 	}
+	if !k.named && k.workload != nil && !c.isSilent(k.coordinator) {
+		progress.InTurn = len(without(c.untried(&call{}), c.silent))
+		now := c.process.Now()
+		progress.KeptFor = c.connections[k.coordinator-1].heartbeatDue(now+k.within) + heartbeatTimeout - now
+	}
 	if k.refusal != nil {
 		progress.RefusedBy = k.refusal.from
 	}
@@ -176,6 +186,7 @@ func (c *client) send(k *call) {
 // Receive handles an answer or a reset connection. The client repeats a query at another node only if it is certain
 // that the query had no effect.
 func (c *client) Receive(m *netsim.Message, at trace.EventID) {
+	c.noteRead(m.From)
 	e, answered := m.Body.(*envelope)
 	if answered {
 		c.markAnswering(m.From)
@@ -218,17 +229,26 @@ func (c *client) receiveResult(k *call, text string, at trace.EventID) {
 	c.end(k, k.coordinator, text, at)
 }
 
-// Fire begins the workload's next write or a call's next try, or gives up on a coordinator that has not answered in time.
+// Fire handles the timers of the workload, of the connections and of the calls.
 func (c *client) Fire(t proc.Timer) {
-	if t.Kind == workloadTimer {
+	switch t.Kind {
+	case workloadTimer:
 		c.continueWorkload(trace.NoEvent)
-		return
+	case heartbeatTimer:
+		c.checkConnection(trace.NodeID(t.Arg))
+	case heartbeatDeadline:
+		c.markSilent(trace.NodeID(t.Arg))
+	default:
+		c.retryOrGiveUp(c.calls[slices.IndexFunc(c.calls, func(k *call) bool { return k.number == t.Arg })])
 	}
-	k := c.calls[slices.IndexFunc(c.calls, func(k *call) bool { return k.number == t.Arg })]
+}
+
+// retryOrGiveUp begins a call's next try, or ends a call whose coordinator has not answered in time.
+func (c *client) retryOrGiveUp(k *call) {
 	if k.retrying {
 		c.begin(k, trace.NoEvent)
 	} else {
-		c.markSilent(k.coordinator)
+		c.noteTimeout(k.coordinator)
 		c.end(k, 0, vocab.ResultTimedOut, trace.NoEvent)
 	}
 }

@@ -14,7 +14,8 @@ const (
 	longestInterval trace.Time = 2_000_000 // Longer intervals are left out of the mean.
 	mostIntervals              = 1000
 	maxLocalPause   trace.Time = 5_000_000
-	fatClientAfter  trace.Time = 30_000_000 // A joining node that is silent for this long is forgotten.
+	// A joining node that is silent for this long is forgotten. Until then it is a pending replica, as in Cassandra 5.0.2.
+	failedBootstrapTimeout trace.Time = 300_000_000
 )
 
 // arrivals tracks when gossip brought updates about a node: the time of the last update, and the sum and count of the
@@ -65,7 +66,7 @@ func (n *node) detectFailures() {
 			n.system.record.Explain(n.endpoint(e.node).marked, []trace.EventID{n.system.record.Node(e.node).Process.Source},
 				"Gossip has brought %s no news of %s for %s; it used to every %s. That makes phi more than 8.",
 				n.name(), n.system.name(e.node), trace.Duration(silence), trace.Duration(e.arrivals.mean()))
-		case e.known && e.status == vocab.StatusBoot && silence > fatClientAfter:
+		case e.known && e.status == vocab.StatusBoot && silence > failedBootstrapTimeout:
 			e.known, e.alive = false, false
 			n.endpoints[e.node-1] = e
 			n.updateRing(trace.NoEvent)

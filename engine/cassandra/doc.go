@@ -26,6 +26,8 @@
 //     plus one for each pending replica.
 //   - A quorum read repairs the replicas that it has read before it answers. A coordinator keeps hints for replicas
 //     that miss a write or a commit.
-//   - A client chooses its coordinator by what it has seen on its own connections.
+//   - A client chooses its coordinator by what it has seen on its own connections. It keeps a node until the
+//     connection breaks, or a heartbeat on it fails.
+//   - A joining node exits if a node whose range it takes over is down. A dead one stays pending for five minutes.
 //   - A crash keeps Paxos state, rows, hints and peers. In real Cassandra a promise may not survive a power loss.
 package cassandra

@@ -97,9 +97,11 @@ func TestNodesJoinAndLeaveWithTheirRows(t *testing.T) {
 	}
 }
 
-func TestAJoiningNodeThatDiesIsForgotten(t *testing.T) {
+func TestAJoiningNodeThatDiesIsForgottenAfterFiveMinutes(t *testing.T) {
 	r := start(t, 1, "a b c", "d")
-	r.do("join d; wait 3s; crash d; wait 40s")
+	r.do("join d; wait 3s; crash d; wait 295s")
+	assert.Equal(t, "BOOT", r.cell("a", trace.Memory, "ring/d"))
+	r.do("wait 10s")
 	assert.Equal(t, "REMOVED", r.cell("a", trace.Memory, "sees d"))
 	assert.Equal(t, "b c a (token -3485513579396041028)", r.cell("a", trace.Memory, "owners/0"))
 }

@@ -1,6 +1,7 @@
 package cassandra
 
 import (
+	"cmp"
 	"slices"
 
 	"tabletop/engine/trace"
@@ -8,9 +9,8 @@ import (
 	"tabletop/internal/coordination"
 )
 
-// ringDelay is how long a joining or leaving node waits for its new status to spread before it streams rows.
-// Cassandra's default is 30 s.
-const ringDelay trace.Time = 5_000_000
+// shortRingDelay is the default of Options.RingDelay. It spares a learner most of the wait.
+const shortRingDelay trace.Time = 5_000_000
 
 // setStatus changes the node's own ring status. Gossip then spreads the change.
 func (n *node) setStatus(status vocab.RingStatus, cause trace.EventID) {
@@ -45,7 +45,7 @@ func (n *node) refusesToJoin(states []endpointState, cause trace.EventID) bool {
 // resumeMovement schedules the streaming of rows after the ring delay, if the node is joining or leaving the ring.
 func (n *node) resumeMovement() {
 	if status := n.disk.status; status == vocab.StatusBoot || status == vocab.StatusLeaving {
-		n.at(n.now()+ringDelay, func() {
+		n.at(n.now()+cmp.Or(n.system.options.RingDelay, shortRingDelay), func() {
 			if n.disk.status == status {
 				n.streamRows(status)
 			}
@@ -53,8 +53,17 @@ func (n *node) resumeMovement() {
 	}
 }
 
-// streamRows exchanges rows with every other node of the ring, and completes the join or the decommission when all have
-// answered. Paxos state is not streamed.
+// sources returns the nodes whose ranges a joining node takes over, which are the next ones clockwise. Under
+// cassandra.consistent.rangemovement, no other replica may stream in their place.
+func (n *node) sources() []trace.NodeID {
+	s := n.system
+	own := slices.Index(s.byToken, n.id)
+	clockwise := slices.Concat(s.byToken[own+1:], s.byToken[:own])
+	owners := slices.DeleteFunc(clockwise, func(id trace.NodeID) bool { return !n.ring[id-1].OwnsTokens() })
+	return owners[:min(len(owners), s.options.ReplicationFactor)]
+}
+
+// streamRows exchanges rows with every other node of the ring. Paxos state is not streamed.
 func (n *node) streamRows(status vocab.RingStatus) {
 	isNoPeer := func(id trace.NodeID) bool { return id == n.id || !n.ring[id-1].OwnsTokens() }
 	peers := slices.DeleteFunc(slices.Clone(n.system.byToken), isNoPeer)
@@ -71,18 +80,30 @@ func (n *node) streamRows(status vocab.RingStatus) {
 			} else {
 				n.store(r.body.(stream))
 			}
-			left--
-			switch {
-			case left > 0 || n.disk.status != status:
-			case failed != nil:
-				n.note(failed[0], 0, r.at, "cannot stream with "+n.system.list(failed)+", and will try again")
-				n.resumeMovement()
-			case status == vocab.StatusBoot:
-				n.setStatus(vocab.StatusNormal, r.at)
-			default:
-				n.setStatus(vocab.StatusLeft, r.at)
+			if left--; left == 0 && n.disk.status == status {
+				n.endStreaming(failed, r.at)
 			}
 		})
+	}
+}
+
+// endStreaming completes a join or a decommission, or tries again if some streams have failed. A joining node does not
+// wait for nodes that count as down. It exits if one of them is a source, and otherwise goes on without them. It has
+// announced itself by then, so after an exit the others keep it as a pending replica.
+func (n *node) endStreaming(failed []trace.NodeID, cause trace.EventID) {
+	joins := n.disk.status == vocab.StatusBoot
+	down := slices.DeleteFunc(slices.Clone(failed), n.isAlive)
+	needed := without(down, without(down, n.sources()))
+	switch {
+	case joins && len(needed) > 0:
+		n.process.Crash(n.note(needed[0], 0, cause, coordination.CannotJoin+n.system.list(needed)))
+	case joins && len(down) == len(failed):
+		n.setStatus(vocab.StatusNormal, cause)
+	case failed != nil:
+		n.note(failed[0], 0, cause, "cannot stream with "+n.system.list(failed)+", and will try again")
+		n.resumeMovement()
+	default:
+		n.setStatus(vocab.StatusLeft, cause)
 	}
 }
 

@@ -3,13 +3,12 @@ package cassandra
 import (
 	"slices"
 
-	"tabletop/engine/netsim"
 	"tabletop/engine/trace"
 )
 
 // policy is what a client knows for choosing a coordinator. It learns which nodes answer only from its own connections.
 type policy struct {
-	silent   []trace.NodeID // the nodes that have stopped answering; the one that failed longest ago is first
+	silent   []trace.NodeID // the nodes whose connections are closed; the one that failed longest ago is first
 	last     trace.NodeID   // the coordinator that the client chose last
 	movesOn  bool           // whether the next query is to go to another coordinator
 	probedAt trace.Time
@@ -17,6 +16,8 @@ type policy struct {
 
 // probeInterval is the least time between two probes of a silent node.
 const probeInterval trace.Time = 2_000_000
+
+func (p *policy) isSilent(id trace.NodeID) bool { return slices.Contains(p.silent, id) }
 
 func (p *policy) markAnswering(id trace.NodeID) {
 	p.silent = slices.DeleteFunc(p.silent, func(other trace.NodeID) bool { return other == id })
@@ -66,8 +67,6 @@ func (c *client) probe() {
 	}
 	c.probedAt = c.process.Now()
 	for _, id := range c.silent {
-		c.system.calls++
-		message := netsim.Message{To: id, Call: c.system.calls, Kind: trace.Heartbeat}
-		c.system.send(c.process, message, clientProbe, plain("heartbeat"), trace.NoEvent)
+		c.sendHeartbeat(id)
 	}
 }

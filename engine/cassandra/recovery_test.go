@@ -30,9 +30,10 @@ func (r ring) answers() string {
 
 func TestTheClientLearnsFromItsOwnRequests(t *testing.T) {
 	for script, want := range map[string]string{
-		"pause node1; wait 60s; insert 0 a; insert 0 b; read 0":                     "TimedOut, applied by node2, b by node2",
+		"pause node1; wait 60s; insert 0 a; wait 13s; insert 0 b; read 0":           "TimedOut, applied by node2, b by node2",
+		"insert 0 a; pause node1; read 0; read 0; wait 10s; read 0":                 "applied by node1, TimedOut, TimedOut, TimedOut",
 		"pause node1; insert 0 a at=node1; insert 0 b at=node1":                     "TimedOut, TimedOut",
-		"partition client node1; read 0; insert 0 a":                                "TimedOut, applied by node2",
+		"partition client node1; read 0; wait 40s; insert 0 a":                      "TimedOut, applied by node2",
 		"crash node1 node2; insert 0 a":                                             "applied by node3",
 		"insert 0 a; crash node1; cas 0 a b":                                        "applied by node1, applied by node2",
 		"split node1; wait 40s; insert 0 a; insert 0 a":                             "unavailable by node1, applied by node2",
@@ -54,13 +55,25 @@ func TestAWriteIsNotRepeatedAfterItsConnectionBreaks(t *testing.T) {
 	assert.Equal(t, "result unknown, <not found> by node2", r.answers())
 }
 
-func TestAWorkloadLeavesAFrozenNodeAndReturnsToIt(t *testing.T) {
+func TestAWorkloadLeavesAFrozenNodeWhenAHeartbeatFailsAndReturnsToIt(t *testing.T) {
 	r := start(t, 1, fourNodes, "")
-	r.do("pause node2; workload 1; wait 7500ms; resume node2; wait 5s; stop-workload; wait 5s")
-	want := "1, TimedOut, 3, 4, 1, 3, 4, 1, 2, 3, 4"
+	r.do("pause node2; workload 1; wait 49500ms; resume node2; wait 5s; stop-workload; wait 5s")
+	// A round takes 6 s, so seven begin before the heartbeat fails at 42 s.
+	want := strings.Repeat("1, TimedOut, 3, 4, ", 7) + "1, 3, 4, 1, 3, 4, 1, 3, 4, 1, 2, 3, 4"
 	assert.Equal(t, want, strings.ReplaceAll(r.answers(), "applied by node", ""))
 	assert.Equal(t, new(true), check.Linearizable(r.operations()))
 	assert.ErrorContains(t, r.try("stop-workload"), "no client has a workload")
+}
+
+func TestAnAnswerToTheHeartbeatKeepsTheConnection(t *testing.T) {
+	for script, want := range map[string]string{
+		"wait 35s; resume node1; wait 20s; read 0": "TimedOut, <not found> by node1",
+		"wait 45s; resume node1; read 0":           "TimedOut, <not found> by node2",
+	} {
+		r := start(t, 1, fourNodes, "")
+		r.do("pause node1; read 0 at=node1; wait 1ms; " + script)
+		assert.Equal(t, want, r.answers(), script)
+	}
 }
 
 func TestAWorkloadReturnsToARestartedNodeAndFollowsOtherWriters(t *testing.T) {

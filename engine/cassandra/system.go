@@ -53,6 +53,9 @@ type Options struct {
 	// the replicas that it has just learnt of are marked alive. One of the fixes that were tried for CASSANDRA-17461
 	// worked this way.
 	WaitForEcho bool
+	// RingDelay is how long a joining or leaving node waits for its new status to spread before it streams rows. Zero
+	// means 5 s. Cassandra's default is 30 s.
+	RingDelay trace.Time
 
 	volatilePromises  bool // a deliberate bug for tests: a crash loses the node's promises
 	withoutReadRepair bool // for tests: a table with read_repair='NONE'

@@ -31,6 +31,8 @@ type Progress struct {
 	Coordinator trace.NodeID
 	Named       bool           // Named is true if the command has named the coordinator.
 	Avoided     []trace.NodeID // Avoided has the nodes that the client did not consider, as they had stopped answering.
+	InTurn      int            // InTurn counts the nodes that a workload asks in turn, if the coordinator is one of them.
+	KeptFor     trace.Time     // KeptFor is how much longer such a workload asks the coordinator if that never answers.
 
 	Step   Step
 	Value  string         // Value is what the step proposes, commits or stores.
@@ -86,6 +88,12 @@ type Suspicion struct {
 	At   trace.Time
 }
 
+// Overdue says when a client will leave a node at which a request has timed out, unless that node answers first.
+type Overdue struct {
+	Node   trace.NodeID
+	LeftAt trace.Time // LeftAt is 0 once the node has answered, or its connection has broken.
+}
+
 // Hints counts the writes that a coordinator keeps for a replica which has missed them.
 type Hints struct {
 	Holder, Replica trace.NodeID
@@ -125,3 +133,6 @@ func annotationsUpTo(t *trace.Trace, at trace.EventID) []trace.Annotation {
 
 // JoinRefused says that a new node is about to exit, because another node is joining or leaving the ring.
 type JoinRefused struct{ Moving trace.NodeID }
+
+// CannotJoin begins the note of a joining node that exits, because a node whose rows it needs counts as down.
+const CannotJoin = "cannot join without "

@@ -55,7 +55,7 @@ type node struct {
 	// These fields are used only in a ring.
 	ringStatus       vocab.RingStatus
 	countedDown      bool         // whether the other nodes count this node as down
-	refusedFor       trace.NodeID // the joining or leaving node because of which this one is about to exit
+	refusedFor       trace.NodeID // the node because of which this one is about to give up its join, and exit
 	workloadKey      string
 	keepsCoordinator bool // whether a client's workload names its coordinator
 

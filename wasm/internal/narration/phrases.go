@@ -232,6 +232,8 @@ func (w wording) timer(t timer) string {
 		return w.name(t.server) + " gets its hints"
 	case countedDownTimer:
 		return fmt.Sprintf("%s counts %s as down", w.name(t.master), w.name(t.server))
+	case leavingTimer:
+		return "the client stops asking " + w.name(t.server)
 	case givingUpTimer:
 		return "Kudu gives up on " + replicas
 	}

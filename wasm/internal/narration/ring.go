@@ -104,11 +104,15 @@ func (c *cluster) findsCoordinator(g *group, client trace.NodeID) bool {
 	return c.runs(client) && !c.nodes[client].keepsCoordinator && slices.ContainsFunc(c.coordinators(g), serves)
 }
 
-// suspicionTimers returns when nodes will count as down the peers of which they no longer hear.
+// suspicionTimers returns when nodes will count as down the peers of which they no longer hear, and when clients will
+// leave the nodes that do not answer them.
 func (c *cluster) suspicionTimers(now trace.Time) (all []timer) {
 	for _, t := range c.suspicions {
-		isPending := t.at > now && c.runs(t.master) && !c.nodes[t.server].countedDown
-		if isPending && !c.hearsOf(t.master, t.server) {
+		staysUnheard := !c.nodes[t.server].countedDown && !c.hearsOf(t.master, t.server)
+		if t.kind == leavingTimer {
+			staysUnheard = !c.reaches(t.master, t.server)
+		}
+		if t.at > now && c.runs(t.master) && staysUnheard {
 			all = append(all, t)
 		}
 	}
@@ -140,12 +144,12 @@ func (c *cluster) hintTimers(now trace.Time) (all []timer) {
 	return all
 }
 
-// stuckMoves returns a trouble for each joining or leaving node that cannot stream with some member.
+// stuckMoves returns a trouble for each leaving node that cannot stream with some member. A joining node does not stay
+// stuck: it exits, or goes on without that member.
 func (c *cluster) stuckMoves() (all []trouble) {
 	for i, n := range c.nodes {
 		t := trouble{effect: moveStuck, mover: trace.NodeID(i)}
-		isMoving := n.ringStatus == vocab.StatusBoot || n.ringStatus == vocab.StatusLeaving
-		if !isMoving || !c.runs(t.mover) {
+		if n.ringStatus != vocab.StatusLeaving || !c.runs(t.mover) {
 			continue
 		}
 		for k := range c.nodes {

@@ -25,6 +25,8 @@ func (n *Narrator) noteGossip(id trace.EventID) {
 	f := fact{topic: topic{node: e.Peer}, peer: e.Node, event: id}
 	switch {
 	case e.Peer == 0:
+	case strings.HasPrefix(text, coordination.CannotJoin):
+		n.cluster.nodes[e.Node].refusedFor = e.Peer
 	case strings.HasSuffix(text, markedDown) && !peer.countedDown:
 		f.kind, peer.countedDown = countedDown, true
 		n.announce(f, func() bool { return peer.countedDown })
@@ -55,6 +57,10 @@ func (n *Narrator) noteRingAnnotation(a *trace.Annotation) {
 		if !c.hearsOf(t.master, t.server) {
 			c.suspicions, c.changed = append(c.suspicions, t), true
 		}
+	case coordination.Overdue:
+		isOlder := func(old timer) bool { return old.server == value.Node && old.master == a.Node }
+		t := timer{kind: leavingTimer, at: value.LeftAt, server: value.Node, master: a.Node}
+		c.suspicions, c.changed = append(slices.DeleteFunc(c.suspicions, isOlder), t), true
 	case coordination.AllHints:
 		c.hints, c.changed = value.Kept, true
 	case coordination.HintsDelivered:
@@ -109,6 +115,28 @@ func (w wording) detours(end trace.EventID) string {
 		subject = "This read"
 	}
 	return subject + " " + list(clauses) + "."
+}
+
+// waitInTurn says which share of a workload's requests waits at a node that does not answer, and until when. It returns
+// "" for any other outage.
+func (w wording) waitInTurn(f *fact) string {
+	state := map[obstacle]string{serverPaused: "is paused", serverUnreached: "is out of reach"}[f.obstacle]
+	ordinals := []string{2: "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth", "11th", "12th"}
+	p, _ := coordination.ProgressOf(w.trace, f.event, f.event)
+	if state == "" || p.InTurn < 2 || p.InTurn >= len(ordinals) || p.Coordinator != f.peer {
+		return ""
+	}
+	return fmt.Sprintf("Writes are stuck at %s, which %s. Every %s one waits there, until the client's heartbeat fails "+
+		"in about %d s.", w.name(f.peer), state, ordinals[p.InTurn], max(1, p.KeptFor/second))
+}
+
+// exitOfJoiner says why a new node has ended its own process.
+func (w wording) exitOfJoiner(exit *trace.Event, because trace.NodeID) string {
+	node, peer := w.name(exit.Node), w.name(because)
+	if strings.HasPrefix(w.trace.Text(w.trace.Events[exit.Cause].Text), coordination.CannotJoin) {
+		return fmt.Sprintf("%s exits, as it needs rows from %s, which is down. It stays a pending replica for five minutes.", node, peer)
+	}
+	return fmt.Sprintf("%s refuses to join, and exits: %s is still joining or leaving the ring.", node, peer)
 }
 
 func (w wording) deliveredHints(s story) string {

@@ -85,7 +85,7 @@ func (w wording) fault(f *fact) string {
 	case e.Kind == trace.StepDown:
 		return fmt.Sprintf("%s steps down as the leader of %s.", node, w.groups([]groupName{f.group}))
 	case e.Kind == trace.Crash && f.peer != 0:
-		return fmt.Sprintf("%s refuses to join, and exits: %s is still joining or leaving the ring.", node, w.name(f.peer))
+		return w.exitOfJoiner(e, f.peer)
 	case e.Kind == trace.Start && !f.again && vocab.TraitsOf(w.trace).Ring:
 		return node + " starts to join the ring. It is a pending replica until it has fetched its rows."
 	case hitsSeveral, e.Kind == trace.Resume:
@@ -273,6 +273,9 @@ func (w wording) outage(s story) string {
 func (w wording) obstacle(s story) string {
 	requests, server := w.requests(s.costs()), w.name(s[0].peer)
 	suffer := requests + " " + presentCost(s.costs())
+	if text := w.waitInTurn(s[0]); text != "" {
+		return text
+	}
 	switch s[0].obstacle {
 	case serverPaused:
 		return fmt.Sprintf("%s are stuck at %s: a paused server keeps its connections open, so the client waits for a timeout.",

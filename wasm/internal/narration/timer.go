@@ -20,6 +20,7 @@ const (
 	presumedDeadTimer
 	givingUpTimer
 	countedDownTimer
+	leavingTimer
 )
 
 // timer is a prediction of what the cluster will do if the user does nothing more.
@@ -27,7 +28,7 @@ type timer struct {
 	kind   timerKind
 	at     trace.Time
 	server trace.NodeID
-	master trace.NodeID // the node that judges the server; in a ring that is a peer
+	master trace.NodeID // the node that judges the server; in a ring that is a peer or a client
 	alike  int          // how many servers are presumed dead at about that time
 	tablet groupName    // zero if the timer concerns all of the server's replicas
 }

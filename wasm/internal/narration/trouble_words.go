@@ -52,7 +52,7 @@ func (w wording) effect(t trouble) string {
 	case coordinatorsStranded:
 		return fmt.Sprintf("%s. Requests fail at %s, which cannot reach a quorum. Other nodes can.", w.begun(state), w.names(t.stranded))
 	case moveStuck:
-		return fmt.Sprintf("%s cannot finish joining or leaving without %s. Writes need one more answer for each pending replica.",
+		return fmt.Sprintf("%s cannot finish leaving without %s. Writes need one more answer for each pending replica.",
 			w.name(t.mover), w.names(t.awaited))
 	case votersMissing:
 		return w.weakness(t, w.begun(state))
