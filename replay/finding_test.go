@@ -78,7 +78,7 @@ func TestFindingsOfTheRecordings(t *testing.T) {
 		{"captures/cassandra/castest/t2-v1.log", "the first version tells no electorates", counts{}},
 		{"captures/cassandra-dse-3node", "each of three processes states a pause that reaches back to before its first line; in one there were 49 minutes of silence; one saw another down " +
 			"from the moment it was known to its first gossip; one bootstraps and the log ends. Two pairs first saw each other up 20 s and 1 s apart",
-			counts{"doubtful-pause": 1, "false-pause": 2, "peer-view": 1, "late-view": 2, "join-phase": 1}},
+			counts{"false-pause": 3, "peer-view": 1, "late-view": 2, "join-phase": 1}},
 		{"captures/etcd-3.5-leader-transfer", "a leadership transfer in good order", counts{}},
 		{"seeds/kudu-3266.txt", "two lines of a test without a time, and C's call for a vote of term 5, read when term 6 had a leader",
 			counts{"not-found-after-create": 2, "late-line": 1}},

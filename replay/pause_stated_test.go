@@ -2,13 +2,14 @@ package replay_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 )
 
-// A count that begins with the process is a pause of which nobody knows whether it was one, where a long silence makes up
-// most of it; else it is none. One that was asked for only in a silence of its own length is certain.
+// A stated pause that begins with the process is the failure detector's first run, however long the log was silent. One
+// that begins later is doubtful if a silence makes up most of it, and certain if the silence is as long.
 func TestAStatedPauseThatCountsFromTheStart(t *testing.T) {
 	const wrote = 20_000 // ms
 	for _, c := range []struct {
@@ -17,7 +18,8 @@ func TestAStatedPauseThatCountsFromTheStart(t *testing.T) {
 		pauses         int
 		doubtful       bool
 	}{
-		{600_000, 623_000, counts{"doubtful-pause": 1}, 1, true},
+		{600_000, 623_000, counts{"false-pause": 1}, 0, false},
+		{600_000, 608_000, counts{"doubtful-pause": 1}, 1, true},
 		{600_000, 700_000, counts{"false-pause": 1}, 0, false}, // silent for less than nine tenths of it
 		{50_000, 53_000, counts{"false-pause": 1}, 0, false},   // it may have been starting for as long
 		{600_000, 600_500, counts{}, 1, false},
@@ -44,11 +46,8 @@ func TestAStatedPauseThatCountsFromTheStart(t *testing.T) {
 // joins. It had written for 100 s of them and was silent from then on.
 func TestTheStatedPauseOfTheThirdPartysRecording(t *testing.T) {
 	r := importAll(t, "captures/cassandra-dse-3node", nil).Report
-	require.Len(t, r.Pauses, 1)
-	p := r.Pauses[0]
-	require.Equal(t, []string{"10.101.33.205", "stated", "2020-01-10T15:29:43.559000000Z", "2020-01-10T16:18:50.501000000Z"},
-		[]string{p.Node, p.Evidence, p.From, *p.To})
-	require.True(t, p.Doubtful)
-	require.Equal(t, []string{"A says it was paused for 50 min 51 s. It still logged lines early in that time, but was then silent for 49 min 7 s. " +
-		"Either it really was paused, or it was alone, with nothing to log and no other node to watch"}, texts(r, "doubtful-pause"))
+	require.Empty(t, r.Pauses)
+	require.Empty(t, r.Incidents, "a node that is counted as down while it starts has no fault")
+	require.Empty(t, texts(r, "doubtful-pause"))
+	require.Contains(t, strings.Join(texts(r, "false-pause"), "\n"), "A says it was paused for 50 min 51 s")
 }

@@ -2,6 +2,7 @@ package replay_test
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
@@ -31,6 +32,7 @@ type trueFault struct {
 	ofProcess bool // The process was stopped or paused. Otherwise the fault is of the network or of a disk.
 	nodes     []string
 	from, to  time.Time
+	served    time.Time // This is when a restarted node accepted clients again, if the truth has that.
 	cut       int
 }
 
@@ -50,6 +52,7 @@ func (l truthLine) nodes() []string {
 }
 
 func readTruth(t *testing.T, lines []byte) (all []trueFault) {
+	joined := map[string]time.Time{}
 	for text := range bytes.Lines(lines) {
 		var l truthLine
 		require.NoError(t, json.Unmarshal(text, &l))
@@ -61,8 +64,12 @@ func readTruth(t *testing.T, lines []byte) (all []trueFault) {
 			}
 		}
 		switch l.Kind {
-		case "kill", "stop", "exit", "teardown", "pause", "gave-up":
+		case "kill", "stop", "exit", "teardown", "pause":
 			all = append(all, trueFault{ofProcess: true, nodes: l.nodes(), from: l.TS, to: never})
+		case "join":
+			joined[l.Node] = l.TS
+		case "gave-up": // The recording tool notices late that a joiner has failed, but that node never served.
+			all = append(all, trueFault{ofProcess: true, nodes: l.nodes(), from: cmp.Or(joined[l.Node], l.TS), to: never})
 		case "nodetool":
 			if l.Args == "drain" {
 				all = append(all, trueFault{ofProcess: true, nodes: l.nodes(), from: l.TS, to: never})
@@ -71,6 +78,12 @@ func readTruth(t *testing.T, lines []byte) (all []trueFault) {
 			all = append(all, trueFault{nodes: l.nodes(), from: l.TS, to: never, cut: l.Cut})
 		case "start", "restart", "resume":
 			undo(func(f trueFault) bool { return f.ofProcess && slices.Contains(f.nodes, l.Node) })
+		case "serving":
+			for i, f := range all {
+				if f.ofProcess && f.served.IsZero() && f.to.Before(l.TS) && slices.Contains(f.nodes, l.Node) {
+					all[i].served = l.TS
+				}
+			}
 		case "heal", "disk-normal":
 			undo(func(f trueFault) bool { return !f.ofProcess && f.cut == l.Cut })
 		}
@@ -143,8 +156,20 @@ func (j proofJudge) longest(faults []trueFault) (length time.Duration, open bool
 
 var (
 	boundOfFault = regexp.MustCompile(`for at (least|most) (?:(\d+) min )?([\d.]+) (µs|ms|s)\b`)
+	outOfService = regexp.MustCompile(`was (out of service|away) for at`)
 	wordOrName   = regexp.MustCompile(`[\w.]*\w`)
 )
+
+// untilServed extends faults by the time that their nodes needed to start.
+func untilServed(faults []trueFault) []trueFault {
+	faults = slices.Clone(faults)
+	for i, f := range faults {
+		if f.served.After(f.to) {
+			faults[i].to = f.served
+		}
+	}
+	return faults
+}
 
 // bounds checks each "at least" and "at most" in the sentences about an incident's faults.
 func (j proofJudge) bounds(n report.Incident) {
@@ -160,6 +185,9 @@ func (j proofJudge) bounds(n report.Incident) {
 			faults := j.faultsOf(node.ID, instant(n.From).Add(-noticeTime), instant(n.To))
 			if !slices.Contains(wordOrName.FindAllString(sentence, -1), node.Name) || len(faults) == 0 {
 				continue
+			}
+			if outOfService.MatchString(sentence) {
+				faults = untilServed(faults)
 			}
 			longest, _ := j.longest(faults)
 			slack := timingSlack

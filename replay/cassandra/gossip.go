@@ -16,6 +16,7 @@ var gossipMessages = syntax.Table(
 	row(known, says{Kind: text.Phase, Reason: text.ReasonNewPeer, Text: "is now part of the cluster"}, "Node <peer> is now part of the cluster"),
 	row(known, says{Kind: text.Phase, Reason: text.ReasonForgotten, Text: "removed from gossip"}, "removing endpoint <peer>"),
 	row(known, says{Kind: text.Stop, Text: "announces shutdown"}, "Announcing shutdown"),
+	row(known, says{Kind: text.Stop, Text: "shutting down"}, "No local state*, not announcing shutdown").Then((*reader).exits),
 	row(known, says{Kind: text.PeerSilent, Reason: text.ReasonForgotten, Text: "removed from gossip"}, "FatClient <peer> has been silent for <ms>ms, removing from gossip"),
 	row(known, says{Reason: text.ReasonForcedRemoval, Text: "$0"}, "Assassinating <peer> via gossip"),
 	row(known, says{Reason: text.ReasonGossipBacklog, Text: "$0"}, "Gossip stage has <n> pending tasks; *"),
@@ -36,3 +37,11 @@ var detectorMessages = syntax.Table(
 	row(known, says{Kind: text.Paused, Reason: text.ReasonFailureDetector, Text: "local pause"}, "Not marking nodes down due to local pause of <ns><ns|> > *"),
 	row(known, says{Text: "$0"}, "Unknown endpoint: <peer>", "Node <peer> phi *", "Forcing conviction of <peer>"),
 )
+
+// exits reads the first line of a shutdown of a node that is no full member. Outside the shutdown hook the same line
+// only means that gossip stops, as after a decommission.
+func (r *reader) exits(st says) {
+	if string(r.head.thread) == shutdownThread {
+		r.State(st)
+	}
+}

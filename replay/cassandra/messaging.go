@@ -19,7 +19,8 @@ var messagingMessages = syntax.Table(
 	row(known, says{Kind: text.Named}, "<self>-><peer>-* successfully connected, *", "<peer>-><self>-* connection established, *").Then((*reader).connected),
 	row(known, says{Kind: text.Unreachable, Text: "failed to connect"}, "<other>(<other>)-><peer>(<other>)-* failed to connect*",
 		"<other>(<other>)-><peer>-* failed to connect*", "<other>-><peer>-* failed to connect*").Then((*reader).whyNot),
-	row(known, says{Kind: text.Unreachable, Reason: text.ReasonConnectionEnded, Text: "channel closed"}, "<other>-><peer>-* channel closed by provider"),
+	row(known, says{Kind: text.Unreachable, Reason: text.ReasonConnectionEnded, Text: "channel closed"},
+		"<other>-><peer>-* channel closed by provider").Then((*reader).whyClosed),
 	row(known, says{Text: "$0"}, "<Handshaking|Cannot handshake> version with <peer>", "Closing outbound connections to <peer>, *",
 		"Waiting for messaging service to quiesce", "<other>-><peer>-* <overloaded; dropping|dropping message of type> *"),
 	// After a pause they are about as late as it was long.
@@ -53,10 +54,20 @@ func (r *reader) connected(st says) {
 func (r *reader) whyNot(st says) {
 	if message.Contains(r.body(), "Connection refused") {
 		st.Text = text.Refused
+	} else if message.Contains(r.body(), "ConnectTimeoutException") {
+		st.Reason = text.ReasonConnectTimeout
 	}
 	// The connection's first end is the writer, which an excerpt may not name anywhere else.
 	own := endpointOf(r.Values[1])
 	r.State(says{Kind: text.Named, Node: cmp.Or(nodeID(r.head.node), own.id()), Text: own.address()})
+	r.State(st)
+}
+
+// whyClosed tells a connection that TCP gave up, because nothing was acknowledged, from one that the peer ended.
+func (r *reader) whyClosed(st says) {
+	if message.Contains(r.body(), "Connection timed out") {
+		st.Reason = text.ReasonReadTimeout
+	}
 	r.State(st)
 }
 

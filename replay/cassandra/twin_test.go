@@ -332,10 +332,20 @@ func (t *twin) special(r twinRule, st text.Statement, m []string, h twinHeader, 
 	case "failed to connect":
 		if r.kind == text.Unreachable && strings.Contains(below(), "Connection refused") {
 			st.Text = "refused"
+		} else if r.kind == text.Unreachable && strings.Contains(below(), "ConnectTimeoutException") {
+			st.Reason = text.ReasonConnectTimeout
 		}
 		if r.kind == text.Unreachable {
 			id, address := twinID(twinEnds(r.re, m)[0])
 			return []text.Statement{{Kind: text.Named, Node: cmp.Or(twinNode(h.named), id), Text: address}, st}
+		}
+	case "channel closed":
+		if strings.Contains(below(), "Connection timed out") {
+			st.Reason = text.ReasonReadTimeout
+		}
+	case "!exits":
+		if st.Text = "shutting down"; h.thread != "StorageServiceShutdownHook" {
+			return nil
 		}
 	case "!pause":
 		st.Text, st.Length = "local pause", number(1, 1, 1000)

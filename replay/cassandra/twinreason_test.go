@@ -16,6 +16,7 @@ var reasons = map[text.Kind][]struct {
 	text.PeerSilent:  {{"removed from gossip", text.ReasonForgotten}},
 	text.Paused:      {{"local pause", text.ReasonFailureDetector}, {"gc", text.ReasonGarbage}},
 	text.Unreachable: {{"channel closed", text.ReasonConnectionEnded}},
+	text.Dies:        {{"Exception encountered during startup*", text.ReasonStartFailed}},
 	text.Note: {
 		{"Assassinating *", text.ReasonForcedRemoval},
 		{"Starting listening for CQL clients*", text.ReasonServes},
@@ -46,6 +47,9 @@ var reasons = map[text.Kind][]struct {
 // classify sets a statement's Reason from its text. It is part of the twin, the independent parser that the tests
 // compare the real parser with.
 func classify(st *text.Statement) {
+	if st.Reason != text.NoReason {
+		return
+	}
 	for _, r := range reasons[st.Kind] {
 		prefix, isPrefix := strings.CutSuffix(r.says, "*")
 		matchesPrefix := isPrefix && strings.HasPrefix(st.Text, prefix)

@@ -33,6 +33,7 @@ func twinRules() []twinRule {
 		{gossiper, "has restarted", text.PeerRestart, `Node <E> has restarted, now UP`, 1, 0, 0},
 		{gossiper, "is now part of the cluster", text.Phase, `Node <E> is now part of the cluster`, 1, 0, 0},
 		{gossiper, "announces shutdown", text.Stop, `Announcing shutdown`, 0, 0, 0},
+		{gossiper, "!exits", text.Stop, `No local state.*, not announcing shutdown`, 0, 0, 0},
 		{gossiper, "!silent", text.PeerSilent, `FatClient <E> has been silent for <N>ms, removing from gossip`, 1, 0, 0},
 		note(gossiper, `Sending ECHO_(?:REQ|RSP) to <E>`, 1), note(gossiper, `Not sending ECHO_RSP to <E> - .*`, 1),
 		{gossiper, "removed from gossip", text.Phase, `removing endpoint <E>`, 1, 0, 0}, note(gossiper, `evicting <E> from gossip`, 1),

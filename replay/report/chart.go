@@ -325,15 +325,17 @@ func (p *plot) briefLeaderships(node NodeStates) (all []Span) {
 }
 
 var looksOfStates = map[NodeState]Look{
-	StateServing: LookServing,
-	StateLeading: LookLeads,
-	StateCutOff:  LookCutOff,
-	StateNoVote:  LookNoVote,
-	StateSealed:  LookSealed,
-	StateSilent:  LookSilent,
-	StateHung:    LookPaused,
-	StateDown:    LookDown,
-	StateRemoved: LookRemoved,
+	StateServing:  LookServing,
+	StateLeading:  LookLeads,
+	StateCutOff:   LookCutOff,
+	StateNoVote:   LookNoVote,
+	StateSealed:   LookSealed,
+	StateStarting: LookStarting,
+	StateStopping: LookStopping,
+	StateSilent:   LookSilent,
+	StateHung:     LookPaused,
+	StateDown:     LookDown,
+	StateRemoved:  LookRemoved,
 }
 
 var looksOfTroubles = map[CauseKind]Look{

@@ -25,6 +25,8 @@ const (
 	LookCutOff          Look = "cut-off"
 	LookNoVote          Look = "no-vote"
 	LookSealed          Look = "sealed"
+	LookStarting        Look = "starting"
+	LookStopping        Look = "stopping"
 	LookSilent          Look = "silent"
 	LookPaused          Look = "paused"
 	LookDown            Look = "down"
@@ -74,6 +76,8 @@ var looks = []lookRow{
 	{LookCutOff, "/", ToneOut, "cut off"},
 	{LookNoVote, "o", ToneOut, "no vote"},
 	{LookSealed, "s", ToneOut, "sealed"},
+	{LookStarting, "^", ToneOut, "starting"},
+	{LookStopping, "v", ToneOut, "stopping"},
 	{LookSilent, "…", ToneOut, "does not answer"},
 	{LookPaused, "░", ToneOut, "paused"},
 	{LookDown, "·", ToneOut, "down"},

@@ -51,6 +51,10 @@ const (
 	StateHung    NodeState = "hung"   // The node's process is paused.
 	StateDown    NodeState = "down"
 	StateRemoved NodeState = "removed"
+
+	// Only the nodes of a Cassandra ring get these states, because their processes take long to start and to stop.
+	StateStarting NodeState = "starting" // The process runs, but does not accept clients yet.
+	StateStopping NodeState = "stopping" // The process runs, but has been drained or is shutting down.
 )
 
 // Outage is an interval in which some clients could not be served, or tablets had too few replicas.

@@ -134,7 +134,8 @@ func (w wording) waitInTurn(f *fact) string {
 func (w wording) exitOfJoiner(exit *trace.Event, because trace.NodeID) string {
 	node, peer := w.name(exit.Node), w.name(because)
 	if strings.HasPrefix(w.trace.Text(w.trace.Events[exit.Cause].Text), coordination.CannotJoin) {
-		return fmt.Sprintf("%s exits, as it needs rows from %s, which is down. It stays a pending replica for five minutes.", node, peer)
+		return fmt.Sprintf("%s exits, as it needs rows from %s, which is down. "+
+			"It stays a pending replica for five minutes.", node, peer)
 	}
 	return fmt.Sprintf("%s refuses to join, and exits: %s is still joining or leaving the ring.", node, peer)
 }

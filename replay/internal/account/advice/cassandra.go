@@ -6,9 +6,12 @@ const (
 	cassandraDocs = "https://cassandra.apache.org/doc/latest/cassandra/"
 	repair        = cassandraDocs + "managing/operating/repair.html"
 	readingLogs   = cassandraDocs + "troubleshooting/reading_logs.html"
+	usingNodetool = cassandraDocs + "troubleshooting/use_nodetool.html"
 )
 
 const noLateRejoin = "Do not let the node rejoin with a lost disk, or after more than gc_grace_seconds."
+
+const missedWrites = "A replica may lack the writes of that time until a hint or a repair delivers them, so delete no hints."
 
 // Replay does not know the replication factors, so any node may hold the only replica of a keyspace.
 var afterCassandraDisk = step{
@@ -26,6 +29,23 @@ var cassandraSteps = map[claim.Kind]step{
 			"Look for long garbage collections, a full heap or a slow disk at that time.",
 		keep: "A replica lacks a write that it dropped until a hint or a repair delivers it, so delete no hints. " +
 			"Hints can be lost, so check that your next full repair is due within gc_grace_seconds.",
+		link: repair,
+	},
+	claim.RingLacksNodes: {
+		look: "Run `nodetool status KEYSPACE` on a running node to see whether it still counts {nodes} as down (D). " +
+			"A node that is listed as joining (J) enlarges the quorum of writes, even if it is dead.",
+		keep: "Replicas that are away miss writes, so delete no hints and no data. " + noLateRejoin,
+		link: usingNodetool,
+	},
+	claim.RingLinkFailed: {
+		look: "Run `nodetool status` on {nodes}, and look for new timeouts in their logs. " +
+			"Both can be listed as up while their link fails, because gossip passes through other nodes.",
+		keep: missedWrites,
+		link: repair,
+	},
+	claim.RingHadFault: {
+		look: "Run `nodetool status` on several nodes to see whether each lists all members as up and normal (UN).",
+		keep: missedWrites,
 		link: repair,
 	},
 	claim.FailedToStart: {

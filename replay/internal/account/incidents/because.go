@@ -272,8 +272,10 @@ func (c *cluster) causes(n *Incident) claim.Claims {
 // toldFaults returns the faults that an incident's cause may name: the confirmed ones if it is diagnosed, and otherwise
 // those that a line states.
 func (n *Incident) toldFaults() []*cause.Fault {
+	// The states behind an overlap have passed the test of evidence, each for its own node.
+	carriesAll := n.diagnosed || len(n.overlaps) > 0
 	return slices.DeleteFunc(slices.Clone(n.Faults), func(f *cause.Fault) bool {
-		return f.Unconfirmed || !n.diagnosed && (!f.Stated() || f == n.Cause)
+		return f.Unconfirmed || !carriesAll && (!f.Stated() || f == n.Cause)
 	})
 }
 

@@ -34,6 +34,10 @@ func (of grouping) join(to *Incident, f *cause.Fault) {
 	}
 	to.Faults = append(to.Faults, from.Faults...)
 	to.quorum = cmp.Or(to.quorum, from.quorum)
+	if from.allDown.Kind != claim.None {
+		to.allDown = from.allDown
+	}
+	to.overlaps = append(to.overlaps, from.overlaps...)
 	from.Faults = nil
 }
 
@@ -47,6 +51,7 @@ func (c *cluster) groupFaults() {
 	c.indexSpans()
 	c.joinLostQuorums(of)
 	c.joinStoppedRing(of)
+	c.joinOverlaps(of)
 	c.ofServer = c.faultsByServer()
 	c.joinLostTablets(of)
 	c.joinMissingMasters(of)
@@ -56,6 +61,9 @@ func (c *cluster) groupFaults() {
 		slices.SortStableFunc(n.Faults, func(a, b *cause.Fault) int { return cmp.Compare(a.From(), b.From()) })
 		last := slices.MaxFunc(n.Faults, func(a, b *cause.Fault) int { return cmp.Compare(a.To(), b.To()) })
 		n.Span = corrected.Span{From: n.Faults[0].Began().At, To: last.To()}
+		for _, f := range n.Faults {
+			n.To = max(n.To, f.ServesAgain())
+		}
 	}
 	c.indexSpans()
 }

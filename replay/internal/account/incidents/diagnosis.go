@@ -51,12 +51,12 @@ func (c *cluster) carriesTwoLeaders(f *analyze.Finding) bool {
 }
 
 // showsOutage reports whether a client history shows harm, or enough logs show that the cluster had two leaders or none,
-// or that a tablet was unavailable.
+// that a tablet was unavailable, or that several nodes of a ring were away.
 func (n *Incident) showsOutage() bool {
 	gap := n.longestGap()
 	withoutLeader := gap != nil && (gap.Kind == claim.NoLeader || gap.Kind == claim.NoMajority)
 	ofCluster := withoutLeader || n.TwoLeaders.Kind != claim.None || n.Harm.Count(query.Unavailable) > 0
-	return n.Wrong+len(n.Failed) > 0 || ofCluster && n.covered
+	return n.Wrong+len(n.Failed) > 0 || len(n.overlaps) > 0 || ofCluster && n.covered
 }
 
 // Observe chooses an incident's observations. The gravest of them becomes the headline, unless the logs carry a

@@ -3,7 +3,7 @@
 // incident of unknown cause. Planned work that did no harm is not an incident.
 //
 // Several faults form one incident if together they cost the cluster or a tablet its majority. So do the same fault on
-// several nodes within 2 s, and a stop of a whole Kudu cluster.
+// several nodes within 2 s, a stop of a whole Kudu cluster, and faults that overlap in a Cassandra ring.
 //
 // Each effect is assigned to a fault that was active at the time, or had ended up to 7 s earlier. If there are several,
 // an active fault is preferred, then a fault on the same node, then a fault of a known kind, and then the latest.

@@ -30,8 +30,7 @@ func (c *cluster) harms(n *Incident) claim.Claims {
 	}
 	add(true, c.wrongAnswers(n))
 	add(true, longest(n.outagesOf(report.OutageWritesRefused)))
-	add(true, c.failedCalls(n), c.dropped(n), c.timeouts(n), c.failedWithoutLeader(n))
-	add(true, n.allDown)
+	add(true, c.failedCalls(n), n.mostAway(), c.dropped(n), c.timeouts(n), c.failedWithoutLeader(n))
 	if n.Harm != nil {
 		add(n.Harm.Count(query.Unavailable) > 0, c.tabletHarm(n))
 	}

@@ -144,6 +144,7 @@ func shortenAndMerge(faults claim.Claims) (all claim.Claims) {
 func IsPlain(fault claim.Claim) bool {
 	plain := []claim.Kind{
 		claim.Crashed, claim.ShutDown, claim.Paused, claim.Terminated, claim.LostContact, claim.StoppedAnswering,
+		claim.ProcessMissing,
 	}
 	return slices.Contains(plain, fault.Kind) && fault.Value("wiped") != claim.Flag(true)
 }

@@ -83,6 +83,7 @@ type Incident struct {
 	forcedConfigs      int             // forcedConfigs counts the findings of an operator forcing a Raft config.
 	quorum             *leadership.Gap // quorum is the loss of quorum that several faults caused together, or nil.
 	allDown            claim.Claim     // allDown is the time in which no node of a ring ran. It is zero if there was none.
+	overlaps           claim.Claims    // overlaps has the times in which several nodes of a ring were away.
 	unhealthyIntervals []*tables.Spell
 	alarming           bool // alarming is true if the incident has a finding that a healthy cluster would not have.
 	slowed             bool // slowed is true if servers logged requests that were seriously slow.
@@ -212,7 +213,7 @@ func (n *Incident) Verify(k *verify.Checker) {
 
 // Advice returns the situation on which to advise the operator after an incident, given how its cluster's logs end. If
 // no problem remains, it still advises on faults that may return: a network fault, a server that did not answer, a
-// slow disk, crashes that cost a majority, and writes that Cassandra dropped.
+// slow disk, crashes that cost a majority, and any incident of a ring.
 func (n *Incident) Advice(end *states.End, nodes []roster.Node) claim.Situation {
 	situation := end.Assess(n.Situation())
 	if situation.Advice != 0 || end.Situation().Advice != 0 {
@@ -248,6 +249,9 @@ func (n *Incident) Advice(end *states.End, nodes []roster.Node) claim.Situation 
 	dropped := Dropped(n.Drops)
 	if writes, _ := dropped.Value("writes").(claim.Count); writes.N > 0 {
 		return end.Assess(claim.Situation{Advice: claim.Advice(claim.Dropped), Nodes: dropped.Nodes})
+	}
+	if end.OfRing() {
+		return n.adviceForRing()
 	}
 	return situation
 }

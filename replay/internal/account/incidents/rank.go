@@ -65,7 +65,8 @@ func (n *Incident) leavesTabletsUnhealthy() bool {
 // withoutService returns how long clients could not be served, in microseconds. An outage of only some tablets, or of
 // one member, is scaled down to their share of the cluster.
 func (n *Incident) withoutService() int64 {
-	longest := max(n.leaderless(), n.allDown.To().Sub(n.allDown.From()))
+	away := n.mostAway()
+	longest := max(n.leaderless(), away.To().Sub(away.From()))
 	for _, o := range n.Outages {
 		length := o.To().Sub(o.From())
 		if o.What == report.OutageMember {

@@ -1,13 +1,66 @@
 package incidents
 
 import (
+	"cmp"
 	"slices"
 
+	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/report"
 )
+
+// joinOverlaps merges the faults that kept several nodes of a ring away at once, and a failed link with the faults of
+// nodes that overlap it.
+func (c *cluster) joinOverlaps(of grouping) {
+	for _, o := range c.state().Overlaps {
+		faults := c.faultsBehind(o)
+		for _, f := range faults {
+			of.join(of[faults[0]], f)
+		}
+		if len(faults) > 0 {
+			of[faults[0]].overlaps = append(of[faults[0]].overlaps, o.Claim)
+		}
+	}
+	for _, link := range c.faults {
+		if link.Cause != report.CauseLink || link.Injected || !c.Evidence.InRing(link.Nodes[0]) {
+			continue
+		}
+		for _, s := range c.around(link.From(), link.To(), 0) {
+			if affectsOnlyItsNodes(s.fault) && s.fault.Span().Overlaps(link.From(), link.To()) {
+				of.join(of[link], s.fault)
+			}
+		}
+	}
+}
+
+// faultsBehind returns the faults that took the nodes of an overlap away, in order of time.
+func (c *cluster) faultsBehind(o states.Overlap) []*cause.Fault {
+	return slices.DeleteFunc(slices.Clone(c.faults), func(f *cause.Fault) bool {
+		tookAway := func(a states.Away) bool {
+			during := func(s claim.Span) bool { return s.Overlaps(a.From, a.To.Add(f.Notice)) }
+			return slices.Contains(f.Nodes, a.Node) && slices.ContainsFunc(f.Spans, during)
+		}
+		return f.Role != cause.Explains || !slices.ContainsFunc(o.Away, tookAway)
+	})
+}
+
+// mostAway returns the worst time in which several nodes of a ring were away, or the zero claim if there was none.
+func (n *Incident) mostAway() claim.Claim {
+	if n.allDown.Kind != claim.None || len(n.overlaps) == 0 {
+		return n.allDown
+	}
+	return slices.MaxFunc(n.overlaps, func(a, b claim.Claim) int { return cmp.Or(len(a.Nodes)-len(b.Nodes), byLength(a, b)) })
+}
+
+// adviceForRing returns the advice for an incident of a ring that has left no known problem.
+func (n *Incident) adviceForRing() claim.Situation {
+	if i := slices.IndexFunc(n.Faults, func(f *cause.Fault) bool { return f.Kind == claim.LinkFailed }); i >= 0 {
+		return claim.Situation{Advice: claim.Advice(claim.RingLinkFailed), Nodes: n.Faults[i].Nodes}
+	}
+	return claim.Situation{Advice: claim.Advice(claim.RingHadFault)}
+}
 
 // joinStoppedRing merges the stops that together took down every node of a cluster without Raft. With Raft, the loss of
 // the quorum joins them.

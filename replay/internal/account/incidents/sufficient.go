@@ -44,7 +44,8 @@ func affectsOnlyItsNodes(f *cause.Fault) bool {
 	case report.CauseCrash, report.CauseShutdown, report.CausePause:
 		return true
 	}
-	return isExit(f) || f.Kind == claim.LostContact || f.Kind == claim.StoppedAnswering || f.Kind == claim.Stopped
+	ofUnknownCause := []claim.Kind{claim.LostContact, claim.StoppedAnswering, claim.Stopped, claim.ProcessMissing}
+	return isExit(f) || slices.Contains(ofUnknownCause, f.Kind)
 }
 
 // silentIn returns the voters that answered no leader or candidate during a gap.

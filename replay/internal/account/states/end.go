@@ -47,6 +47,9 @@ func (e *End) Doubt() {
 		With("state", claim.Claims{claim.New(claim.EndAfterFatalLine)})
 }
 
+// OfRing reports whether the cluster is a Cassandra ring.
+func (e *End) OfRing() bool { return e.cluster != nil && e.cluster.isRing() }
+
 func (e *End) isLeaderless() bool { return e.Leaderless != nil && *e.Leaderless }
 
 // readEnd fills in c.End from the nodes' states at the last instant of the logs.

@@ -18,7 +18,8 @@ type mark struct{ Interval }
 // overrides only StateServing, because missing lines do not cancel other evidence.
 var ranks = []report.NodeState{
 	report.StateServing, report.StateUnknown, report.StateLeading, report.StateCutOff, report.StateNoVote,
-	report.StateSealed, report.StateSilent, report.StateHung, report.StateDown, report.StateRemoved,
+	report.StateSealed, report.StateStarting, report.StateStopping, report.StateSilent, report.StateHung,
+	report.StateDown, report.StateRemoved,
 }
 
 func (m *mark) rank() int {

@@ -58,7 +58,7 @@ func (c *cluster) markLogs() {
 func stateIn(f *cause.Fault) report.NodeState {
 	switch f.Kind {
 	case claim.LostContact, claim.CameBackElsewhere, claim.Stopped, claim.EndedAfterError, claim.Exited,
-		claim.FailedToStart, claim.RestartedUnlogged:
+		claim.FailedToStart, claim.RestartedUnlogged, claim.ProcessMissing:
 		return report.StateDown
 	case claim.StoppedAnswering, claim.NeverAnswered, claim.DidNotAnswer, claim.Silent, claim.DiskPolicy:
 		return report.StateSilent
@@ -97,7 +97,8 @@ func troubled(f *cause.Fault) claim.Nodes {
 func (c *cluster) markFaults() {
 	for i := range c.faults {
 		f := &c.faults[i]
-		known := Interval{State: stateIn(f), Inferred: f.Basis != claim.Stated || f.Kind == claim.LostContact, Lines: f.Lines}
+		toldByPeers := f.Kind == claim.LostContact || f.Kind == claim.ProcessMissing
+		known := Interval{State: stateIn(f), Inferred: f.Basis != claim.Stated || toldByPeers, Lines: f.Lines}
 		nodes := f.Had()
 		if known.State == "" {
 			known.Trouble, nodes = f.Cause, troubled(f)
@@ -221,7 +222,7 @@ func (c *cluster) stillFails(f *cause.Fault) bool {
 func mayLast(f *cause.Fault) bool {
 	return slices.Contains([]claim.Kind{
 		claim.LostContact, claim.ShutDown, claim.HandedOverAndStopped, claim.StoppedAsPrepared, claim.MessagesLost,
-		claim.StoppedAnswering, claim.NeverAnswered, claim.DidNotAnswer, claim.Paused, claim.Silent,
+		claim.StoppedAnswering, claim.NeverAnswered, claim.DidNotAnswer, claim.Paused, claim.Silent, claim.ProcessMissing,
 	}, f.Kind)
 }
 

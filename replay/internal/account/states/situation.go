@@ -71,6 +71,8 @@ func (e *End) Situation() claim.Situation {
 		return e.Assess(claim.Situation{Advice: claim.Advice(claim.LacksSpareVoter), Nodes: c.downVoters()})
 	case c != nil && len(c.unreachedMembers()) > 0:
 		return e.Assess(claim.Situation{Advice: claim.Advice(claim.MemberUnreached), Nodes: c.unreachedMembers()})
+	case c != nil && len(c.awayAtEnd()) > 0:
+		return claim.Situation{Advice: claim.Advice(claim.RingLacksNodes), Nodes: c.awayAtEnd()}
 	case c != nil && len(c.forcedRepairs()) > 0 && slices.ContainsFunc(c.Members, c.isMissing):
 		// The tablets may all be healthy again, but the missing servers still have their old replicas.
 		return e.Assess(claim.Situation{Advice: claim.Advice(claim.ConfigForced)})

@@ -28,7 +28,9 @@ type Cluster struct {
 	Members claim.Nodes
 	Nodes   map[roster.NodeIndex]Track
 	Outages []Outage // Outages is ordered by start time.
-	End     End
+	// Overlaps has the times in which several nodes of a ring were away, ordered by start time.
+	Overlaps []Overlap
+	End      End
 }
 
 // Track is the sequence of one node's states. Its intervals follow each other without gaps, and the last one is open.
@@ -64,7 +66,7 @@ func (t Track) At(at corrected.Time) Interval {
 // Absent reports whether the node is still a member, but is known to be unable to take part.
 func (i Interval) Absent() bool {
 	switch i.State {
-	case report.StateCutOff, report.StateNoVote, report.StateSealed,
+	case report.StateCutOff, report.StateNoVote, report.StateSealed, report.StateStarting, report.StateStopping,
 		report.StateSilent, report.StateHung, report.StateDown:
 		return true
 	}
@@ -136,13 +138,16 @@ func (c *cluster) find() {
 	c.markUnreached()
 	c.markProcesses()
 	c.markMembership()
+	c.markRing()
 	c.flatten()
+	c.markUndetected()
 	// Mark the leaders only now that we know when each node was absent. If no line shows the end of a leadership, the
 	// leader's absence ends it.
 	c.markLeaders()
 	c.flatten()
 	// The outages and the end state depend on the finished states of the nodes.
 	c.findOutages()
+	c.findOverlaps()
 	c.readEnd()
 }
 

@@ -99,7 +99,8 @@ func (c *cluster) nextStep(n *incidents.Incident) (all []Line) {
 	if situation.Advice != 0 {
 		all = append(all, Line{Says: claim.New(claim.NextStep).With("advice", situation)})
 	}
-	unresolved := situation.Advice == 0 || len(n.Obstacles) > 0
+	onlyChecks := situation.Advice == 0 || situation.Advice == claim.Advice(claim.RingHadFault)
+	unresolved := onlyChecks || len(n.Obstacles) > 0
 	if n.Missing.Kind != claim.None && unresolved {
 		all = append(all, Line{Says: n.Missing})
 	}

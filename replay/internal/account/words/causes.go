@@ -10,10 +10,12 @@ const (
 	were    = "{nodes} {nodes:was|were}"
 	lasting = "[{once} for {length}]" + repeatedly
 	// outOfContact says how long the network failed. Complaints give only a lower bound, and no sign of an end.
-	outOfContact = "[{once}{closed} for {lasted}][{once}{closed}, with contact back after {backAfter}]" + repeatedly +
+	outOfContact = "[{once}{closed} for {lasted}][{once}{closed}, with contact back after {backAfter}]" +
+		"[{once}{closed}, with contact back {backAfterTimeout} after the first timeout]" + repeatedly +
 		"[{once}{open}, and the logs show no end of that]"
 	// away says how long a process was down, or that it still is.
-	away = "[{closed}[{once}{!startFailed} and {nodes:was|were} down for {length}]]" +
+	away = "[{closed}{once}{!startFailed}[{!outOfService} and {nodes:was|were} down for {length}]" +
+		"[ and was out of service for {outOfService}]]" +
 		repeatedly +
 		noRestart +
 		emptied
@@ -59,6 +61,9 @@ var causeSentences = map[claim.Kind]string{
 		". {nodes:That node|Those nodes} may have crashed or been shut down" +
 		"[{wiped}. It came back with a new UUID]" +
 		"[{single}. Its log has no line {lastLine:after}]",
+	claim.ProcessMissing: "{nodes} stopped running[{closed} and was away for {lasted}]" +
+		"[{open}, and the logs do not show it back]. " +
+		"It {refused:refused connections|came back as a new process}, so it had crashed or been shut down",
 	claim.NeverAnswered: "{nodes}[{single}, which was added[{learner} as a learner] {added},] did not answer" +
 		"[{closed} for {length}]",
 	claim.Paused: were + " paused" + lasting,
@@ -188,6 +193,7 @@ const untilUnsealed = "[{closed} for {length}]" +
 // lastWords ends a sentence about a process that exited: how often, how long it was down, and why.
 const lastWords = "[ {spans:times} (the last time {lastTime})]" +
 	"[{closed}{!startFailed}" + restartedLater + downUntil + "]" +
+	"[{single}, and took {lingered} to shut down]" +
 	"[ because {why}]" +
 	withError
 

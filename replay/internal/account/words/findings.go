@@ -52,7 +52,7 @@ var findingSentences = map[claim.Kind]string{
 	claim.HandedOver:            "{node} handed over its leadership to {peer}[ {to}]",
 	claim.ElectedAgain:          "{node} lost its leadership and was elected again[ {to}]",
 
-	claim.CutOffFrom: were + " cut off from the others for {length}. " +
+	claim.CutOffFrom: were + " cut off from the others[ for {lasted}][{!lasted} for {length}]. " +
 		"{nodes:It|They} and {otherSide} did not hear each other, although both sides ran",
 	claim.CutOffCampaigning: were + " cut off from the others{group} for {length}. " +
 		"{nodes:It|They} campaigned {count:times}, and nobody answered{nodes:| from the other side}" +
@@ -102,6 +102,8 @@ var findingSentences = map[claim.Kind]string{
 	claim.PausedOrCutOff:      silentOr + "{nodes:its|their} network was cut off",
 	claim.PausedOrStarting: statesPause + ". " +
 		"A node says that after each start too, and no line shows that this one had run before",
+	claim.PauseIsStart: statesPause + ", but that is no evidence of a pause. " +
+		"Its failure detector reports the time since the start when it first runs, and the process was {sinceStart} old",
 	claim.PausedOrAlone: statesPause + ". " +
 		"It still logged lines early in that time, but was then silent for {silence}. " +
 		"Either it really was paused, or it was alone, with nothing to log and no other node to watch",
@@ -157,8 +159,8 @@ var findingSentences = map[claim.Kind]string{
 	claim.BeganToLeave:   "{node} began to leave the ring and {outcome}" + phases,
 	claim.BeganToMove:    "{node} began to move within the ring and {outcome}" + phases,
 	claim.BeganToReplace: "{node} began to replace a node of the ring and {outcome}" + phases,
-	claim.Unfinished:     "had not finished {length} later[{logEnds}, when its log ends]",
-	claim.MoveFailed:     "failed {length} later[, as it could not stream its data to {node}]",
+	claim.Unfinished:     "had not finished {length} later[{logEnds}, when its log ends][, in the step “{step}”]",
+	claim.MoveFailed:     "failed {length} later[{!node}, in the step “{step}”][, as it could not stream its data to {node}]",
 	claim.Phase:          "{name}[ ({took})]",
 	claim.SeenUp:         ". {nodes} saw it as up {soonest}[ to {latest}] after it began to join",
 	claim.ElectorateDiffers: "{node} prepared a ballot without {voter} " +

@@ -38,6 +38,7 @@ var shortSentences = map[claim.Kind]string{
 	claim.Exited:               "{nodes} exited[ because {why}][{!why} with an error]" + withError,
 	claim.FailedToStart:        "{nodes} failed to start[ because {why}]" + withError,
 	claim.LostContact:          "{nodes} went away" + unknownReason,
+	claim.ProcessMissing:       "{nodes} stopped running",
 	claim.NeverAnswered:        "{nodes} did not answer",
 	claim.Paused:               were + " paused",
 	claim.Silent:               were + " silent" + unknownReason,
@@ -72,6 +73,7 @@ var shortSentences = map[claim.Kind]string{
 	claim.StoppedAnswering:     "{nodes} stopped answering" + unknownReason + cameBackEmpty,
 	claim.AllStopped:           "{whole:the whole cluster was|}[{!whole}{nodes} were all] stopped or killed",
 
+	claim.AwayAtOnce:    "{count:node} were away at once for {length}",
 	claim.WrongAnswers:  "clients got {count:wrong answer}",
 	claim.LostQuorum:    "{leaderless}",
 	claim.LongestOfGaps: "{gap}",

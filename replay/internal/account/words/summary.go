@@ -66,7 +66,11 @@ var summarySentences = map[claim.Kind]string{
 	claim.FailedWithoutLeader: "{count:request} failed at {nodes}",
 	claim.WritesAborted: "{count:write} failed at {nodes}[ after up to {longest}]. " +
 		"Another server had taken over as leader of {count:its tablet|their tablets}",
-	claim.AllDown:           "every node was down for {length}",
+	claim.AllDown: "every node was down for {length}",
+	claim.AwayAtOnce: "{count:node} were away at once for {length}: {nodes}. Assuming three replicas" +
+		"[{everyKey} on these three nodes, no key had a quorum]" +
+		"[{!everyKey}, a key with two of its replicas among them had no quorum[{apart} at the other nodes]]" +
+		"[. For writes and transactions, the joining {joining} {joining:counts|count} as a further replica]",
 	claim.Gist:              "{brief}",
 	claim.MoreFaults:        "there {count:was|were} {count:more fault}",
 	claim.RemainedLeader:    "{node} remained leader",

@@ -47,7 +47,8 @@ func protocolAnalyzers() []*Analyzer {
 			"A node says that a peer has restarted, although that peer kept running.",
 			(*pass).falseRestarts, check.FalseRestart),
 		ofNodes("stated-pause",
-			"A failure detector states a pause that its node's own lines contradict or do not show.",
+			"A failure detector states a pause that its node's own lines contradict or do not show, or that is only the time "+
+				"since its start.",
 			(*pass).falsePauses, check.FalsePause, check.DoubtfulPause),
 		ofNodes("ring-movement", "The phases in which a node joined or left a ring.", (*pass).joins, check.JoinPhase),
 		ofNodes("peer-bootstrap",

@@ -120,6 +120,8 @@ func (j *pass) statedPause(f *timeline.Fact, l roster.Incarnation, detectorRan b
 		return
 	case heldUp != nil:
 		says = says.As(claim.GossipHeldUp).With("removing", claim.Flag(heldUp.Kind == text.Note))
+	case hidden <= 0 && p == nil && pause.CountsFromStart(j.Record, f):
+		says.Kind = claim.PauseIsStart
 	case hidden <= 0:
 		return
 	case p != nil:

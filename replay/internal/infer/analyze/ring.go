@@ -50,6 +50,9 @@ func (j *pass) joins(n roster.NodeIndex) {
 		if open == nil {
 			return
 		}
+		if process, _ := j.Process(n, open.incarnation); process.Died != nil && !completed && open.done == 0 {
+			at, open.failed = max(open.at[0], min(at, j.Corrected(n, process.Died.At))), true
+		}
 		// Not every log has the final "NORMAL" line, so accept other evidence that the movement completed.
 		if !completed && open.done > 0 {
 			at, completed = open.done, true
@@ -171,6 +174,10 @@ func (j *pass) reportMovement(n roster.NodeIndex, o *ringMovement, to corrected.
 		phases = append(phases, claim.New(claim.Phase).
 			With("name", claim.Quote(format.MidSentence(strings.TrimRight(first, ".")))).
 			With("took", claim.If(end.Sub(o.at[i]) >= timestampResolution, claim.Exactly(end.Sub(o.at[i])))))
+	}
+	if last := len(phases) - 1; last > 0 && len(o.at) <= maxPhases {
+		// A summary has room for only the first steps, so the movement would seem to have ended there.
+		outcome = outcome.With("step", phases[last].Value("name"))
 	}
 	if o.what == text.ReasonJoining {
 		seen := j.seenUp(n, from, to)

@@ -66,6 +66,9 @@ func (j *pass) cutOff() {
 	for f := range j.partitions {
 		for _, s := range f.Spans {
 			says := claim.New(claim.CutOffFrom).With("otherSide", f.Others).Of(f.Nodes...).Over(s).Known(f.Basis)
+			if s.From.Bound == claim.Noticed && len(f.Spans) == 1 { // Its two ends then give no duration.
+				says = says.With("lasted", f.Value("lasted"))
+			}
 			until := s.To.At
 			if !s.Open {
 				// Leave out campaigns that began just before the partition healed, because their requests got through.

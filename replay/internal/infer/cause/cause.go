@@ -41,6 +41,7 @@ type Fault struct {
 	Parts      []Fault         // Parts has each node's own fault if several nodes failed at once.
 
 	diskLines    evidence.Series // These lines report the slow syncs and late heartbeats of a slow disk.
+	ready        corrected.Time  // This is when the next process of a node of a ring had finished starting, or 0.
 	verbatim     bool            // A line states this fault directly, so it is never merged and it outranks guesses.
 	nodeSpecific bool            // The claim has details of this node, so it is not merged with other nodes' faults.
 	stopsNode    bool            // The fault makes its node shut down, so that shutdown is not a second fault.

@@ -32,6 +32,14 @@
 // Kudu's memory limit, full queues and misdirected heartbeats are often only symptoms. If one is logged just once, or
 // follows another fault, replay lists it as a finding and not as a cause.
 //
+// # Cassandra
+//
+// A node is out of service from its drain or its fatal error until it accepts clients again. A shutdown that follows a
+// fatal error is that error's effect. Only "is now UP" ends the time for which a node was marked as down.
+//
+// A node without a log was not running if it refused connections, or came back as a new process. Timeouts show no
+// such thing. If two nodes log them of each other, and neither is marked as down, their link has failed.
+//
 // # Vault
 //
 // A sealed Vault server runs, but takes no part in raft. The time from sealing to unsealing is one incident, with the

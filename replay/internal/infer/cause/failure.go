@@ -82,7 +82,8 @@ func (f *finder) linkFailures() (all []linkFailure) {
 	latest := map[pair]int{}
 	for i := range f.Losses {
 		l := &f.Losses[i]
-		if explained(l, l.From) || explained(l, l.To) || f.repeatsLeave(l) {
+		witnessWasAway := explained(l, l.To) && !f.sawPeerSinceReturn(l, absent[l.To])
+		if explained(l, l.From) || witnessWasAway || f.repeatsLeave(l) {
 			continue
 		}
 		var since corrected.Time
@@ -219,6 +220,10 @@ func (f *finder) stillConnecting(b *linkFailure, n roster.NodeIndex) bool {
 	start, ok := f.Start(n, b.First)
 	if !ok {
 		return false
+	}
+	// A ring counts a node as down from when it first hears of it, and that node's start may take minutes.
+	if ready := f.Ready(n, start); f.InRing(n) && ready != nil && !b.Open && b.Until <= ready.At {
+		return true
 	}
 	since := corrected.Span{From: start, To: b.First - 1}
 	stillDown := b.Open && b.markedDown()

@@ -97,7 +97,7 @@ func absorbSimultaneous(first, next *Fault) bool {
 		first.Parts = []Fault{*first}
 	}
 	first.Parts = append(first.Parts, *next)
-	first.Spans = []claim.Span{hull(one, other)}
+	first.Claim = first.Over(hull(one, other)).With("outOfService", nil)
 	first.Nodes = slices.Concat(first.Nodes, next.Nodes)
 	slices.Sort(first.Nodes)
 	return true
@@ -118,7 +118,7 @@ func absorbRecurring(first, next *Fault) bool {
 		last.To, last.Open = s.To, s.Open
 	}
 	first.Claim = first.With("startFailed", next.Value("startFailed"))
-	first.Parts = nil
+	first.Parts, first.ready = nil, next.ready
 	return true
 }
 
@@ -170,7 +170,8 @@ func Claims(faults []*Fault, dated bool) (all claim.Claims) {
 				// "At least this long" must be true of each node, so use the shorter duration.
 				both.To.At = both.From.At.Add(min(a.Length().US, b.Length().US))
 			}
-			all[i] = all[i].Of(slices.Concat(all[i].Nodes, f.Nodes)...).Over(both).Known(max(all[i].Basis, f.Basis))
+			all[i] = all[i].Of(slices.Concat(all[i].Nodes, f.Nodes)...).Over(both).Known(max(all[i].Basis, f.Basis)).
+				With("outOfService", nil)
 		}
 	}
 	return all
@@ -183,7 +184,8 @@ func alike(c *claim.Claim, f *Fault) bool {
 	if c.Kind != f.Kind || len(c.Spans)+len(f.Spans) > 2 {
 		return false
 	}
-	hasOwnDetails := len(f.Details) > 0 || f.Injected || f.Cause == report.CauseSlowDisk || f.Kind == claim.ShutDownSlowly
+	hasOwnDetails := len(f.Details) > 0 || f.Injected || f.Cause == report.CauseSlowDisk ||
+		f.Kind == claim.ShutDownSlowly || f.Kind == claim.ProcessMissing
 	wiped := f.Wipe != nil || c.Value("wiped") != nil
 	sameBounds := a.Open == b.Open && (a.From.Bound == claim.Lower) == (b.From.Bound == claim.Lower)
 	sameEnding := c.Value("signal") == f.Value("signal") && c.Value("quiesced") == f.Value("quiesced")

@@ -504,6 +504,12 @@ func (c *cut) fault(kind report.CauseKind, says claim.Kind, failures []*linkFail
 		fault.Claim = fault.With("lasted", leastDuration(failures, from, min(back, last))).
 			With("backAfter", claim.If(kind != report.CauseUnknown, claim.Length{US: min(back, last).Sub(from), Bound: claim.About}))
 	}
+	if c.InRing(failures[0].To) {
+		// A ring marks a node as down long after the fault begins, and as up soon after it ends.
+		fault.Spans[0].From.Bound = claim.Noticed
+		contactLost := min(back, last).Sub(from)
+		fault.Claim = fault.With("backAfter", nil).With("lasted", claim.If(!fault.Spans[0].Open, claim.AtLeast(contactLost)))
+	}
 	if from <= c.Extent(failures[0].To).From { // The logs begin in the middle of the fault.
 		fault.Spans[0].From.Bound = claim.Noticed
 	}

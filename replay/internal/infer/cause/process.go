@@ -253,6 +253,12 @@ func (f *finder) endOfProcess(n roster.NodeIndex, s evidence.Stop) (_ Fault, gon
 	}
 	fault.Claim, fault.Holds = fault.Of(n).Over(span), true
 	fault.Whole = s.Whole
+	if f.InRing(n) {
+		fault = f.withTimeOutOfService(fault, s)
+	}
+	if fault.Notice > 0 {
+		gone = s.Last.Add(-fault.Notice)
+	}
 	return fault, gone
 }
 

@@ -38,6 +38,7 @@ const (
 	RefusedWithError
 	RefusedByPeers
 	LostContact
+	ProcessMissing
 	NeverAnswered
 	Paused
 	Silent
@@ -159,6 +160,7 @@ const (
 	PausedOrLossy
 	PausedOrCutOff
 	PausedOrStarting
+	PauseIsStart
 	PausedOrAlone
 	PauseHidden
 	PausedOrClockSet
@@ -260,6 +262,7 @@ const (
 	FailedWithoutLeader
 	WritesAborted
 	AllDown
+	AwayAtOnce
 	Gist
 	MoreFaults
 	RemainedLeader

@@ -16,6 +16,12 @@ const (
 	LacksSpareMaster
 	// CutOffAndCrashed means that a Kudu server crashed or was killed in the same incident as a fault of the network.
 	CutOffAndCrashed
+	// RingLacksNodes means that nodes of a Cassandra ring are away when the logs end.
+	RingLacksNodes
+	// RingLinkFailed means that two nodes of a ring did not reach each other, which gossip does not show.
+	RingLinkFailed
+	// RingHadFault means that a ring had an incident for which there is no other advice.
+	RingHadFault
 
 	// Problems is greater than every Advice.
 	Problems

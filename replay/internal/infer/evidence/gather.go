@@ -99,7 +99,7 @@ func (g *gatherer) addFact(f *timeline.Fact) {
 	}
 	// A Kudu node may log the leader that is stored on its disk, long after it last heard from that leader.
 	mayBeStale := f.Kind == text.LeaderIs && !g.Node(f.Node).Profile.FollowersLogLeader
-	if timeline.ShowsPeerRan(f) && !g.leaving[f.Peer] && !mayBeStale {
+	if timeline.ShowsPeerRan(f) && !g.leaving[f.Peer] && !mayBeStale && !g.isOnlyConnected(f) {
 		g.addContact(link, f)
 	}
 	g.addFailure(link, f, view)

@@ -40,6 +40,18 @@ const (
 // PeerViews returns the intervals in which a node considered one of its peers down, sorted by start time.
 func (r *Record) PeerViews(n roster.NodeIndex) []*PeerView { return r.nodes[n].views }
 
+// KnownUntil returns when a view ended. If the witness's log does not show that, it returns until when that log would.
+func (r *Record) KnownUntil(v *PeerView) corrected.Time {
+	witness := v.Down.Node
+	switch {
+	case v.End != Open:
+		return v.To
+	case r.Node(witness).End == nil && r.Covers(witness, r.End(witness)):
+		return r.End(witness)
+	}
+	return r.Last(witness)
+}
+
 // Removed reports whether a fact says that a Cassandra node forgot a peer. That happens when the peer left the ring, was
 // removed or replaced, or never joined.
 func Removed(f *timeline.Fact) bool {

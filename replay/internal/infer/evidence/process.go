@@ -199,6 +199,7 @@ func (r *Record) seenDeadAfter(n roster.NodeIndex, from corrected.Time) (ended *
 		announced = announced || peerAnnouncedShutdown(f)
 		switch {
 		case r.Filtered(f.Node): // A filtered log would not show that the node came back.
+		case f.Kind == text.Accepts && r.InRing(n): // The connection may have waited since before the node's end.
 		case r.ShowsUp(f):
 			ended, missed, runs, back = nil, nil, true, back || f.At-text.MinGap > from
 		case !runs, r.Sealed(n, f.At):
@@ -208,9 +209,12 @@ func (r *Record) seenDeadAfter(n roster.NodeIndex, from corrected.Time) (ended *
 			}
 		case f.Kind == text.HangsUp, HangsUp(f), Refused(f) && !announced:
 			ended = f
+		case f.Kind == text.PeerDown && r.InRing(n):
+			// A ring logs a refused connection only once in 30 s, so this earlier line may be all that confirms it.
+			missed = f
 		}
 	}
-	if missed == nil {
+	if missed == nil || ended == nil {
 		return nil, back
 	}
 	// Some systems, such as Kudu, never log that a peer is back. They only stop repeating that it is unreachable.
@@ -249,7 +253,7 @@ func CallFailed(f *timeline.Fact) bool {
 // are normal. An error during a start counts as routine only if the process kept running afterwards.
 func (r *Record) Routine(n roster.NodeIndex, lines corrected.Span, isError bool) bool {
 	startupTime := int64(threshold.StartBanner)
-	if r.Node(n).Profile.AddressIsIdentity {
+	if r.InRing(n) {
 		startupTime = threshold.BootTime
 	}
 	if start, ok := r.Start(n, lines.From+threshold.TooLate); ok && lines.To.Sub(start) < startupTime {

@@ -89,13 +89,16 @@ func (r *processState) trackFatalError(f *timeline.Fact, alwaysAborts bool) {
 		r.died = &roster.FatalError{Words: format.ClipError(f.Statement.Text), At: f.Raw, Ref: f.Ref}
 		reason := f.Statement.Reason
 		r.died.Starting = reason == text.ReasonStartFailed || reason == text.ReasonMasterStartFailed
+	case r.died == nil, r.died.ShutsDown:
+	case f.Kind == text.Stop && f.Statement.Group == "":
+		r.died.ShutsDown = f.Raw < r.died.At+threshold.ShutdownTime
 	case f.Kind == text.Dies, f.Kind == text.Stop, f.Kind == text.Note:
 		// A dying process still logs errors, its shutdown and notes, so these do not show that it survived.
 	case f.Kind == text.Boot, f.Kind == text.Start:
 		// Start-up lines may come from the next process, so they do not show that the old one survived.
-	case alwaysAborts && r.died != nil && f.Raw < r.died.At+threshold.ShutdownTime:
+	case alwaysAborts && f.Raw < r.died.At+threshold.ShutdownTime:
 		// Other threads go on logging while glog collects the stack.
-	case r.died != nil && f.Raw > r.died.At+threshold.TooLate && r.bootAt < r.died.At:
+	case f.Raw > r.died.At+threshold.TooLate && r.bootAt < r.died.At:
 		// No new process has booted since the error, so this line shows that the same process survived.
 		r.died = nil
 	}

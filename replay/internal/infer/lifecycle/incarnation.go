@@ -219,11 +219,11 @@ func (l *tracker) trackPeers(f *timeline.Fact) {
 	}
 }
 
-// forgetCaughtErrors clears the fatal error of each process that kept logging long afterwards. Such a process must have
-// caught the error.
+// forgetCaughtErrors clears the fatal error of each process that kept logging long afterwards. Unless it was shutting
+// down, such a process must have caught the error.
 func forgetCaughtErrors(all []roster.Incarnation) {
 	for i := range all {
-		if p := &all[i]; p.Died != nil && p.To-p.Died.At > threshold.LateReport {
+		if p := &all[i]; p.Died != nil && !p.Died.ShutsDown && p.To-p.Died.At > threshold.LateReport {
 			p.Died = nil
 		}
 	}

@@ -97,15 +97,16 @@ func (s *silence) logBeginsAfterReturn() bool {
 	return beginsLate && s.About(s.node).After(s.hi-threshold.TooLate).Before(s.hi).Find(refusesOld) != nil
 }
 
+// Cassandra's failure detector starts its clock when its Java class is loaded, which we assume to happen within this
+// time of the process's first line. In one recording it took 1.4 s.
+const detectorLoadTime = 10_000_000
+
 // mayBeStartup marks a pause as doubtful if Cassandra's failure detector may have mistaken the time that the process
 // took to start for a pause. If the start-up lines were cut or filtered out, the node also seems to have been silent
 // until it logged:
 //
 //	Not marking nodes down due to local pause of <length> > …
 func (s *silence) mayBeStartup(v verdict) sign {
-	// Cassandra's failure detector starts its clock when its Java class is loaded, which we assume to happen within this
-	// time of the process's first line. In one recording it took 1.4 s.
-	const detectorLoadTime = 10_000_000
 	since, started := s.Start(s.node, s.hi)
 	if !started {
 		since = s.First(s.node)

@@ -43,6 +43,7 @@ func (s *silence) findDelays() (all []delay) {
 		ranMeanwhile := lateOrSlow && s.Wrote(s.node, corrected.Span{From: d.began + threshold.PromptRead, To: s.last})
 		switch {
 		case ranMeanwhile:
+		case len(s.witnesses) == 0 && CountsFromStart(s.Record, f):
 		case f.Kind == text.Paused && GossipHeldUp(s.Record, s.node, d.began, loggedAt) != nil:
 		case f.Kind == text.SlowDisk && f.Raw-s.gap.To >= threshold.ShortestDelay:
 			// The disk sync finished well after the silence, so the disk really was slow. After a pause, the sync would
@@ -180,6 +181,19 @@ var holdingGossip = evidence.Where(func(f *timeline.Fact) bool {
 //	Assassinating <peer> via gossip
 func GossipHeldUp(r *evidence.Record, n roster.NodeIndex, from, to corrected.Time) *timeline.Fact {
 	return r.Stated(n, holdingGossip).Within(from.Add(-r.Timers(n).Gossip), to).First()
+}
+
+// CountsFromStart reports whether a line of Cassandra's failure detector states the time since the logged start of its
+// process. The detector's first run always does, however long the start took or the node was alone, so such a line
+// is no evidence of a pause.
+func CountsFromStart(r *evidence.Record, f *timeline.Fact) bool {
+	start, startIsLogged := r.Start(f.Node, f.At)
+	began := r.Corrected(f.Node, f.Raw).Add(-f.Statement.Length)
+	if f.Statement.Reason != text.ReasonFailureDetector || !startIsLogged || began.Sub(start) >= detectorLoadTime {
+		return false
+	}
+	mayHaveRunBefore := r.Own(f.Node).Within(start, began.Add(r.Timers(f.Node).Overstatement())).Find(takesPartInRing) != nil
+	return !mayHaveRunBefore
 }
 
 // mayBePause reports whether a pause that Cassandra's failure detector logged may be real, although the node was silent

@@ -34,7 +34,8 @@ func (j Judge) Carries(c claim.Claim) bool {
 // Confirms reports whether the logs carry a claim that blames some nodes. The logs of those nodes, and of a majority of
 // their group, must cover its time.
 func (j Judge) Confirms(c claim.Claim) bool {
-	if j.hasOutsider(c.Nodes) {
+	// A refused connection, or a peer's report of a new process, needs no second witness.
+	if j.hasOutsider(c.Nodes) || c.Kind == claim.ProcessMissing {
 		return true
 	}
 	lacksLog := func(n roster.NodeIndex) bool {

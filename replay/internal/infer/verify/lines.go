@@ -41,6 +41,8 @@ func (k *Checker) timeOfLines(c *claim.Claim) verdict {
 	// A drained node logs its shutdown and then runs until somebody stops it, so the line can be much earlier.
 	if c.Kind == claim.ShutDown {
 		window.From = evidence.Dawn
+	} else if lingered, isKnown := c.Value("lingered").(claim.Length); isKnown {
+		window.From = window.From.Add(-lingered.US)
 	}
 	found := notCompared
 	for _, line := range c.Lines {

@@ -19,6 +19,9 @@ type FatalError struct {
 	Ref   logfile.Ref
 	// Starting is true if the line reports that the process failed to start.
 	Starting bool
+	// ShutsDown is true if the process began to shut down right after the error. It did not survive the error then,
+	// however long it went on logging.
+	ShutsDown bool
 }
 
 // ProcessEnd is when and how a node's last process ended.
