@@ -30,8 +30,10 @@ type Figure struct{ Title, Description, Picture string }
 // HTML returns the handout as a <main> element. All text from the scene is escaped.
 func (l Lesson) HTML() string {
 	page := lessonpage.Lesson{Run: l.Run, Lines: l.Lines, Picture: l.picture}
-	story := storyboard.StoryOf(l.Run, check.Illegal(l.Run.Trace, l.Run.Findings))
-	page.References = story.References
+	if l.Run.Trace != nil {
+		story := storyboard.StoryOf(l.Run, check.Illegal(l.Run.Trace, l.Run.Findings))
+		page.References = story.References
+	}
 	for _, figure := range l.Figures {
 		picture := image(` class="wide"`, figure.Picture, figure.Description)
 		page.Figures = append(page.Figures, lessonpage.Figure{Title: figure.Title, Picture: picture})

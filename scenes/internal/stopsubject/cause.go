@@ -16,7 +16,7 @@ func (p Resolved) matches(t *trace.Trace, send trace.EventID) bool {
 	return between && e.Kind.IsSend() && strings.HasPrefix(t.Text(e.Text), p.Name)
 }
 
-// preferCause returns the message that a point stands for, given the latest one that matches it. If the stop also points
+// preferCause returns the message that a point with a phrase stands for, given the latest one that matches it. If the stop also points
 // at a value of the receiver, and only an earlier match has set that value, the result is that earlier one. Otherwise the
 // viewer would see the value change first, and its supposed cause arrive afterwards.
 func (f Finder) preferCause(c *trace.Cursor, p Resolved, latest query.Subject, all []Resolved, before trace.EventID) query.Subject {

@@ -26,7 +26,7 @@ func (f Finder) Subjects(c *trace.Cursor, points []Resolved, before trace.EventI
 	var fresh, older []query.Subject
 	for _, p := range points {
 		subject, made, found := f.find(c, p)
-		if found && p.Kind == query.MessageSubject && p.Condition == nil {
+		if found && p.Kind == query.MessageSubject && p.Phrase != "" {
 			subject = f.preferCause(c, p, subject, points, before)
 		}
 		subject.Words, subject.Phrase = f.Fill(c, p.Label), f.Fill(c, p.Phrase)

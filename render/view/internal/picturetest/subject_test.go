@@ -46,6 +46,15 @@ func (p *picture) outlines(box draw.Rect) bool {
 	})
 }
 
+// hasWallIn reports whether the red wall of a partition crosses a box.
+func (p *picture) hasWallIn(box draw.Rect) bool {
+	return slices.ContainsFunc(p.Ops, func(op draw.Op) bool {
+		around := p.bounds(op)
+		middle := draw.Point{X: (around.Min.X + around.Max.X) / 2, Y: (around.Min.Y + around.Max.Y) / 2}
+		return op.Kind == draw.PolylineOp && op.Style.Stroke.Token == draw.Alarm && box.Contains(middle)
+	})
+}
+
 func isHalo(op draw.Op) bool { return op.Style.Stroke.Opacity > 0 && op.Style.Stroke.Opacity < 128 }
 
 func (p *picture) onStage(box draw.Rect) bool {
@@ -81,10 +90,11 @@ func (p *picture) unmarked(m *view.Model) (all []string) {
 		}
 		// A link has no text. Neither has an empty place in a master's memory.
 		wordless := s.Kind == query.LinkSubject || m.HasTabletServers()
+		isOwnMark := s.Kind == query.QuorumsSubject || s.Kind == query.OutageSubject || s.Kind == query.LinkSubject && p.hasWallIn(box)
 		switch words := p.wordsIn(box); {
 		case words == "" && !wordless || !strings.Contains(words, want):
 			all = append(all, fmt.Sprintf("%s: its mark holds %q", view.SubjectText(t, s), words))
-		case !p.outlines(box) && s.Kind != query.QuorumsSubject && s.Kind != query.OutageSubject, !p.onStage(box):
+		case !p.outlines(box) && !isOwnMark, !p.onStage(box):
 			all = append(all, view.SubjectText(t, s)+": not marked on the stage")
 		case s.Words != "" && !strings.Contains(strings.Join(p.words(), " "), s.Words):
 			all = append(all, view.SubjectText(t, s)+": without its words")
@@ -121,6 +131,7 @@ func TestASubjectThatThePictureLacksIsNoticedAndTold(t *testing.T) {
 }
 
 func TestEveryPointOfABuiltInSceneFindsItsSubject(t *testing.T) {
+	isNotFound := func(s query.Subject) bool { return s.Kind == query.NoSubject }
 	for _, l := range allLessons(t) {
 		assert.Empty(t, l.Run.UnknownCells, l.name())
 		lines := strings.Split(l.Run.Scene.Text, "\n")
@@ -136,8 +147,10 @@ func TestEveryPointOfABuiltInSceneFindsItsSubject(t *testing.T) {
 					points++
 				}
 			}
-			if points > 0 {
-				assert.Len(t, stop.Focus().Subjects, points, "%s, stop %d", l.name(), i+1)
+			found := slices.DeleteFunc(slices.Concat(stop.Focus().Subjects, stop.Focus().Played), isNotFound)
+			// If all points are only played, the stop's conditions choose what its picture points at.
+			if points > len(stop.Focus().Played) || slices.ContainsFunc(stop.Focus().Played, isNotFound) {
+				assert.Len(t, found, points, "%s, stop %d", l.name(), i+1)
 			}
 		}
 	}

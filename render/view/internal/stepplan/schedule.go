@@ -256,7 +256,7 @@ func (s *scheduler) destination(m *message) float32 {
 // deliver lets a message travel to its receiver. Those that are not far behind travel with it, and wait there to be
 // read in their true order.
 func (s *scheduler) deliver(m *message) {
-	const notFarBehind = 0.3
+	const notFarBehind, nearlyThere = 0.3, 0.7
 	if s.progress[m] >= s.destination(m) {
 		return
 	}
@@ -265,7 +265,7 @@ func (s *scheduler) deliver(m *message) {
 		s.waitFor(m.arrival)
 		s.skipTo(to)
 		if _, seen := s.progress[m]; !seen {
-			s.progress[m] = 1
+			s.progress[m] = nearlyThere
 		}
 	}
 	targets := s.underWay(to.At)

@@ -61,8 +61,14 @@ func TestOnlyTheMastersOfInterestAreOpen(t *testing.T) {
 		"nothing happens": {func(*viewmodel.Request) {}, nil},
 		"one is selected": {func(r *viewmodel.Request) { r.Selected = m2 }, []string{"M2"}},
 		"one is a subject": {
-			func(r *viewmodel.Request) { r.Focus.Subjects = []query.Subject{{Kind: query.NodeSubject, Node: m2}} },
+			func(r *viewmodel.Request) {
+				r.About, r.Focus.Subjects = r.State.Event(), []query.Subject{{Kind: query.NodeSubject, Node: m2}}
+			},
 			[]string{"M2"},
+		},
+		"one is a subject of a live run": {
+			func(r *viewmodel.Request) { r.Focus.Subjects = []query.Subject{{Kind: query.NodeSubject, Node: m2}} },
+			nil,
 		},
 		"logs are shown": {func(r *viewmodel.Request) { r.Focus.Diagram = query.LogDiagram }, []string{"M1", "M2", "M3"}},
 	} {
