@@ -17,10 +17,9 @@ import (
 
 // Reference is some words of a sentence, with the look of the thing that they refer to.
 type Reference struct {
-	Words string
-	// Ink is the colour of the words. Solid is that of the number's disc, and OnSolid that of its digits.
-	Ink, Solid, OnSolid draw.Token
-	Number              int // Number is a message's place in an order that matters, or 0.
+	Words  string
+	Color  draw.Token // Color is the thing's solid colour.
+	Number int        // Number is a message's place in an order that matters, or 0.
 }
 
 // Span is a part of a sentence. Its Reference is nil if it refers to nothing.

@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"tabletop/internal/colors"
 	"tabletop/render/draw"
 )
 
@@ -33,10 +32,9 @@ func TestEachReferenceGetsTheFirstPlaceWhereItsWordsStandWhole(t *testing.T) {
 }
 
 func TestHTMLEscapesTheSentenceAndKeepsTheColours(t *testing.T) {
-	answer := Reference{Words: "<b>", Ink: draw.AlarmGlyph, Solid: draw.Alarm, OnSolid: draw.Panel, Number: 2}
-	got := HTML("a & <b>", []Reference{answer})
-	assert.Regexp(t, `^a &amp; <b style="color:var\(--alarmtext,#\w+\)"><span .*>2</span>&lt;b&gt;</b>$`, got)
-	assert.Contains(t, got, colors.Table[draw.Alarm].Hex(false))
+	answer := Reference{Words: "<b>", Color: draw.Alarm, Number: 2}
+	assert.Equal(t, `a &amp; <b class="reference" data-color="alarm" data-number="2">&lt;b&gt;</b>`, HTML("a & <b>", []Reference{answer}))
+	assert.Contains(t, StyleSheet(), ".reference[data-color=alarm]{color:var(--alarmtext)}")
 }
 
 func FuzzSplitLosesNothing(f *testing.F) {

@@ -43,7 +43,7 @@ func Write(w io.Writer, source string, t *trace.Trace) error {
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src data:; style-src 'unsafe-inline'">
 `)
 	p.element("title", "", t.Header.Lesson.Title)
-	p.raw("<style>\n" + colors.OnPaper(styles) + "</style>\n</head>\n<body>\n<main>\n")
+	p.raw("<style>\n" + colors.OnPaper(styles+reference.StyleSheet()) + "</style>\n</head>\n<body>\n<main>\n")
 	p.raw(`<header>`)
 	p.element("h1", "", t.Header.Lesson.Title)
 	p.element("p", "small", source+" · from "+story.When(t.TimeOf(story.Stops[0].Event)))

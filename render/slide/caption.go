@@ -57,7 +57,8 @@ func (c *Camera) write(start draw.Point, lines []string, size, pitch float32) {
 	for _, span := range reference.Split(strings.Join(lines, " "), c.references) {
 		text := style(draw.SansMedium, size, draw.Text, draw.Left)
 		if r := span.Reference; r != nil {
-			text = style(draw.SansSemi, size, r.Ink, draw.Left)
+			ink, _ := r.Inks()
+			text = style(draw.SansSemi, size, ink, draw.Left)
 			at.X += c.number(at, size, r)
 		}
 		for i, piece := range strings.Split(wrappedText[:len(span.Text)], "\n") {
@@ -80,8 +81,9 @@ func (c *Camera) number(at draw.Point, size float32, r *reference.Reference) flo
 		return 0
 	}
 	centre := at.Add(0.52*size, -0.36*size)
-	c.list.Circle(centre, 0.52*size, draw.Style{Fill: draw.Solid(r.Solid)})
-	c.list.Text(centre.Add(0, 0.27*size), strconv.Itoa(r.Number), style(draw.SansSemi, 0.75*size, r.OnSolid, draw.Center))
+	c.list.Circle(centre, 0.52*size, draw.Style{Fill: draw.Solid(r.Color)})
+	_, digits := r.Inks()
+	c.list.Text(centre.Add(0, 0.27*size), strconv.Itoa(r.Number), style(draw.SansSemi, 0.75*size, digits, draw.Center))
 	return numberWidth * size
 }
 

@@ -827,10 +827,8 @@ export interface Rebuilt {
 
 export interface Reference {
   words: string;
+  color: string;
   number: number;
-  ink: string;
-  solid: string;
-  on_solid: string;
 }
 
 export interface Reply {

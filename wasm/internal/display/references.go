@@ -1,7 +1,6 @@
 package display
 
 import (
-	"tabletop/internal/colors"
 	"tabletop/render/view"
 	"tabletop/wasm/internal/protocol"
 )
@@ -18,8 +17,7 @@ func (d *Display) References() []protocol.Reference {
 	}
 	all := []protocol.Reference{}
 	for _, r := range drawn {
-		all = append(all, protocol.Reference{Words: r.Words, Number: r.Number,
-			Ink: colors.Table[r.Ink].Name, Solid: colors.Table[r.Solid].Name, OnSolid: colors.Table[r.OnSolid].Name})
+		all = append(all, protocol.Reference{Words: r.Words, Color: r.ColorName(), Number: r.Number})
 	}
 	return all
 }

@@ -39,14 +39,11 @@ type View struct {
 	References []Reference `json:"references"`
 }
 
-// Reference is some words, with the colour and the number of the thing in the picture that they refer to. A colour is
-// the name of a CSS custom property.
+// Reference is some words, with the colour and the number of the thing in the picture that they refer to.
 type Reference struct {
-	Words   string `json:"words"`
-	Number  int    `json:"number"` // 0 for none
-	Ink     string `json:"ink"`
-	Solid   string `json:"solid"`
-	OnSolid string `json:"on_solid"`
+	Words  string `json:"words"`
+	Color  string `json:"color"`  // a name that the style sheet of package reference knows
+	Number int    `json:"number"` // 0 for none
 }
 
 // Decision is a lesson's question of how the run should go on. Each answer leads to a variant of the lesson.

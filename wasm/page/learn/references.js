@@ -7,14 +7,11 @@ import { escaped } from "./names.js";
 /** @import { Reference } from "../protocol.js" */
 
 /**
- * The number is drawn by the style sheet, so that the element's text stays the plain sentence.
+ * The Go package reference has the style sheet for these attributes.
  * @param {Reference} reference
  */
-function referring({ words, number, ink, solid, on_solid }) {
-  const mark = el("b", { class: "reference", tabindex: 0, "data-words": words, "data-number": number || false }, words);
-  for (const [role, color] of Object.entries({ ink, solid, on_solid })) mark.style.setProperty(`--its-${role}`, `var(--${color})`);
-  return mark;
-}
+const referring = ({ words, color, number }) =>
+  el("b", { class: "reference", tabindex: 0, "data-words": words, "data-color": color, "data-number": number || false }, words);
 
 /**
  * Gives each reference the first place where its words stand whole in a text. Longer words choose first. The Go function

@@ -38,7 +38,8 @@ func benchmarkSandbox(b *testing.B, link, node string) {
 		var actions []float64
 		for i := range 10 {
 			require.Empty(b, p.do(fmt.Sprintf(`{type: "seek", at_us: 601e6 + %d * 1e5}`, i)))
-			actions = append(actions, timed(fmt.Sprintf(`{type: "act", text: "%s %s"}`, []string{"pause", "resume"}[i%2], node)))
+			verb := []string{"pause", "resume"}[i%2]
+			actions = append(actions, timed(fmt.Sprintf(`{type: "act", text: "%s %s", animate: true}`, verb, node)))
 		}
 		slices.Sort(actions)
 		b.ReportMetric(actions[len(actions)/2], "action-p50:ms")

@@ -7,9 +7,11 @@ import (
 	"html/template"
 	"image/png"
 	"io"
+	"strings"
 
 	"tabletop/assets"
 	"tabletop/internal/colors"
+	"tabletop/internal/reference"
 	"tabletop/render/export"
 	"tabletop/render/slide"
 	"tabletop/scenes/handout"
@@ -36,7 +38,7 @@ func (l *Lesson) WriteHandout(w io.Writer) (err error) {
 	for _, grounds := range l.Story.Grounds {
 		content.Lines = append(content.Lines, grounds.Lines)
 	}
-	err = template.Must(template.New("print").Parse(colors.OnPaper(printTemplate))).
+	err = template.Must(template.New("print").Parse(printStyles())).
 		ExecuteTemplate(w, "head", l.Run.Scene.Heading())
 	if err != nil {
 		return err
@@ -82,4 +84,9 @@ func (l *Lesson) printedFigures() (all []handout.Figure, err error) {
 
 func dataURL(png []byte) template.URL {
 	return template.URL("data:image/png;base64," + base64.StdEncoding.EncodeToString(png))
+}
+
+// printStyles returns the template that printed pages share, with the colours that it names.
+func printStyles() string {
+	return colors.OnPaper(strings.Replace(printTemplate, "</style>", reference.StyleSheet()+"</style>", 1))
 }

@@ -2,6 +2,7 @@ package material
 
 import (
 	"html"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -32,7 +33,10 @@ func handoutOf(t *testing.T, id string, o scenes.Options) (*Lesson, string) {
 func TestAHandoutHasEachStopAndTheAnswersLast(t *testing.T) {
 	lesson, page := handoutOf(t, "raft-partition", scenes.Options{})
 	assert.Equal(t, len(lesson.Run.Stops), strings.Count(page, `<img src="data:image/png;base64,`))
-	stops, answers, _ := strings.Cut(html.UnescapeString(page), "Questions and answers")
+	assert.Contains(t, page, `<b class="reference" data-color="alarm">times out</b>`)
+	assert.Contains(t, page, ".reference[data-color=alarm]{color:#")
+	text := regexp.MustCompile(`</?b\b[^>]*>`).ReplaceAllString(page, "")
+	stops, answers, _ := strings.Cut(html.UnescapeString(text), "Questions and answers")
 	for _, stop := range lesson.Run.Stops {
 		assert.Contains(t, stops, stop.Caption)
 		if q := stop.Question; q != nil {

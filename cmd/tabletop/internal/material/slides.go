@@ -17,7 +17,7 @@ import (
 
 	"tabletop/assets"
 	"tabletop/engine/trace"
-	"tabletop/internal/colors"
+	"tabletop/internal/reference"
 	"tabletop/render/export"
 	"tabletop/render/slide"
 	"tabletop/scenes"
@@ -266,6 +266,13 @@ func WriteTalkHandout(w io.Writer, c *scenes.PackedCourse, all []Slide) error {
 	}
 	// The URL is safe, because readImage built it.
 	image := func(i *scenes.CardImage) template.URL { return template.URL(i.URL) }
-	talk := template.New("talk").Funcs(template.FuncMap{"picture": picture, "image": image})
-	return template.Must(talk.Parse(colors.OnPaper(printTemplate)+talkTemplate)).Execute(w, page)
+	caption := func(s Slide) template.HTML {
+		var references []reference.Reference
+		if s.story != nil {
+			references = s.story.References(s.stop)
+		}
+		return template.HTML(reference.HTML(s.Title, references)) // That function escapes the text.
+	}
+	talk := template.New("talk").Funcs(template.FuncMap{"picture": picture, "image": image, "caption": caption})
+	return template.Must(talk.Parse(printStyles()+talkTemplate)).Execute(w, page)
 }

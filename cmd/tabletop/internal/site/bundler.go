@@ -11,6 +11,7 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 
 	"tabletop/internal/colors"
+	"tabletop/internal/reference"
 )
 
 // oldestBrowsers are the oldest browsers that docs/install.md promises to support. esbuild rewrites newer syntax for
@@ -88,7 +89,7 @@ func (b bundler) load(args api.OnLoadArgs) (api.OnLoadResult, error) {
 		return api.OnLoadResult{Contents: new(string(b.runtime))}, nil
 	}
 	if args.Path == colorStyle {
-		return api.OnLoadResult{Contents: new(colors.StyleSheet()), Loader: api.LoaderCSS}, nil
+		return api.OnLoadResult{Contents: new(colors.StyleSheet() + reference.StyleSheet()), Loader: api.LoaderCSS}, nil
 	}
 	text, err := fs.ReadFile(b.sources, args.Path)
 	return api.OnLoadResult{Contents: new(string(text)), Loader: api.LoaderDefault}, err

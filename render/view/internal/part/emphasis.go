@@ -61,8 +61,7 @@ func (s Shape) signal() Tone { return max(s.Tone, Accent) }
 
 // Reference returns how the words that refer to the part look.
 func (s Shape) Reference(words string) reference.Reference {
-	c := s.signal().palette()
-	return reference.Reference{Words: words, Ink: c.ink, Solid: c.solid, OnSolid: c.onSolid, Number: s.Number}
+	return reference.Reference{Words: words, Color: s.signal().palette().solid, Number: s.Number}
 }
 
 // Light marks the part whose words the viewer points at. The part may have a halo already, so this band is much wider.

@@ -64,3 +64,12 @@ func TestAClientKeepsItsLatestAnswersAndStaysInItsRoom(t *testing.T) {
 		}
 	}
 }
+
+func TestWordsThatReferToAPartHaveTheInkOfItsOwnWords(t *testing.T) {
+	for tone := Accent; tone <= Data(5); tone++ {
+		words, digits := Shape{Tone: tone}.Reference("it").Inks()
+		assert.Equal(t, tone.palette().ink, words)
+		assert.Equal(t, tone.palette().onSolid, digits)
+	}
+	assert.Equal(t, Accent.palette().solid, Shape{Tone: Quiet}.Reference("it").Color, "a part without a colour has a halo")
+}
