@@ -293,6 +293,8 @@ func (n *Narrator) explainOutage(f *fact, g *group, workload *workloadState) {
 		f.obstacle, f.peer, workload.cause = serverUnreached, server, cause{what: cutOff, node: server}
 	case c.nodes[server].process == trace.Paused:
 		f.obstacle, f.peer, workload.cause = serverPaused, server, cause{what: paused, node: server}
+	case !c.runs(server) && !movesOn && c.nodes[server].exited:
+		f.obstacle, f.peer, workload.cause = serverExited, server, cause{what: exited, node: server}
 	case !c.runs(server) && !movesOn:
 		f.obstacle, f.peer, workload.cause = serverCrashed, server, cause{what: crashed, node: server}
 	case workload.lost:

@@ -56,6 +56,7 @@ type node struct {
 	ringStatus       vocab.RingStatus
 	countedDown      bool         // whether the other nodes count this node as down
 	refusedFor       trace.NodeID // the node because of which this one is about to give up its join, and exit
+	exited           bool         // whether the node ended its last process itself
 	workloadKey      string
 	keepsCoordinator bool // whether a client's workload names its coordinator
 

@@ -122,6 +122,7 @@ type causeKind uint8
 const (
 	noCause causeKind = iota
 	crashed
+	exited // the node ended its own process, as a joiner does that cannot join
 	paused
 	wiped
 	cutOff
@@ -168,6 +169,7 @@ const (
 	tableMissing
 	serverPaused
 	serverCrashed
+	serverExited
 	serverUnreached
 	messageLost
 	serverInMinority

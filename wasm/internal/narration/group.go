@@ -175,7 +175,7 @@ func (c *cluster) absence(g *group, v voter) causeKind {
 	case !n.started:
 		return notStarted
 	case n.process == trace.Crashed:
-		return crashed
+		return c.howItEnded(v.node)
 	case n.process == trace.Paused:
 		return paused
 	case m.open, g.name.isKey(), !m.founded && !g.weakened: // The members of a new group start one after the other.
@@ -184,6 +184,14 @@ func (c *cluster) absence(g *group, v voter) causeKind {
 		return opening
 	}
 	return lacksReplica
+}
+
+// howItEnded returns why a node that is down has no process.
+func (c *cluster) howItEnded(node trace.NodeID) causeKind {
+	if c.nodes[node].exited {
+		return exited
+	}
+	return crashed
 }
 
 // lossOfLeader returns why the group's last elected leader can no longer lead, such as a crash or a network cut. It

@@ -61,6 +61,7 @@ func (n *Narrator) noteFault(id trace.EventID) {
 	if e.Kind == trace.Crash {
 		hit.lostWork = n.clients.runsWorkload(f.node, e.At)
 		f.peer, hit.refusedFor = hit.refusedFor, 0
+		hit.exited = f.peer != 0
 	}
 	f.again, f.lostWork, f.emptyDisk = hit.started && hit.ringStatus != vocab.StatusNew, hit.lostWork, hit.emptyDisk
 	isStored := func(g *group) bool { return c.exists(g) && g.members[f.node].stored }

@@ -88,6 +88,7 @@ func (w wording) groupsThat(groups []groupName, singular, plural string) string 
 // true after a recovery.
 var causeWords = map[causeKind][2]string{
 	crashed:        {"crashed", "crashed"},
+	exited:         {"exited", "exited"},
 	paused:         {"was paused", "were paused"},
 	wiped:          {"lost its disk", "lost their disks"},
 	cutOff:         {"was cut off", "were cut off"},

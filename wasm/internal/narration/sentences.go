@@ -298,6 +298,8 @@ func (w wording) obstacle(s story) string {
 		return suffer + ": a message was lost, and the client finds that out only by a timeout."
 	case serverCrashed:
 		return fmt.Sprintf("%s, because the client asks %s, which has crashed.", suffer, server)
+	case serverExited:
+		return fmt.Sprintf("%s, because the client asks %s, which has exited.", suffer, server)
 	case tableMissing:
 		return suffer + ": the client is told that there is no such table."
 	case clientPaused:

@@ -55,7 +55,7 @@ func (n *Narrator) explainHeadline(b *bulletin, here trace.EventID, out *protoco
 }
 
 var causeEvents = map[causeKind]trace.Kind{
-	crashed: trace.Crash, paused: trace.Pause, wiped: trace.Wipe, steppedDown: trace.StepDown,
+	crashed: trace.Crash, exited: trace.Crash, paused: trace.Pause, wiped: trace.Wipe, steppedDown: trace.StepDown,
 	restarted: trace.Start, resumed: trace.Resume,
 }
 
