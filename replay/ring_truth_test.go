@@ -138,3 +138,34 @@ func TestANodeThatDropsMessagesIsNotDrawnAsWell(t *testing.T) {
 	require.NotNil(t, chart)
 	assert.Equal(t, report.LookError, chart.Lanes[len(chart.Lanes)-1].Bars[0].Look)
 }
+
+// statesOf returns the states through which a node went, in order.
+func statesOf(r *report.Report, name string) (all []report.NodeState) {
+	for _, node := range r.States[0].Nodes {
+		for _, i := range node.Intervals {
+			if node.Name == name {
+				all = append(all, i.State)
+			}
+		}
+	}
+	return slices.Compact(all)
+}
+
+func TestANodeWithoutALogIsDownOnlyOnceItRefusesConnections(t *testing.T) {
+	files := slices.DeleteFunc(slices.Clone(recordedInput(t, "trials/cassandra/join-paused").files), func(f captured) bool {
+		return strings.HasSuffix(f.name, ".ndjson") || strings.Contains(f.name, "10.77.0.4")
+	})
+	r := read(t, files, userOptions()).Report
+	assert.Equal(t, []report.NodeState{report.StateUnknown, report.StateSilent, report.StateDown}, statesOf(&r, "10.77.0.4"))
+}
+
+func TestANodeThatNeverCameUpIsNotDrawnAsWell(t *testing.T) {
+	start := gossiped(0, "main", "CassandraDaemon.java", "JVM vendor/version: OpenJDK 64-Bit Server VM/11.0.2")
+	fatal := gossiped(5_000, "main", "CassandraDaemon.java", "Fatal configuration error")
+	last := gossiped(9_000, "StorageServiceShutdownHook", "HintsService.java", "Paused hints dispatch")
+	for _, log := range []string{start + fatal + last, start + last} {
+		r := read(t, []captured{{"192.0.2.7/system.log", []byte(log)}}, userOptions()).Report
+		require.NotEmpty(t, statesOf(&r, "192.0.2.7"))
+		assert.NotContains(t, statesOf(&r, "192.0.2.7"), report.StateServing)
+	}
+}

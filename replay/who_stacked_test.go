@@ -47,7 +47,7 @@ func TestPanicBetweenStackedLogs(t *testing.T) {
 func TestLinesThatAreNobodys(t *testing.T) {
 	r := reported(t, map[string]string{"all.log": stream(ring(t), "%.0s")})
 	require.Len(t, r.Limits, 1)
-	require.Regexp(t, `^all\.log: \d+ of \d+ statements are left out: no line shows which node wrote them$`, r.Limits[0])
+	require.Regexp(t, `^all\.log: \d+ of \d+ statements are left out: no line that Tabletop knows shows which node wrote them$`, r.Limits[0])
 	require.Empty(t, reported(t, map[string]string{"all.log": stream(ring(t), "%s | ")}).Limits)
 	two := strings.Repeat(gossiped(0, "GossipStage:1", "Gossiper.java", "InetAddress /127.0.0.1:7000 is now UP"), 2)
 	require.Empty(t, reported(t, map[string]string{"a.log": cassandraNode(0), "tool.log": two}).Limits)

@@ -48,6 +48,12 @@ var cassandraSteps = map[claim.Kind]step{
 		keep: missedWrites,
 		link: repair,
 	},
+	claim.LoneStartFailed: {
+		look: "Run `ps -e -o pid,stat,comm` on {nodes} to see whether a Java process runs there now. " +
+			"If the error names a setting, an address or a file, compare that with the node's configuration and its machine.",
+		keep: "These logs do not show that the node's data has another copy, so delete nothing.",
+		link: readingLogs,
+	},
 	claim.FailedToStart: {
 		look: "Run `nodetool status` on another node, if there is one, to see which nodes are up.",
 		keep: "These logs do not show that the node's data has another copy, so delete nothing. " + noLateRejoin,

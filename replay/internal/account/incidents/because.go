@@ -255,6 +255,10 @@ func (c *cluster) causes(n *Incident) claim.Claims {
 		return all
 	}
 	for i := range all {
+		// The harm already says how long all nodes were down. A second duration for the same nodes would contradict it.
+		if n.allDown.Kind != claim.None && len(all[i].Nodes) == len(n.allDown.Nodes) {
+			all[i].Vague = true
+		}
 		// Do not call a node "the leader" in these faults. A Vault server that has just started cannot be leading, and
 		// it does not matter who led when all nodes stopped.
 		if all[i].Kind == claim.SealedAfterStart || all[i].Kind == claim.AllStopped {

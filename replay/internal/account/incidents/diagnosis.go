@@ -79,7 +79,10 @@ func (n *Incident) Observe(all *observe.Set, taken map[*observe.Observation]bool
 		// A message that was already repeating belongs to an earlier incident, unless this incident cites one like it.
 		isCited := len(n.Cause.Lines) > 0 && all.KindAt(n.Cause.Lines[0]) == o.Kind
 		isOlder := o.From < n.From-tail && !isCited
-		return isOlder || !o.During(n.Span)
+		// A pause that does not explain the dropped messages would be taken for their cause.
+		isOfPause := o.Kind == claim.WroteCollection || o.Kind == claim.WroteDelay
+		misleads := isOfPause && len(n.Drops) > 0 && n.Cause.Kind == claim.Unrecognised
+		return isOlder || misleads || !o.During(n.Span)
 	})
 	n.Logged = observe.Gravest(during, least)
 	// A headline shows its line's time in whole seconds, which must not be after the incident's end. Two incidents must

@@ -7,6 +7,7 @@
 //
 // Each effect is assigned to a fault that was active at the time, or had ended up to 7 s earlier. If there are several,
 // an active fault is preferred, then a fault on the same node, then a fault of a known kind, and then the latest.
+// A series of reports of dropped or timed-out requests goes to no fault that began after it, or that it far outlasts.
 //
 // The wait for a cluster's first leader counts only if requests failed in it. If an excerpt shows only that a leader
 // was lost, that is an incident too.

@@ -33,7 +33,10 @@ type effect struct {
 	ofLeader bool
 	// unexplained is true if no known fault can be blamed, although one may have been active at the time.
 	unexplained bool
-	addTo       func(*Incident)
+	// series is set for periodic reports of failed requests. It runs from the first to the last report that the node made
+	// without a long break, and only an incident that accounts for all of it can be blamed.
+	series corrected.Span
+	addTo  func(*Incident)
 }
 
 // effects returns the cluster's effects that still need an incident, in order of time. Findings and outages whose fault
@@ -112,6 +115,9 @@ func (c *cluster) findingEffect(i int) effect {
 	}
 	if f.Kind == check.PeerView {
 		e.tail = threshold.LateReport
+	}
+	if f.Claim.Kind == claim.ReportedDrops || f.Claim.Kind == claim.ReportedTimeouts {
+		e.series = c.seriesOf(i)
 	}
 	if f.Claim.Kind == claim.SlowRequests && e.alarming && f.Serious.To != 0 {
 		node := f.Claim.Nodes

@@ -139,6 +139,7 @@ type cluster struct {
 	unhealthyIntervals []*tables.Spell
 	copies             []tables.Copy
 	ofServer           map[roster.NodeIndex][]*cause.Fault
+	series             map[reporter][]corrected.Span // seriesOf fills this in on demand.
 }
 
 // state returns the cluster's states over time. They are empty for a cluster that is known only from a client history.
@@ -213,7 +214,7 @@ func (n *Incident) Verify(k *verify.Checker) {
 
 // Advice returns the situation on which to advise the operator after an incident, given how its cluster's logs end. If
 // no problem remains, it still advises on faults that may return: a network fault, a server that did not answer, a
-// slow disk, crashes that cost a majority, and any incident of a ring.
+// slow disk, crashes that cost a majority, and any fault in a ring.
 func (n *Incident) Advice(end *states.End, nodes []roster.Node) claim.Situation {
 	situation := end.Assess(n.Situation())
 	if situation.Advice != 0 || end.Situation().Advice != 0 {
@@ -246,11 +247,10 @@ func (n *Incident) Advice(end *states.End, nodes []roster.Node) claim.Situation 
 	if crashed && n.Harm.Count(query.Unavailable) > 0 {
 		return end.Assess(claim.Situation{Advice: claim.Advice(claim.TabletsRecovered), Nodes: n.Suffered()})
 	}
-	dropped := Dropped(n.Drops)
-	if writes, _ := dropped.Value("writes").(claim.Count); writes.N > 0 {
-		return end.Assess(claim.Situation{Advice: claim.Advice(claim.Dropped), Nodes: dropped.Nodes})
+	if n.droppedWrites() > 0 {
+		return end.Assess(claim.Situation{Advice: claim.Advice(claim.Dropped), Nodes: Dropped(n.Drops).Nodes})
 	}
-	if end.OfRing() {
+	if end.OfRing() && n.Cause.Kind != claim.Unrecognised {
 		return n.adviceForRing()
 	}
 	return situation

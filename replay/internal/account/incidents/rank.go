@@ -51,11 +51,20 @@ func (n *Incident) severity() []int64 {
 		whether(n.weight() == needsOperator),
 		whether(n.weight() >= costLeader),
 		count(n.Harm.Count(query.UnderReplicated)),
+		count(n.droppedWrites()),
 		whether(n.slowed),
 		count(int(n.weight())),
 		whether(n.Cause.Stated() || n.Cause.Span().From.Bound != claim.Lower), // Otherwise only a gap in a log shows it.
 		n.To.Sub(n.From),
 	}
+}
+
+func (n *Incident) droppedWrites() (sum int) {
+	for _, says := range n.Drops {
+		writes, _ := says.Value("writes").(claim.Count)
+		sum += writes.N
+	}
+	return sum
 }
 
 func (n *Incident) leavesTabletsUnhealthy() bool {

@@ -217,6 +217,9 @@ func (c *cluster) owner(e effect) (best *Incident) {
 		if e.ofLeader && !c.mayCostLeader(s, e) {
 			continue
 		}
+		if e.series != (corrected.Span{}) && !s.of.accountsFor(e.series) {
+			continue
+		}
 		if score := fit(s, e); score > most {
 			best, most = s.of, score
 		}

@@ -88,6 +88,10 @@ func (s *Set) warnings(g *warning.Group) (all []entry) {
 		if isWorded || slices.ContainsFunc(s.Evidence.Roster.Logs[b.First.Log].Sink.Grave, isFatal) {
 			continue
 		}
+		// A line that ends a process is fatal, even if its writer is unknown.
+		if s.KindAt(b.First) == claim.WroteDeath {
+			e.level, e.gravity = severity.Fatal, Fatal
+		}
 		e.Span, e.count, e.line = b.Span, b.Count, b.First
 		e.routine = s.isRoutine(&e)
 		all = append(all, e)

@@ -67,7 +67,9 @@ func (c *cluster) readEnd() {
 	var remarks claim.Claims
 	// That no node is down takes all logs to show.
 	absent[0] = support.Judge{Record: c.Evidence}.Limit(absent[0])
-	switch {
+	switch rest := c.describeRest(); {
+	case absent[0].Kind == claim.None && len(rest) > 0:
+		state = rest
 	case absent[0].Kind == claim.None && (len(state) == 0 || state[0].Kind == claim.EndLeaderUnknown):
 		state, end.unknown = claim.Claims{claim.New(claim.EndUnknown)}, true
 	case absent[0].Kind == claim.None:
@@ -171,6 +173,7 @@ func (c *cluster) describeAbsent() (all claim.Claims) {
 	notInDoubt := func(n roster.NodeIndex) bool { return !c.last(n).mayBeBack || c.Evidence.IsOnlyAddress(n) }
 	describe(claim.EndPerhapsBack, slices.DeleteFunc(slices.Clone(c.Members), notInDoubt))
 	describe(claim.EndServesNobody, c.servingNobody())
+	all = append(all, c.describeDropping()...)
 	if len(all) == 0 {
 		return claim.Claims{claim.New(claim.EndNoneDown).Of(c.Members...).During(c.end, c.end)}
 	}

@@ -24,10 +24,18 @@ func (c *cluster) markRing() {
 		return
 	}
 	for _, n := range c.Members {
-		c.markStarts(n)
+		for _, process := range c.Evidence.Node(n).Incarnations {
+			c.markStart(n, process)
+			c.markDying(n, process)
+		}
 	}
 	for i := range c.faults {
-		if f := &c.faults[i]; f.Notice > 0 && !f.Unconfirmed {
+		f := &c.faults[i]
+		switch {
+		case f.Notice <= 0, f.Unconfirmed:
+		case f.Kind == claim.ProcessMissing:
+			c.add(f.Nodes[0], Interval{Span: claim.Span{From: f.Began(), To: f.Span().From}, State: report.StateSilent, Lines: f.Lines})
+		default:
 			c.add(f.Nodes[0], Interval{Span: claim.Between(f.Began().At, f.From()), State: report.StateStopping, Lines: f.Lines})
 		}
 	}
@@ -41,17 +49,37 @@ func (c *cluster) markRing() {
 	}
 }
 
-func (c *cluster) markStarts(n roster.NodeIndex) {
-	for _, process := range c.Evidence.Node(n).Incarnations {
-		if !process.Started {
-			continue
-		}
-		start := c.Evidence.Corrected(n, process.From)
-		if ready := c.Evidence.Ready(n, start); ready != nil {
-			c.add(n, Interval{Span: claim.Between(start, ready.At), State: report.StateStarting})
-		} else if process.Died != nil && process.Died.Starting {
-			c.add(n, Interval{Span: claim.Between(start, c.Evidence.Corrected(n, process.Died.At)), State: report.StateStarting})
-		}
+// markStart marks the time before a process served. If no line shows that its start either finished or failed, its
+// state is unknown until it takes part in the ring.
+func (c *cluster) markStart(n roster.NodeIndex, process roster.Incarnation) {
+	if !process.Started {
+		return
+	}
+	start := c.Evidence.Corrected(n, process.From)
+	if ready := c.Evidence.Ready(n, start); ready != nil {
+		c.add(n, Interval{Span: claim.Between(start, ready.At), State: report.StateStarting})
+	} else if process.Died != nil && process.Died.Starting {
+		c.add(n, Interval{Span: claim.Between(start, c.Evidence.Corrected(n, process.Died.At)), State: report.StateStarting})
+	} else {
+		c.add(n, Interval{Span: c.between(start, c.firstInRing(n, start, c.end+1)), State: report.StateUnknown})
+	}
+}
+
+// firstInRing returns when a starting node first took part in the ring, or the second time if it had not by then.
+func (c *cluster) firstInRing(n roster.NodeIndex, from, to corrected.Time) corrected.Time {
+	signs := slices.Concat(c.Evidence.Reported(roster.None, n, evidence.Ups).Within(from, to),
+		c.Evidence.Stated(n, evidence.Ups).Within(from, to), c.Evidence.Stated(n, asMember).Within(from, to))
+	for _, f := range signs {
+		to = min(to, f.At)
+	}
+	return to
+}
+
+// markDying marks the time from the fatal error of a process to its last line.
+func (c *cluster) markDying(n roster.NodeIndex, process roster.Incarnation) {
+	if process.Died != nil {
+		dying := claim.Between(c.Evidence.Corrected(n, process.Died.At), c.Evidence.Corrected(n, process.End()))
+		c.add(n, Interval{Span: dying, State: report.StateStopping})
 	}
 }
 
@@ -133,11 +161,7 @@ func (c *cluster) knownAwayUntil(n roster.NodeIndex, i Interval) corrected.Time 
 		to = c.countedDownUntil(n, from)
 	}
 	if i.State == report.StateStarting {
-		signs := slices.Concat(c.Evidence.Reported(roster.None, n, evidence.Ups).Within(from, to),
-			c.Evidence.Stated(n, evidence.Ups).Within(from, to), c.Evidence.Stated(n, asMember).Within(from, to))
-		for _, f := range signs {
-			to = min(to, f.At)
-		}
+		to = c.firstInRing(n, from, to)
 	}
 	ownLeaves := slices.DeleteFunc(slices.Clone(c.Evidence.Stated(n, leaves).Until(from)), func(f *timeline.Fact) bool {
 		return f.Peer != roster.None && f.Peer != n
@@ -226,5 +250,70 @@ func (c *cluster) awayAtEnd() claim.Nodes {
 		last := c.last(n)
 		hasLeft := c.knownAwayUntil(n, last) < last.From.At
 		return !last.Absent() || hasLeft || c.Causes.Calm(c.number, last.From.At)
+	})
+}
+
+// failedToStartAlone reports whether the logs show only one node, whose last start failed.
+func (c *cluster) failedToStartAlone() bool {
+	end := c.Evidence.Node(c.Members[0]).End
+	return len(c.Members) == 1 && end != nil && end.Died != nil && end.Died.Starting
+}
+
+// describeDropping says which nodes of a ring reported dropped messages for the last interval of the logs.
+func (c *cluster) describeDropping() claim.Claims {
+	const betweenReports = 6_000_000
+	var nodes claim.Nodes
+	for i := range c.Findings {
+		says := &c.Findings[i].Claim
+		isLatest := says.Kind == claim.ReportedDrops && c.end.Sub(says.To()) < betweenReports
+		if isLatest && c.Findings[i].Cluster == c.number && !c.isMissing(says.Nodes[0]) {
+			nodes = append(nodes, says.Nodes[0])
+		}
+	}
+	if len(nodes) == 0 {
+		return nil
+	}
+	return claim.Claims{claim.New(claim.EndDropping).Of(nodes...)}
+}
+
+// describeRest says what is known of each node of a ring in which no fault is seen when the logs end, but some logs are
+// missing. It returns nil unless a whole log shows a node that serves.
+func (c *cluster) describeRest() (all claim.Claims) {
+	if !c.isRing() {
+		return nil
+	}
+	partial := c.Evidence.NotWhole(c.Members, corrected.Span{From: c.end, To: c.end})
+	well := slices.DeleteFunc(c.endingAs(report.StateServing), func(n roster.NodeIndex) bool {
+		return slices.Contains(partial, n) || c.last(n).Trouble != "" || c.missedLately(n)
+	})
+	if len(well) == 0 {
+		return nil
+	}
+	var up, unknown claim.Nodes
+	for _, n := range c.Members {
+		switch {
+		case slices.Contains(well, n), c.last(n).State == report.StateRemoved:
+		case c.isCountedUp(n, well):
+			up = append(up, n)
+		default:
+			unknown = append(unknown, n)
+		}
+	}
+	all = claim.Claims{
+		claim.New(claim.EndNoFaultSeen).Of(well...), claim.New(claim.EndMarkedUp).Of(up...), claim.New(claim.EndUnknown).Of(unknown...),
+	}
+	return slices.DeleteFunc(all, func(says claim.Claim) bool { return len(says.Nodes) == 0 })
+}
+
+// isCountedUp reports whether the running process of one of the witnesses has marked a node as up, and no line since
+// says that the node was missed or left the ring.
+func (c *cluster) isCountedUp(n roster.NodeIndex, witnesses claim.Nodes) bool {
+	return !c.consideredDown(n) && slices.ContainsFunc(witnesses, func(witness roster.NodeIndex) bool {
+		up := c.Evidence.Reported(witness, n, evidence.Ups).Last()
+		if up == nil || c.Evidence.Started(witness, up.At, c.end) {
+			return false
+		}
+		hasLeft := len(c.Evidence.Reported(roster.None, n, leaves).After(up.At)) > 0
+		return !hasLeft && c.Evidence.About(n).After(up.At).Find(timeline.MissesPeer) == nil
 	})
 }

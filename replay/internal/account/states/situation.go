@@ -29,6 +29,8 @@ func (e *End) Assess(s claim.Situation) claim.Situation {
 	switch {
 	case hasTwoCatalogs: // All other advice trusts the leading master, which may have the wrong catalog.
 		s.Advice = claim.Advice(claim.SecondCatalog)
+	case problem == claim.FailedToStart && c.isRing() && len(c.Members) == 1:
+		s.Advice = claim.Advice(claim.LoneStartFailed)
 	case runsAgain && onceRunning[problem] != claim.None:
 		s.Advice = claim.Advice(onceRunning[problem])
 	case withoutMajority[problem] != claim.None && c.finalVoters().mayLackMajority():
@@ -71,6 +73,8 @@ func (e *End) Situation() claim.Situation {
 		return e.Assess(claim.Situation{Advice: claim.Advice(claim.LacksSpareVoter), Nodes: c.downVoters()})
 	case c != nil && len(c.unreachedMembers()) > 0:
 		return e.Assess(claim.Situation{Advice: claim.Advice(claim.MemberUnreached), Nodes: c.unreachedMembers()})
+	case c != nil && len(c.awayAtEnd()) > 0 && c.failedToStartAlone():
+		return claim.Situation{Advice: claim.Advice(claim.LoneStartFailed), Nodes: c.Members}
 	case c != nil && len(c.awayAtEnd()) > 0:
 		return claim.Situation{Advice: claim.Advice(claim.RingLacksNodes), Nodes: c.awayAtEnd()}
 	case c != nil && len(c.forcedRepairs()) > 0 && slices.ContainsFunc(c.Members, c.isMissing):

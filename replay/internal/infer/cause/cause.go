@@ -32,7 +32,7 @@ type Fault struct {
 	// Sync is the median duration of a slow disk's syncs, in microseconds. If the fault is described by late
 	// heartbeats, it is the typical time between them.
 	Sync       int64
-	Notice     int64 // Notice is the time from announcing a shutdown to exiting, in microseconds.
+	Notice     int64 // Notice is the time from the first sign of a process's end to its exit, in microseconds.
 	Reason     string
 	Advice     claim.Advice    // Advice is zero if the report has no next step for this fault.
 	Candidates claim.Causes    // Candidates are the causes that would fit if Cause is unknown.

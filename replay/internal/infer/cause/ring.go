@@ -21,9 +21,9 @@ import (
 func (f *finder) withTimeOutOfService(fault Fault, s evidence.Stop) Fault {
 	n := fault.Nodes[0]
 	drain := f.Stated(n, evidence.Drains).Within(f.Corrected(n, s.Process.From), s.Last).First()
-	if died := s.Process.Died; died != nil && s.Last.Sub(f.Corrected(n, died.At)) > threshold.ShutdownTime {
-		fault.Notice = s.Last.Sub(f.Corrected(n, died.At))
-		fault.Claim = fault.With("lingered", claim.Exactly(fault.Notice))
+	if died := s.Process.Died; died != nil {
+		fault.Notice = max(0, s.Last.Sub(f.Corrected(n, died.At)))
+		fault.Claim = fault.With("lingered", claim.If(fault.Notice > threshold.ShutdownTime, claim.Exactly(fault.Notice)))
 	} else if drain != nil && fault.Kind == claim.ShutDown {
 		fault.Lines, fault.Notice = evidence.Series{drain}.Lines(), s.Last.Sub(drain.At)
 	}
@@ -126,7 +126,12 @@ func (f *finder) missingProcesses() {
 		if proof.Ref != first.Ref {
 			says = says.By(proof.Ref)
 		}
-		span := claim.Unended(claim.Moment{At: first.At, Bound: claim.Noticed}, d.last)
+		// Until it refused a connection, the node is only known to have been silent. It may still have been exiting.
+		gone := first.At
+		if evidence.Refused(proof) {
+			gone = proof.At
+		}
+		span := claim.Unended(claim.Moment{At: gone, Bound: claim.Noticed}, d.last)
 		if d.back != nil {
 			span.To, span.Open = claim.Moment{At: d.back.At, Bound: claim.Upper}, false
 			says = says.By(d.back.Ref).With("lasted", claim.AtLeast(during.To.Sub(during.From)))
@@ -135,6 +140,7 @@ func (f *finder) missingProcesses() {
 		holds := d.back != nil || d.last >= f.End(d.node)
 		f.add(Fault{
 			Claim: says.Over(span), Cause: report.CauseUnknown, Candidates: crashOrShutdown, Holds: holds, nodeSpecific: true,
+			Notice: gone.Sub(first.At),
 		}, d.node)
 	}
 }

@@ -19,7 +19,7 @@ type Claim struct {
 
 	// Short selects the short wording that fits in a headline, if the claim's kind has one.
 	Short bool
-	// Vague leaves the durations out of the wording, as suits a guess.
+	// Vague leaves the durations out of the wording, as suits a guess, or a claim whose time is already told.
 	Vague bool
 	// NoEndSeen means that the claim's span is open, but that lines are missing which could show its end.
 	NoEndSeen bool

@@ -27,6 +27,7 @@ var denials = map[Kind]Denial{
 	LedThroughout:  {About: ItsCluster, Otherwise: Inconclusive},
 	Healthy:        {About: ItsCluster, Otherwise: Inconclusive},
 	EndNoneDown:    {About: ItsCluster},
+	EndNoFaultSeen: {About: ItsNodes},
 	UntilLogEnds:   {About: ItsNodes, Otherwise: UntilUnknown},
 	RemainedLeader: {About: ItsNodes},
 	LedAllThatTime: {About: ItsNodes},

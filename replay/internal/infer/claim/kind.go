@@ -370,6 +370,9 @@ const (
 	EndLeaderUnknown
 	EndNoneDown
 	EndUnknown
+	EndNoFaultSeen
+	EndMarkedUp
+	EndDropping
 	EndWithoutLogs
 	EndStopped
 	EndUnreached

@@ -20,8 +20,10 @@ const (
 	RingLacksNodes
 	// RingLinkFailed means that two nodes of a ring did not reach each other, which gossip does not show.
 	RingLinkFailed
-	// RingHadFault means that a ring had an incident for which there is no other advice.
+	// RingHadFault means that a ring had a fault for which there is no other advice.
 	RingHadFault
+	// LoneStartFailed means that a node of Cassandra could not start, and that the logs show no other node.
+	LoneStartFailed
 
 	// Problems is greater than every Advice.
 	Problems

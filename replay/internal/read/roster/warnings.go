@@ -84,7 +84,7 @@ func (c *Roster) UnattributedLimits() (all []string) {
 		case len(all) == threshold.MaxNames:
 			more++
 		default:
-			const caveat = "%s: %d of %d statements are left out: no line shows which node wrote them"
+			const caveat = "%s: %d of %d statements are left out: no line that Tabletop knows shows which node wrote them"
 			all = append(all, fmt.Sprintf(caveat, l.Path, unattributed, total))
 		}
 	}
