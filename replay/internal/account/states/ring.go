@@ -300,7 +300,9 @@ func (c *cluster) describeRest() (all claim.Claims) {
 		}
 	}
 	all = claim.Claims{
-		claim.New(claim.EndNoFaultSeen).Of(well...), claim.New(claim.EndMarkedUp).Of(up...), claim.New(claim.EndUnknown).Of(unknown...),
+		claim.New(claim.EndNoFaultSeen).Of(well...).During(c.end, c.end),
+		claim.New(claim.EndMarkedUp).Of(up...),
+		claim.New(claim.EndUnknown).Of(unknown...),
 	}
 	return slices.DeleteFunc(all, func(says claim.Claim) bool { return len(says.Nodes) == 0 })
 }
