@@ -195,7 +195,9 @@ func (j proofJudge) bounds(n report.Incident) {
 				slack = firstLineTime
 			}
 			wasNoLonger := func(f trueFault) bool { return f.to.Sub(f.from) <= stated+timingSlack }
-			holds = holds || m[1] == "least" && stated <= longest+slack || m[1] == "most" && slices.ContainsFunc(faults, wasNoLonger)
+			isLowerBound := m[1] == "least" && stated <= longest+slack
+			isUpperBound := m[1] == "most" && slices.ContainsFunc(faults, wasNoLonger)
+			holds = holds || isLowerBound || isUpperBound
 		}
 		assert.True(j.t, holds, "the truth does not bear out %q", sentence)
 	}

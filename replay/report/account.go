@@ -236,7 +236,8 @@ func (n *Incident) parts() (all []Part) {
 	}
 	// Earlier releases did not store Guess, or rank their observations.
 	isOld := len(n.Observations) == 0 || n.Observations[0].Rank == 0
-	if n.Guess || isOld && n.Logged != "" && (n.Cause.Kind != CauseUnknown || len(n.Cause.Candidates) > 0) {
+	namesCause := n.Cause.Kind != CauseUnknown || len(n.Cause.Candidates) > 0
+	if n.Guess || isOld && n.Logged != "" && namesCause {
 		cause.Label = "Unconfirmed"
 	}
 	if n.Guess && len(all) == 0 { // The first part is shown without its label.

@@ -29,7 +29,8 @@ import (
 func TestWhatASentenceNamesIsDrawnAfterItsCause(t *testing.T) {
 	t.Run("lessons", func(t *testing.T) {
 		for _, sc := range scenes.Catalogue() {
-			isLesson := !sc.Unlisted && !sc.Sandbox && !sc.IsDrill() && sc.Challenge == nil && sc.Kind != scenes.Recorded
+			isExercise := sc.Sandbox || sc.IsDrill() || sc.Challenge != nil
+			isLesson := !sc.Unlisted && !isExercise && sc.Kind != scenes.Recorded
 			if !isLesson || shortrun.Is() && sc.ID != "soft-state" {
 				continue
 			}

@@ -25,7 +25,8 @@ func (k *Picture) drawMasters() {
 		// Unless it is a subject, the timer is drawn only once heartbeats stay away. A ring that filled twice a second
 		// would distract.
 		isKnown, timeout := !k.Frame.Finding() && !m.Stranger(), query.Subject{Kind: query.TimeoutSubject, Node: m.ID}
-		if isKnown && m.Runs() && !m.Leads() && (m.MissesLeader() || k.Board.About(timeout)) {
+		awaitsLeader := m.Runs() && !m.Leads()
+		if isKnown && awaitsLeader && (m.MissesLeader() || k.Board.About(timeout)) {
 			disc.HasTimer, disc.TimeLeft = m.Timeout >= 0, m.Timeout
 		}
 		if shape := k.pen.Node(place.At, place.Radius, disc); disc.HasTimer {

@@ -238,7 +238,8 @@ func (s *Set) reclassify(e *entry) {
 	routine := e.topic
 	routine.routine = true
 	o := s.open[routine]
-	if e.routine || e.kind != claim.None || o == nil || s.open[e.topic] != nil || e.From > o.To+threshold.CauseEstimate {
+	followsRoutine := o != nil && e.From <= o.To+threshold.CauseEstimate
+	if e.routine || e.kind != claim.None || !followsRoutine || s.open[e.topic] != nil {
 		return
 	}
 	delete(s.open, routine)

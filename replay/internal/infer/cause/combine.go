@@ -126,7 +126,8 @@ func (k *accumulator) confirm() {
 		namesCause := f.Cause != report.CauseUnknown || f.Kind == claim.Silent
 		// Lines in a false order can make up any fault that no single line states.
 		outOfOrder := !f.verbatim && k.OutOfOrder(f.Cluster, corrected.Span{From: f.From(), To: f.To()})
-		if !f.Injected && (outOfOrder || namesCause && !f.Stated() && !judge.Confirms(f.Claim)) {
+		isInferred := namesCause && !f.Stated()
+		if !f.Injected && (outOfOrder || isInferred && !judge.Confirms(f.Claim)) {
 			f.Unconfirmed = true
 		}
 		for j := range f.Parts {

@@ -78,7 +78,8 @@ func processes(logs []*Log) (byNode [][]*process) {
 	nodes, known := map[string]int{}, map[nodeProcess]*process{}
 	for _, l := range logs {
 		key := nodeProcess{l.SoleWriter, source.Process(l.Path)}
-		if key.pid == 0 || len(l.Disorders) > 0 || l.Dialect == nil || l.Sink.Headers == 0 || l.SoleWriter == "" {
+		isOfOneProcess := key.pid != 0 && l.SoleWriter != ""
+		if !isOfOneProcess || len(l.Disorders) > 0 || l.Dialect == nil || l.Sink.Headers == 0 {
 			continue
 		}
 		c := known[key]
