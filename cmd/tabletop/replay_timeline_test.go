@@ -42,7 +42,7 @@ func TestATicketShowsItsLinesAndItsLimits(t *testing.T) {
 	assert.NotContains(t, main, "Only part of the incident")
 	assert.Contains(t, ticket("slow-disk/leader-loses-its-place", "--incident", "1"), "Only part of the incident is compared")
 	assert.Contains(t, ticket("slow-disk/log-without-raft-lines"), "these logs of etcd have no line of raft")
-	assert.Contains(t, ticket("failed-start/between-two-orderly-runs"), "Run `nodetool status` on another node")
+	assert.Contains(t, ticket("failed-start/between-two-orderly-runs"), "Run `ps -e -o pid,stat,comm` on 192.0.2.1")
 }
 
 func TestTheOtherFilesOfABundleTakeOneLine(t *testing.T) {

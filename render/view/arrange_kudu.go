@@ -118,7 +118,10 @@ func (m *Model) comparesDisks(masters []trace.NodeID) bool {
 		isStaleLeader := known && role == trace.Leader && r.State.LaterTerm(n, r.Group) != 0
 		process := r.State.Node(n).Process
 		isSpare := Absent(r.Trace(), trace.Process(process.V), r.Trace().TimeOf(process.Source))
-		return isStaleLeader || trace.Process(process.V) == trace.Crashed && !isSpare
+		isNamed := slices.ContainsFunc(m.Focus.Subjects, func(s query.Subject) bool {
+			return s.Node == n && s.Kind == query.ShelfSubject && s.Shelf == trace.Memory
+		})
+		return isNamed || isStaleLeader || trace.Process(process.V) == trace.Crashed && !isSpare
 	}
 	return r.FollowsChange() && len(m.Focus.Nodes) == 0 && !slices.ContainsFunc(masters, memoryMatters)
 }

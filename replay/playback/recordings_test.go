@@ -198,7 +198,7 @@ func linesOf(t *testing.T, files []source.File) map[string][]string {
 }
 
 // This test shows that the helpers showsEnd and undrawn can fail. The fallback stops for an old trace miss the node's
-// resume, and a link that was never cut cannot be highlighted.
+// resume, and a member of Vault has no replica of a tablet to highlight.
 func TestTheChecksOfStopsCatchWhatIsMissing(t *testing.T) {
 	dir := "../capturetest/_recorded/cases/hashicorp/pause-vault"
 	m, truth := read(t, filesBelow(t, dir)...), truthOf(t, dir)
@@ -206,7 +206,8 @@ func TestTheChecksOfStopsCatchWhatIsMissing(t *testing.T) {
 	require.True(t, showsEnd(played, m.Report.Incidents[0].Cause, truth))
 
 	stop := played.Header.Lesson.Stops[0]
-	stop.Turn = &trace.TurningPoint{Subjects: []trace.StopSubject{{Node: played.Node(1).ID, Peer: played.Node(2).ID}}}
+	replica := trace.StopSubject{Node: played.Node(1).ID, Part: trace.PartReplica, Tablet: "none"}
+	stop.Turn = &trace.TurningPoint{Subjects: []trace.StopSubject{replica}}
 	assert.NotEmpty(t, undrawn(played, stop))
 
 	m.Report.Incidents[0].Stops = nil

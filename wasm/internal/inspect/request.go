@@ -43,6 +43,12 @@ func RequestSentence(t *trace.Trace, id trace.EventID, alarms []check.Finding) (
 	return asked.sentence(alarms), wrong
 }
 
+// RetrySentence describes an open request that the client has sent again, to another server.
+func RetrySentence(t *trace.Trace, invoke trace.EventID, server trace.NodeID) string {
+	r := requestAt(t, invoke)
+	return fmt.Sprintf("%s now asks %s %s, and waits.", nameOf(t, r.Client), nameOf(t, server), r.wording().goal())
+}
+
 // AnswerSubject returns the place in a client's card that shows how a request has ended, and the words of
 // RequestSentence that say the same. The event is the request's Return.
 func AnswerSubject(t *trace.Trace, id trace.EventID) (subject query.Subject, phrase string) {

@@ -31,6 +31,8 @@ type call struct {
 	workload *workloadState // nil for a user's request
 	isSlow   bool
 	refusals int
+	// coordinator is the node of a ring that a user's request was last sent to.
+	coordinator trace.NodeID
 }
 
 // workloadState tracks one series of a workload's requests, such as the writes to one tablet.
@@ -132,6 +134,8 @@ func (n *Narrator) followRequests(id trace.EventID) {
 		if open := c.callOf(query.InvokeBehind(n.trace, id)); open != nil && open.workload != nil {
 			n.noteAttempt(open.workload, e)
 			open.workload.unansweredSince = e.At
+		} else if open != nil && vocab.TraitsOf(n.trace).Ring {
+			n.noteCoordinator(open, e.Peer)
 		}
 	case e.Kind == trace.Drop && (isClient(e.Node) || isClient(e.Peer)) && n.cluster.runs(e.Node):
 		if open := c.callOf(query.InvokeBehind(n.trace, id)); open != nil && open.workload != nil {
@@ -143,6 +147,15 @@ func (n *Narrator) followRequests(id trace.EventID) {
 			n.endAttempt(open.workload)
 		}
 	}
+}
+
+// noteCoordinator tells of a user's request anew if the client turns to another coordinator.
+func (n *Narrator) noteCoordinator(open *call, coordinator trace.NodeID) {
+	if open.coordinator != 0 && open.coordinator != coordinator {
+		f := fact{topic: topic{kind: request, request: open.invoke}, event: open.invoke, peer: coordinator}
+		n.announce(f, func() bool { return n.clients.callOf(open.invoke) != nil })
+	}
+	open.coordinator = coordinator
 }
 
 // endAttempt records that a workload's request no longer waits for a server. The workload is nil for a user's request.

@@ -17,6 +17,9 @@ func (w wording) sentence(s story) string {
 	case fault:
 		return w.fault(f)
 	case request:
+		if f.peer != 0 {
+			return inspect.RetrySentence(w.trace, f.event, f.peer)
+		}
 		text, _ := inspect.RequestSentence(w.trace, f.event, w.alarms)
 		return strings.TrimSpace(text + " " + w.detours(f.event))
 	case detour:

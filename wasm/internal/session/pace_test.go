@@ -86,6 +86,28 @@ func TestACrashedMastersMemoryDropsAwayAndEachOutcomeOfTheElectionIsHeld(t *test
 	assert.Nil(t, v.Place().News.Aside, "the refusal is no news any more")
 }
 
+func TestASandboxCountsOnlyWhatHasArrived(t *testing.T) {
+	v := viewer{learning(t, "kudu-live"), t}
+	v.do(protocol.Intent{Type: "seek", AtUs: new(trace.Time(9e6))})
+	v.do(protocol.Intent{Type: "act", Text: "crash M1", Animate: true})
+	v.do(protocol.Intent{Type: "play"})
+	framesWithVote := 0
+	playUntil(t, v.Session, func() bool {
+		if words := strings.Join(drawnWords(v.Session), " "); strings.Contains(words, "votes for M2") {
+			framesWithVote++
+			assert.NotContains(t, words, "M2 has 2 votes", "with its second vote it is elected")
+			assert.Equal(t, "slow motion", v.State().SpeedWords)
+		}
+		return strings.Contains(v.headline(), "M2 is elected")
+	})
+	assert.Positive(t, framesWithVote)
+
+	v = viewer{learning(t, "kudu-live"), t}
+	v.do(protocol.Intent{Type: "seek", AtUs: new(trace.Time(9e6))})
+	v.do(protocol.Intent{Type: "act", Text: "create-table items", Animate: true})
+	assert.Positive(t, v.secondsDrawn(t, "Client asked")["1 of 3"], "the first replica is created before the others")
+}
+
 func TestEachRegistrationWithARestartedMasterCanBeRead(t *testing.T) {
 	v := viewer{learning(t, "kudu-live"), t}
 	v.script("crash M2", "3s", "restart M2")

@@ -53,7 +53,8 @@ func TestWhatASentenceNamesIsDrawnAfterItsCause(t *testing.T) {
 	t.Run("incidents", func(t *testing.T) {
 		recordings := []string{
 			"trials/judged/heartbeats-failover", "trials/judged/cut-then-kill-again", "trials/kudu/failover", "trials/kudu/kill",
-			"trials/kudu-cuts/leader-cut", "trials/kudu-cuts/master-link", "recovery/kudu/only-master",
+			"trials/kudu-cuts/leader-cut", "trials/kudu-cuts/master-link", "trials/kudu-cuts/heartbeats-cut",
+			"recovery/kudu/only-master",
 			"captures/etcd-faults/partial-3.4", "captures/etcd-faults/kill-pause-3.4", "trials/cassandra/pause",
 		}
 		for _, recording := range shortrun.Sample(recordings, 1) {
@@ -82,6 +83,25 @@ func TestSentencesThatWentWrongAreBound(t *testing.T) {
 		do(t, s, protocol.Intent{Type: "seek", Step: new(i + 1), ByPosition: true})
 		assert.Subset(t, drawnWords(s), reports, caption)
 	}
+}
+
+func TestTheStopsOfKudusLogsShowWhatTheySay(t *testing.T) {
+	shortrun.Skip(t)
+	wordsAt := func(recording, caption string) []string {
+		s := watchingRecording(t, recording)
+		i := slices.IndexFunc(s.Lesson().Stops, func(stop protocol.Stop) bool { return strings.HasPrefix(stop.Caption, caption) })
+		require.NotEqual(t, -1, i, caption)
+		do(t, s, protocol.Intent{Type: "seek", Step: new(i + 1), ByPosition: true})
+		return drawnWords(s)
+	}
+	assert.Contains(t, wordsAt("trials/kudu-cuts/heartbeats-cut", "t3 could not reach m3"), "no answer")
+	assert.Contains(t, wordsAt("trials/kudu/pause", "t1, t2 and t4 missed the leader t3, and asked for votes in 5 tablets"), "t3")
+
+	campaign := wordsAt("trials/kudu-cuts/leader-isolated", "m3 times out")
+	assert.Contains(t, strings.Join(campaign, " "), "m3 asks for pre-votes")
+	tables := slices.DeleteFunc(campaign, func(words string) bool { return words != "orders" })
+	assert.Len(t, tables, 2, "above its tablets, and in the memory of the leader that is cut off")
+	assert.NotContains(t, wordsAt("trials/kudu-cuts/leader-isolated", "m1 is elected"), "candidate", "m3 has voted for m1")
 }
 
 func TestTheCheckOfSentencesNoticesWhatIsWrong(t *testing.T) {

@@ -29,6 +29,15 @@ func ringAfter(t *testing.T, script string) (headline, picture string) {
 	return s.Place().News.Main.Text, strings.Join(s.Display.DiagramText(), "\n")
 }
 
+func TestTheHeadlineFollowsARequestToAnotherCoordinator(t *testing.T) {
+	v := viewer{learning(t, "cassandra-live"), t}
+	v.do(protocol.Intent{Type: "seek", AtUs: new(trace.Time(9_250_000))})
+	v.do(protocol.Intent{Type: "act", Text: "crash node3", Animate: true})
+	v.do(protocol.Intent{Type: "act", Text: "insert 0 red", Animate: true})
+	assert.Contains(t, v.headline(), "asks node3")
+	assert.Less(t, v.secondsUntil(t, "Client now asks node4"), 3.0)
+}
+
 func TestTheRingShowsTheRequestOfTheHeadline(t *testing.T) {
 	for _, c := range []struct{ script, headline, picture string }{
 		{"crash node2; insert 0 red at=node1; 3s; crash node3; cas 0 red blue at=node1; 3s",

@@ -57,6 +57,9 @@ func (s *Session) Place() protocol.State {
 	out.AtEnd = out.Event == out.Events && at >= s.Display.End()
 	out.Playing, out.Moving = p.Playing(), s.playerMoves()
 	out.Unit, out.Slider, out.SpeedWords = p.Unit().String(), p.Slider(), p.SpeedWords()
+	if s.motion.Busy() { // A plan has no one speed, and the player's is that of the time before it.
+		out.SpeedWords = "slow motion"
+	}
 	if o := r.Trace.Header.Origin; o.Known {
 		out.Wall = &protocol.Wall{Clock: trace.TimeOfDay(o.At + int64(at)), Date: runs.DateOf(o, at)}
 	}

@@ -107,6 +107,8 @@ const InferredCut = "cut, inferred"
 // Fault says what is wrong with a link.
 func Fault(t *trace.Trace, f viewmodel.Fault) string {
 	switch {
+	case f.Unanswered:
+		return "no answer from " + Name(t, f.B)
 	case f.Severed && f.Inferred:
 		return InferredCut
 	case f.Severed:
@@ -131,6 +133,8 @@ func Fault(t *trace.Trace, f viewmodel.Fault) string {
 // is clear enough, unless the cut was inferred.
 func FaultLabel(f viewmodel.Fault) string {
 	switch {
+	case f.Unanswered:
+		return "no answer"
 	case f.Severed && f.Inferred:
 		return InferredCut
 	case f.Blocks():

@@ -76,7 +76,7 @@ func (k *Picture) placeVerdict(size draw.Point) draw.Rect {
 func (k *Picture) verdict() (string, part.Tone) {
 	e := k.World.Election
 	candidate := eventtext.Name(k.Frame.Trace(), e.Candidate)
-	count := fmt.Sprintf("%s, %d needed", trace.Counted(e.Votes, "vote"), e.Needed)
+	count := fmt.Sprintf("%s, %d needed", trace.Counted(e.Votes, k.vote()), e.Needed)
 	switch {
 	case e.Candidate == 0 && e.MajorityLost() && e.Able > 0:
 		return fmt.Sprintf("No majority: %d of %d left, %d needed", e.Able, e.Voters, e.Needed), part.Alarm
@@ -95,7 +95,15 @@ func (k *Picture) verdict() (string, part.Tone) {
 	case e.Lost:
 		return candidate + " is not elected", part.Accent
 	}
-	return candidate + " asks for votes", part.Accent
+	return candidate + " asks for " + k.vote() + "s", part.Accent
+}
+
+// vote returns the word for what the candidate asks for. Without a majority the difference does not matter.
+func (k *Picture) vote() string {
+	if e := k.World.Election; e.PreVote && !e.Won && !e.MajorityLost() {
+		return "pre-vote"
+	}
+	return "vote"
 }
 
 func (k *Picture) drawBallot(m content.Master, ballot content.Ballot) {
@@ -150,7 +158,7 @@ func (k *Picture) ballotWordings(m content.Master, ballot content.Ballot) []stri
 		}
 		return []string{
 			tally,
-			fmt.Sprintf("%s, %d needed", trace.Counted(e.Votes, "vote"), e.Needed),
+			fmt.Sprintf("%s, %d needed", trace.Counted(e.Votes, k.vote()), e.Needed),
 			fmt.Sprintf("%d of %d", e.Votes, e.Voters),
 			fmt.Sprintf("%d/%d", e.Votes, e.Voters),
 		}

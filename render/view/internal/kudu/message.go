@@ -92,6 +92,8 @@ func (k *Picture) wordsOf(m *viewmodel.Message) string {
 		words = "Is there a " + paint.Clip(asked.Target(), 20) + "?"
 	case refusal.Reason == label.HigherTerm:
 		words = "the term is " + strconv.FormatUint(refusal.Term, 10)
+	case t.Text(m.Event.Text) == vocab.DeniedLeaderAlive: // This is only the voter's belief. The leader may have crashed.
+		words = "I trust the leader"
 	case m.Form == viewmodel.Report:
 		words = t.Node(m.Event.Node).Name + ": " + eventtext.ReportName(t, m.Send)
 	case m.Form == viewmodel.Heartbeat && m.Event.Term != 0 && t.Node(m.Event.Node).Kind == trace.Master:

@@ -13,6 +13,8 @@ import (
 type Fault struct {
 	query.LinkFault
 	Inferred bool // Inferred is true if replay deduced the fault, and no log line states it.
+	// Unanswered is true if the logs show only that A got no answer from B. In which direction messages were lost is unknown.
+	Unanswered bool
 }
 
 func (f *Frame) readFaults() {
@@ -21,13 +23,23 @@ func (f *Frame) readFaults() {
 	for _, link := range f.links {
 		f.Faults = append(f.Faults, Fault{LinkFault: link, Inferred: t.Events[link.Since].Prov == trace.Inferred})
 	}
+	// A stop of an incident may point at a link that the trace does not cut, because only one of its ends complained.
+	for _, s := range f.Subjects() {
+		isCut := func(link Fault) bool { return link.Links(s.Node, s.Peer) }
+		if s.Kind == query.LinkSubject && f.State.Logged() && !slices.ContainsFunc(f.Faults, isCut) {
+			link := query.LinkFault{A: s.Node, B: s.Peer, Effect: fault.Loses, Since: f.State.Event()}
+			f.Faults = append(f.Faults, Fault{LinkFault: link, Inferred: true, Unanswered: true})
+		}
+	}
 }
 
 // Links returns the same faults as the field Faults, in the type that package query uses.
 func (f *Frame) Links() []query.LinkFault { return f.links }
 
 // Blocks reports whether the fault stops all messages, or all messages of certain kinds.
-func (f Fault) Blocks() bool { return f.Effect == fault.Cuts || f.Effect == fault.Filters }
+func (f Fault) Blocks() bool {
+	return f.Effect == fault.Cuts || f.Effect == fault.Filters || f.Unanswered
+}
 
 // OneWay reports whether the fault cuts the link from A to B, but not from B to A.
 func (f Fault) OneWay() bool { return f.Effect == fault.Cuts && !f.Severed }

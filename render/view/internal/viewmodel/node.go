@@ -76,6 +76,13 @@ func (n *Node) readProcess() {
 	n.PowerCut = t.Text(t.Events[source].Text) == vocab.PoweredOff
 }
 
+// hasGivenUpCampaign reports whether a candidate has since voted for another. Kudu logs no change of role for that.
+func (n *Node) hasGivenUpCampaign() bool {
+	vote, campaigns := n.Raft.Vote, n.Role == trace.Candidate || n.Role == trace.PreCandidate
+	isForAnother := vote.Known() && vote.V != 0 && trace.NodeID(vote.V) != n.ID
+	return campaigns && isForAnother && vote.Source > n.Raft.Role.Source
+}
+
 func (n *Node) readRole() {
 	f := n.Frame
 	if f.ValuesOnly() {
@@ -90,6 +97,9 @@ func (n *Node) readRole() {
 	case n.Raft != nil:
 		n.Started = n.Started || n.Raft.Role.Known()
 		n.Role = trace.Role(n.Raft.Role.V)
+		if f.State.Logged() && n.hasGivenUpCampaign() {
+			n.Role = trace.Follower
+		}
 		n.Term, n.TermKnown = uint32(n.Raft.Term.V), n.Raft.Term.Known()
 		isSubject := slices.ContainsFunc(f.Focus.Subjects, query.Subject{Kind: query.TimeoutSubject, Node: n.ID}.Includes)
 		if f.Focus.Omit&query.OmitTimeouts == 0 || isSubject {

@@ -256,6 +256,10 @@ func (s *Set) hasEnded(o *Observation, e *entry) bool {
 	if gap <= threshold.CauseEstimate || repeatsSteadily {
 		return false
 	}
+	// A leader that was missed campaigns when it is back. Told together, it would seem that every leader had failed.
+	if o.Kind == claim.WroteCampaign && slices.Contains(o.peers, e.writer) && !slices.Contains(o.Writers, e.writer) {
+		return true
+	}
 	edges := s.edges[o.Cluster]
 	i, _ := slices.BinarySearch(edges, o.To)
 	crossesIncident := i < len(edges) && edges[i] < next && (!s.isExcerpt || gap > threshold.StartupTime)

@@ -396,6 +396,7 @@ func (o *Observation) Says() claim.Claim {
 	} else if o.lastTerm > 0 {
 		says = says.With("term", claim.Number(o.lastTerm))
 	}
+	saysWhoMissedWhom := len(o.Writers) <= 1 || len(o.peers) == 1
 	return says.With("peers", o.peers).
 		With("subject", claim.Quote(o.subject)).
 		With("address", claim.Quote(o.address)).
@@ -405,7 +406,7 @@ func (o *Observation) Says() claim.Claim {
 		With("several", claim.Flag(o.Count > 1)).
 		With("requests", claim.Counted(o.requests)).
 		With("onlyPre", claim.Flag(o.pre == o.Count)).
-		With("missed", claim.Flag(!o.peerless)).
+		With("missed", claim.Flag(!o.peerless && saysWhoMissedWhom)).
 		With("unreached", claim.Flag(o.unreached)).
 		With("ended", claim.Flag(o.ended == o.Count)).
 		With("unanswered", claim.Flag(o.unanswered == o.Count))

@@ -191,6 +191,10 @@ func (s *search) shutdownNotice(f *cause.Fault, stopped Point) (Point, bool) {
 // nodes.
 func (s *search) subjectsOf(f *cause.Fault) (all []Subject) {
 	const maxLinks = 3
+	if f.Kind == claim.OnlyOneComplained && s.inTrace(f.Nodes[0]) && s.inTrace(f.Nodes[1]) {
+		witness, unreached := f.Value("witness").(claim.Nodes), f.Value("unreached").(claim.Nodes)
+		return []Subject{{Node: witness[0], Peer: unreached[0]}}
+	}
 	for _, link := range f.Links[:min(len(f.Links), maxLinks)] {
 		if s.isVoter(link[0]) && s.isVoter(link[1]) && f.Cause == report.CauseLink {
 			all = append(all, Subject{Node: link[0], Peer: link[1]})
@@ -304,7 +308,7 @@ func (s *search) end(f *cause.Fault) Point {
 			p.Says = says.As(claim.NowElected).Of(elected).With("elected", claim.Flag(true)).By(s.linesOfCluster(elected, f.To())...)
 		}
 	case f.Kind == claim.OnlyOneComplained:
-		p.Says = says.As(claim.NowLastSign).By(f.Lines[len(f.Lines)-1])
+		p.Says, p.Subjects = says.As(claim.NowLastSign).By(f.Lines[len(f.Lines)-1]), s.subjectsOf(f)
 	case f.IsOfNetwork():
 		p.Says = says.As(claim.NowHealed).With("injected", claim.Flag(f.Injected))
 		if len(f.Links) == 1 {

@@ -99,7 +99,7 @@ func (s *search) pointOf(o *observe.Observation) Point {
 	isStopped := func(n roster.NodeIndex) bool { return s.inTrace(n) && s.stateAfter(p.After, n).stopped() }
 	running := slices.DeleteFunc(slices.Clone(o.Writers), isStopped)
 	p.Subjects = s.subjects(running...)
-	countsAllWriters := o.Kind == claim.WroteTimeout || o.Kind == claim.WroteDrops || o.Gravity == observe.Turn
+	countsAllWriters := o.Kind == claim.WroteTimeout || o.Kind == claim.WroteDrops || o.Gravity == observe.Turn || o.OfTablets()
 	if len(running) > 0 && !countsAllWriters {
 		p.Says = p.Says.Of(running...)
 	}

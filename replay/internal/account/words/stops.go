@@ -172,6 +172,8 @@ var stopPhrases = map[claim.Kind]string{
 	claim.LedWithoutServers: "no tablet server",
 	claim.NowTabletsElected: "{count:a new leader|new leaders}",
 	claim.NowLinkFailed:     "{oneLink:fails|fail}",
+	claim.OnlyOneComplained: "could not reach",
+	claim.NowLastSign:       "the fault",
 	claim.NowAcknowledged:   "acknowledged",
 	claim.NowWrongAnswer:    "a wrong answer",
 }

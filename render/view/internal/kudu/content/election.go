@@ -119,6 +119,10 @@ func (e *Election) count(f *viewmodel.Frame, campaign trace.EventID, config voca
 			e.Votes++
 		}
 	}
+	// Until it has won, a candidate has only the votes that have reached it. Logs do not say when those arrived.
+	if received, counts := f.State.Votes(e.Candidate, f.Group); counts && !e.Won && !f.Logged {
+		e.Votes = min(e.Votes, len(received.Have))
+	}
 }
 
 // showsCampaign reports whether a candidate's campaign is drawn. That is so in three cases. The first is a campaign

@@ -159,6 +159,10 @@ func (w *World) deservesDetail(m *Master) bool {
 	if m.Leads() && slices.ContainsFunc(w.Masters, func(other Master) bool { return other.Stale() }) {
 		return true
 	}
+	// A leader that was summed up at one stop of an incident would seem to have lost its tables.
+	if m.Leads() && f.Logged {
+		return true
+	}
 	if !f.Unscripted() {
 		return false
 	}

@@ -63,7 +63,8 @@ func (w *World) Read(f *viewmodel.Frame, o Options) {
 		return
 	}
 	w.keepCauseOfWrongAnswers()
-	w.Election = readElection(f, slices.ContainsFunc(w.Clients, Client.showsRequest) || len(w.recentReports()) > 0)
+	showsRequest := f.FollowsChange() || slices.ContainsFunc(w.Clients, Client.showsRequest)
+	w.Election = readElection(f, showsRequest || len(w.recentReports()) > 0)
 	if o.WithServers {
 		w.Copies = readCopies(f)
 	}

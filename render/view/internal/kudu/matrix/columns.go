@@ -147,6 +147,7 @@ func (m *Matrix) split(tables []table, key func([]byte, tablet) []byte) bool {
 
 func (m *Matrix) add(c *column, t tablet) {
 	running, of := t.Voters()
+	running -= t.uncreated
 	if c.count == 0 {
 		c.health, c.running, c.of = t.Health, running, of
 	} else if c.running != running || c.of != of {

@@ -134,6 +134,7 @@ func Arrange(in Instant, area draw.Rect, before *Matrix) *Matrix {
 type tablet struct {
 	*query.TabletHistory
 	query.TabletStatus
+	uncreated int // uncreated counts the running voters that have yet to create their replica.
 }
 
 // table is a table at the instant shown, or several tables that are folded into one.
@@ -165,7 +166,11 @@ func (m *Matrix) tabletsAt(in Instant) (tables []table) {
 			}
 			if len(status.Replicas) > 0 {
 				t.leaderless = t.leaderless || status.Leader() == 0
-				t.tablets = append(t.tablets, tablet{TabletHistory: history, TabletStatus: status})
+				shown := tablet{TabletHistory: history, TabletStatus: status}
+				if few {
+					shown.uncreated = shown.countUncreated(in)
+				}
+				t.tablets = append(t.tablets, shown)
 			}
 		}
 		if len(in.Faults) > 0 && !in.Logged() {
@@ -178,6 +183,25 @@ func (m *Matrix) tabletsAt(in Instant) (tables []table) {
 	// Sort the tables by creation, so that in a simulation a new table moves no column.
 	slices.SortStableFunc(tables, func(a, b table) int { return m.hues.first[a.name] - m.hues.first[b.name] })
 	return tables
+}
+
+// countUncreated returns 0 if the trace does not say what any server stores.
+func (t tablet) countUncreated(in Instant) (count int) {
+	isKnown := false
+	for _, r := range t.Replicas {
+		if _, stored := replicaData(in, r.Server, t.Tablet); stored {
+			isKnown = true
+		} else if r.Voter && r.Status == query.ReplicaRuns {
+			count++
+		}
+	}
+	switch {
+	case !isKnown:
+		return 0
+	case t.Partial: // The other voters are not even known yet.
+		return count + t.Wanted - len(t.Replicas)
+	}
+	return count
 }
 
 // undeletedReplicas returns the replicas that servers still store of a deleted tablet.
