@@ -18,13 +18,13 @@ type Label struct {
 }
 
 // along returns the centre of the label after it has travelled the fraction done of its path. It shortens the path at
-// both ends, so that the label does not cover the nodes.
+// both ends, so that the label does not cover the nodes. A quarter always remains, or the label would not move.
 func (l Label) along(done float32) draw.Point {
 	length := l.Way.Length()
 	clearAt := func(end float32) float32 {
 		_, d := l.Way.At(end)
 		half := min(l.Size.X/2/max(paint.Abs(d.X), 0.01), l.Size.Y/2/max(paint.Abs(d.Y), 0.01))
-		return min(length/2, part.HeadLength+4+half)
+		return min(length*3/8, part.HeadLength+4+half)
 	}
 	first, last := clearAt(0), length-clearAt(length)
 	at, _ := l.Way.At(first + (last-first)*done)
