@@ -21,7 +21,7 @@ func (p person) stagePixels() string {
 func TestPointingAtWordsOrFocusingThemLightsTheirThing(t *testing.T) {
 	t.Parallel()
 	const words = "#caption .reference[tabindex]"
-	p := person{openTab(t, sharedBrowser(t), sharedServer(t), "#scene=kudu-3266&at=3", 1280, 720), "mouse"}
+	p := person{openTab(t, sharedBrowser(t), sharedServer(t), "#scene=kudu-3266&at=4", 1280, 720), "mouse"}
 	p.sees(words, "its memory")
 	assert.True(t, p.is(`getComputedStyle(document.querySelector("`+words+`")).color !== `+
 		`getComputedStyle(document.querySelector("#caption")).color`), "the words have the colour of the memory")

@@ -90,8 +90,11 @@ var renamed = map[string]string{
 	released + ": replay logs --json.nodes[4].name": "127.0.0.22",
 }
 
-// resentenced splits a sentence of replay that releases joined with a semicolon.
-var resentenced = strings.NewReplacer("; this ends the old election", ". This ends the old election")
+// resentenced has the parts of sentences that have been worded anew since a release.
+var resentenced = strings.NewReplacer(
+	"; this ends the old election", ". This ends the old election",
+	"passed without a leader", "had no winner",
+)
 
 func readJSON(t *testing.T, file string, into any) {
 	t.Helper()

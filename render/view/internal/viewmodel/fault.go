@@ -63,9 +63,20 @@ func (f *Frame) Blocking(m *Message) *Fault {
 			continue
 		}
 		filters := link.Effect == fault.Filters && link.A == m.Event.Node && link.Since < m.Send
-		if f.Lost(m) || filters && label.ParseFilter(link.Value).Discards(m.Text) {
+		if f.Lost(m) || link.Severed && f.isHeldUp(m) || filters && label.ParseFilter(link.Value).Discards(m.Text) {
 			return link
 		}
 	}
 	return nil
+}
+
+// isHeldUp reports whether the logs show that a message was read only long after it was sent, and not yet. Its arrival
+// is only inferred, and a cut may have delayed it.
+func (f *Frame) isHeldUp(m *Message) bool {
+	const long = 1_000_000
+	if !f.State.Logged() {
+		return false
+	}
+	t, read := f.Trace(), f.ReadAt(m)
+	return read > f.State.Event() && (int(read) == len(t.Events) || t.TimeOf(read)-m.Event.At > long)
 }

@@ -11,6 +11,7 @@ import (
 	"tabletop/replay/internal/infer/analyze"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/threshold"
 )
 
 // This file finds the turning points at which clients are harmed, and at which Kudu's masters rebuild their state.
@@ -166,7 +167,8 @@ func (s *search) addFindings() {
 		// The finding's own sentence lists every type of dropped message, which is too long for a caption.
 		// Only the first report gets a point, so that point gives the incident's total.
 		if f.Claim.Kind == claim.ReportedDrops {
-			p.Says = incidents.Dropped(n.Drops).By(f.Claim.Lines...).With("inAll", claim.Flag(len(n.Drops) > 1))
+			sumsReports := len(n.Drops) > 1 || f.Claim.To().Sub(f.Claim.From()) > threshold.LateReport
+			p.Says = incidents.Dropped(n.Drops).By(f.Claim.Lines...).With("inAll", claim.Flag(sumsReports))
 		}
 		if fact := s.factOf(f.Claim.Lines); fact != nil && f.Claim.Span().Overlaps(fact.At, fact.At) {
 			p.Place = s.placeOfLine(fact.Ref, fact.At)

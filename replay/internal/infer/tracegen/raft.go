@@ -41,11 +41,7 @@ func (n *emitter) emitCampaign(i int, f *timeline.Fact) {
 		request := trace.Event{Kind: trace.Request, Cause: campaign, Term: e.Term, Group: e.Group, Peer: n.ids[v.To]}
 		s.call = n.emit(f, request, vote(c.Pre))
 		n.sends[v] = s
-		at := max(f.At, n.facts[v.Received].At-1)
-		// A request waits in the inbox of a paused node. One that a running node reads late was held up on its way.
-		if isPaused := trace.Process(n.b.Node(n.ids[v.To]).Process.V) == trace.Paused; isPaused || at < f.At+threshold.TooLate {
-			at = min(at, f.At+threshold.CallLatency)
-		}
+		at := max(f.At, min(f.At+threshold.CallLatency, n.facts[v.Received].At-1))
 		n.schedule(at, func() { n.emitVoteArrival(v, at) })
 	}
 }
