@@ -3,39 +3,55 @@
 package e2e
 
 import (
+	"context"
 	"testing"
 
 	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 )
 
-// stagePixels returns a screenshot of the stage alone, once its latest frame is shown.
+// stagePixels returns a screenshot of the upper half of the stage, once its latest frame is shown.
 func (p person) stagePixels() string {
 	var picture []byte
-	p.run(chromedp.Evaluate(`Promise.all([document.fonts.ready, tabletopHost.frames.shown()]).then(() => true)`, nil, awaited),
-		chromedp.Screenshot("#stage", &picture, chromedp.ByQuery))
+	capture := chromedp.ActionFunc(func(ctx context.Context) (err error) {
+		picture, err = page.CaptureScreenshot().WithClip(&page.Viewport{Y: 60, Width: 1280, Height: 240, Scale: 1}).Do(ctx)
+		return err
+	})
+	p.run(chromedp.Evaluate(`tabletopHost.frames.shown().then(() => true)`, nil, awaited), capture)
 	return string(picture)
+}
+
+// changesTheStage reports whether the stage differs after begin, and is as before after end. It tries several times,
+// because the first picture may still be fading in.
+func (p person) changesTheStage(begin, end func()) bool {
+	const tries = 20
+	for range tries {
+		before := p.stagePixels()
+		begin()
+		during := p.stagePixels()
+		end()
+		if during != before && p.stagePixels() == before {
+			return true
+		}
+	}
+	return false
 }
 
 func TestPointingAtWordsOrFocusingThemLightsTheirThing(t *testing.T) {
 	t.Parallel()
-	const words = "#caption .reference[tabindex]"
-	p := person{openTab(t, sharedBrowser(t), sharedServer(t), "#scene=kudu-3266&at=4", 1280, 720), "mouse"}
-	p.sees(words, "its memory")
-	assert.True(t, p.is(`getComputedStyle(document.querySelector("`+words+`")).color !== `+
-		`getComputedStyle(document.querySelector("#caption")).color`), "the words have the colour of the memory")
-	plain := p.stagePixels()
+	const selector = "#caption .reference[tabindex]"
+	const words = `document.querySelector("` + selector + `")`
+	p := learner(t, "#scene=kudu-3266&at=1", 1280, 720)
+	p.sees(selector, "its memory")
+	assert.True(t, p.is(`getComputedStyle(`+words+`).color !== getComputedStyle(document.querySelector("#caption")).color`))
 
 	var at [2]float64
-	p.run(chromedp.Evaluate(`(r => [r.x + r.width / 2, r.y + r.height / 2])(`+
-		`document.querySelector("`+words+`").getBoundingClientRect())`, &at))
-	p.run(chromedp.MouseEvent(input.MouseMoved, at[0], at[1]))
-	assert.True(t, plain != p.stagePixels(), "under the pointer")
-	p.run(chromedp.MouseEvent(input.MouseMoved, 1, 719))
-	assert.True(t, plain == p.stagePixels(), "after the pointer has left")
-
-	p.tabTo(words)
-	assert.True(t, plain != p.stagePixels(), "with the focus")
+	p.run(chromedp.Evaluate(`(r => [r.x + r.width / 2, r.y + r.height / 2])(`+words+`.getBoundingClientRect())`, &at))
+	pointAt := func(x, y float64) func() { return func() { p.run(chromedp.MouseEvent(input.MouseMoved, x, y)) } }
+	assert.True(t, p.changesTheStage(pointAt(at[0], at[1]), pointAt(1, 719)), "under the pointer")
+	assert.False(t, p.changesTheStage(pointAt(1, 710), pointAt(1, 719)), "beside the words")
+	assert.True(t, p.changesTheStage(func() { p.tabTo(selector) }, func() { p.tabTo("#step") }), "with the focus")
 	p.quiet()
 }

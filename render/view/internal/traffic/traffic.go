@@ -139,7 +139,11 @@ func (t *Painter) drawLabel(trip *route.Trip, number int) bool {
 	if isLost && !endsAtNode && isPastHalfway && !f.IsSubject(trip.Send) {
 		trip.At = Label{Way: trip.Way, Size: carried.Size()}.along(lostAt(trip))
 		p.Badge(part.Cross, trip.At, 5+5*trip.Done, part.Alarm)
-		p.Write(draw.Box(trip.At.X+14, trip.At.Y-part.LineHeight/2, 40, part.LineHeight), part.Strong(part.Alarm), "lost")
+		fate := "lost"
+		if f.State.Logged() && !f.Lost(trip.Message) { // A line shows that it was read in the end.
+			fate = "late"
+		}
+		p.Write(draw.Box(trip.At.X+14, trip.At.Y-part.LineHeight/2, 40, part.LineHeight), part.Strong(part.Alarm), fate)
 		return true
 	}
 	box, found := t.place(trip, carried, isLost && !endsAtNode)
