@@ -26,7 +26,7 @@ func (p person) stagePixels() string {
 // changesTheStage reports whether the stage differs after begin, and is as before after end. It tries several times,
 // because the first picture may still be fading in.
 func (p person) changesTheStage(begin, end func()) bool {
-	const tries = 20
+	const tries = 8
 	for range tries {
 		before := p.stagePixels()
 		begin()
@@ -43,7 +43,9 @@ func TestPointingAtWordsOrFocusingThemLightsTheirThing(t *testing.T) {
 	t.Parallel()
 	const selector = "#caption .reference[tabindex]"
 	const words = `document.querySelector("` + selector + `")`
-	p := learner(t, "#scene=kudu-3266&at=1", 1280, 720)
+	browser := context.WithValue(startBrowser(t), newcomer{}, true) // The shared browser does not paint the stage.
+	p := person{openTab(t, browser, sharedServer(t), "#scene=kudu-3266&at=1", 1280, 720), "mouse"}
+	p.ready()
 	p.sees(selector, "its memory")
 	assert.True(t, p.is(`getComputedStyle(`+words+`).color !== getComputedStyle(document.querySelector("#caption")).color`))
 
