@@ -63,7 +63,8 @@ func (f *Frame) Blocking(m *Message) *Fault {
 			continue
 		}
 		filters := link.Effect == fault.Filters && link.A == m.Event.Node && link.Since < m.Send
-		if f.Lost(m) || link.Severed && f.isHeldUp(m) || filters && label.ParseFilter(link.Value).Discards(m.Text) {
+		isStopped := f.Lost(m) || link.Severed && f.isHeldUp(m)
+		if isStopped || filters && label.ParseFilter(link.Value).Discards(m.Text) {
 			return link
 		}
 	}
