@@ -56,7 +56,7 @@ func AnswerSubject(t *trace.Trace, id trace.EventID) (subject query.Subject, phr
 	subject = query.Subject{Kind: query.AnswerSubject, Node: r.Client, Event: trace.NoEvent}
 	w := r.wording()
 	sentence := r.sentence(nil)
-	// The sentence has the first of these that applies.
+	// Each of these can word the outcome. Return the first one that the sentence contains.
 	for _, phrase := range []string{r.failedStep(), r.failure(w), r.claim(), w.done, "got it"} {
 		if phrase != "" && strings.Contains(sentence, phrase) {
 			return subject, phrase

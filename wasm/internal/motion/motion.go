@@ -36,7 +36,7 @@ type Leg struct {
 	From, To Position
 	// Messages are those that the narration follows. The picture may leave some out.
 	Messages []trace.EventID
-	// Nodes are those whose change of role the leg is about.
+	// Nodes lists the nodes that campaign or are elected during the leg.
 	Nodes []trace.NodeID
 	// RestMicros is how long the picture stands still afterwards, in wall time, so that the outcome can be read.
 	RestMicros int64

@@ -9,7 +9,7 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// This file decides which parts of a live run are played by a plan.
+// This file decides which parts of a live run are animated message by message, as the steps of a lesson are.
 
 // outcomeMicros is how long the result of a campaign stands before the run goes on, so that a room can read it.
 const outcomeMicros = 2_000_000

@@ -22,8 +22,8 @@ func (k *Picture) drawMasters() {
 	for _, m := range k.World.Masters {
 		place, disc := k.Layout.Master(m.ID), depict.Node(m.Node)
 		k.Board.Drew(query.Subject{Kind: query.NodeSubject, Node: m.ID}, k.pen.Card(place.Box, disc.Life))
-		// Unless it is a subject, the timer is drawn only once heartbeats stay away. A ring that filled twice a second
-		// would distract.
+		// Draw the election timer only if the stop points at it, or if the leader's heartbeats have stopped. Otherwise
+		// it would be reset twice a second, and distract.
 		isKnown, timeout := !k.Frame.Finding() && !m.Stranger(), query.Subject{Kind: query.TimeoutSubject, Node: m.ID}
 		awaitsLeader := m.Runs() && !m.Leads()
 		if isKnown && awaitsLeader && (m.MissesLeader() || k.Board.About(timeout)) {

@@ -185,7 +185,8 @@ func (m *Matrix) tabletsAt(in Instant) (tables []table) {
 	return tables
 }
 
-// countUncreated returns 0 if the trace does not say what any server stores.
+// countUncreated counts the running voters that have yet to create their replica of a new tablet. It returns 0 if the
+// trace does not say what any server stores.
 func (t tablet) countUncreated(in Instant) (count int) {
 	isKnown := false
 	for _, r := range t.Replicas {
