@@ -245,8 +245,8 @@ func (p *parser) variant(at int, text string) error {
 	if words[0] == "aside" && len(words) > 1 && !declares {
 		return p.variantsAside(at, words[1:])
 	}
-	if words[0] == "luck" && len(words) == 2 {
-		return p.variantLuck(at, words[1])
+	if words[0] == "luck" && (len(words) == 2 || len(words) > 3 && words[2] == ":") {
+		return p.variantLuck(at, words[1], strings.Join(words[min(3, len(words)):], " "))
 	}
 	if len(words) < 4 {
 		return p.errorf(at, "want ID OUTCOME linearizable|not-linearizable [KEY=VALUE]… TEXT")
@@ -292,13 +292,13 @@ func (p *parser) variant(at int, text string) error {
 	return nil
 }
 
-// variantLuck reads the id behind the word luck.
-func (p *parser) variantLuck(at int, id string) error {
+// variantLuck reads the id behind the word luck, and the verdict if there is one.
+func (p *parser) variantLuck(at int, id, verdict string) error {
 	i := slices.IndexFunc(p.scene.Variants, func(v Variant) bool { return v.ID == id })
 	if i < 0 {
 		return p.errorf(at, "luck: there is no variant %q above", id)
 	}
-	p.scene.Variants[i].Luck = true
+	p.scene.Variants[i].Luck, p.scene.Variants[i].LuckVerdict = true, verdict
 	return nil
 }
 

@@ -69,7 +69,7 @@ func TestAFinishedCourseStaysFinished(t *testing.T) {
 }
 
 func TestMistakesInADecision(t *testing.T) {
-	source := strings.Replace(string(read("soft-state.scene")), "order : Does", "When does", 1)
+	source := strings.Replace(string(read("soft-state.scene")), "order : What", "When", 1)
 	for _, c := range [][3]string{
 		{"way      ask-later", "way nobody", `there is no variant "nobody"`},
 		{"way      ask-later", "way default", "default stands twice"},

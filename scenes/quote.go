@@ -9,15 +9,15 @@ import (
 	"tabletop/engine/trace"
 )
 
-// quoteSource matches the "FILE:LINE WRITER TIME" at the start of a line "quote".
-var quoteSource = regexp.MustCompile(`^(\S+):(\d{1,9})\s+(\S+)\s+(\S+)\s*$`)
+// quoteSource matches the "FILE:LINE [WRITER TIME]" at the start of a line "quote".
+var quoteSource = regexp.MustCompile(`^(\S+):(\d{1,9})(?:\s+(\S+)\s+(\S+))?\s*$`)
 
-// quote reads "FILE:LINE WRITER TIME : TEXT". A lesson quotes a real log for a step that its own run does not have.
+// quote reads "FILE:LINE [WRITER TIME] : TEXT". A line of a log has a writer and a time, and one of a program has neither.
 func (p *parser) quote(text string) error {
 	source, words, _ := strings.Cut(text, " : ")
 	parts := quoteSource.FindStringSubmatch(source)
 	if p.last == nil || parts == nil || strings.TrimSpace(words) == "" {
-		return errors.New("want FILE:LINE WRITER TIME : TEXT below a stop, " +
+		return errors.New("want FILE:LINE [WRITER TIME] : TEXT below a stop, " +
 			"as in: quote m1.log:12 M1 09:30:01.250 : *Stepping down*")
 	}
 	number, _ := strconv.Atoi(parts[2]) // cannot fail: the pattern allows at most nine digits

@@ -520,6 +520,7 @@ func (r *runner) finish(seed uint64) *Run {
 		Linearizable: report.Linearizable, Caveats: report.Caveats, Hash: trace.Hash(t)}
 	run.Roles, run.added = r.roles, r.added
 	texts.fillRace(run, r.race)
+	run.placeRacers()
 	run.noteMoves()
 	run.Bad = r.wentWrong(run.Outcome)
 	run.violations = r.unexpectedViolations(report.Findings)

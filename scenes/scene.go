@@ -87,6 +87,7 @@ type Variant struct {
 	Outcome      check.Outcome
 	Linearizable bool
 	Luck         bool       // it meets a milder fault and changes nothing in the system, so it is no cure
+	LuckVerdict  string     // what to call such a variant if none of its runs goes wrong, empty for the usual words
 	Assumes      string     // what the change relies on and no run measures, empty for nothing
 	Aside        bool       // it is another case, and is not set against the default variant as a change
 	Quantities   []Quantity // its measures and prices

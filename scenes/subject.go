@@ -111,3 +111,27 @@ func (r filler) subjects(c *trace.Cursor, s *Stop, points []stopsubject.Resolved
 	}
 	s.shown.subjectCount = copy(s.shown.subjects[:], found)
 }
+
+// placeRacers completes the subjects that are racers. A stop that asks for their order points at both, even if the scene
+// does not say so.
+func (r *Run) placeRacers() {
+	place := func(s *Stop) {
+		subjects := slices.Clone(s.shown.subjects[:s.shown.subjectCount])
+		for number := uint64(1); number <= 2 && s.Decision != nil && s.Decision.Race; number++ {
+			racer := query.Subject{Kind: query.RacerSubject, Index: number}
+			if !slices.ContainsFunc(subjects, racer.Includes) {
+				subjects = append(subjects, racer)
+			}
+		}
+		if slices.ContainsFunc(subjects, stopsubject.IsRacer) {
+			placed := stopsubject.PlaceRacers(subjects, r.sequence.Racers, r.Trace, s.shown.drawn)
+			s.shown.subjectCount, s.shown.moreSubjects = 0, &placed
+		}
+	}
+	for i := range r.Stops {
+		place(&r.Stops[i])
+	}
+	for i := range r.added {
+		place(&r.added[i].Stop)
+	}
+}

@@ -3,13 +3,19 @@ package scenes
 import (
 	"encoding/json"
 	"os"
+	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
+	"tabletop/replay/capturetest"
 )
 
 // ticketStep is an item of a ticket's own list of what happens, and the stop that shows it.
@@ -26,6 +32,19 @@ var stepsOfTickets = map[string][]ticketStep{
 		{"A answers that the table does not exist", "8", "no table-1"},
 		{"A steps down", "9", "steps down"},
 		{"B resumes and leads", "10", "B is back"},
+	},
+	// These steps are the beginnings of the ticket's bullets.
+	"kudu-3266-test": {
+		{"A is the leader and B & C are followers", "2", "A is the leader, and B and C are followers"},
+		{"A gets paused", "3", "pauses A"},
+		{"B becomes the leader", "4", "B becomes the leader"},
+		{"Create table request", "5", "B and C are a majority, so table-1 is created"},
+		{"Now A is resumed", "6", "resumes A"},
+		{"While A is coming back up, B is paused", "6", "pauses B while A is still coming back"},
+		{"C becomes candidate", "7", "C becomes a candidate, and asks A for its vote"},
+		{"C becomes candidate", "8", "A refuses"},
+		{"Open table request", "9", "there is no table-1"},
+		{"Moments later B resumes", "10", "B is back as the leader, and A steps down"},
 	},
 	"kudu-1353-stuck-alter": {
 		{"1: master 1 is elected for term 1", "1", "M1 leads term 1"},
@@ -67,39 +86,146 @@ func TestTheStuckAlterDoesNotDependOnTheSeed(t *testing.T) {
 	}
 }
 
-// The lesson shortens the ticket's lines, and writes the masters' names in place of their uuids.
-func TestQuotedLinesAreThoseOfTheTicket(t *testing.T) {
+func ticketOf3266(t *testing.T) string {
+	text, err := os.ReadFile(capturetest.Path(t, "seeds/kudu-3266.txt"))
+	require.NoError(t, err)
+	return string(text)
+}
+
+func TestTheRealTestHasEveryBulletOfItsTicketInOrder(t *testing.T) {
+	bullets := regexp.MustCompile(`(?m)^ - (.*)$`).FindAllStringSubmatch(ticketOf3266(t), -1)
+	steps := slices.CompactFunc(slices.Clone(stepsOfTickets["kudu-3266-test"]), func(a, b ticketStep) bool { return a.step == b.step })
+	require.Len(t, steps, len(bullets))
+	before := 0
+	for i, s := range steps {
+		assert.True(t, strings.HasPrefix(bullets[i][1], s.step), s.step)
+		number, err := strconv.Atoi(s.stop)
+		require.NoError(t, err)
+		assert.LessOrEqual(t, before, number, s.step)
+		before = number
+	}
+}
+
+// Captions could be in the right order over a run that is not, so this reads the events of the last round.
+func TestInTheRealTestTheVoteIsRefusedBeforeTheStaleAnswer(t *testing.T) {
+	r := run(t, find(t, "kudu-3266-test"), Options{})
+	var happened []string
+	for _, e := range r.Trace.Events[r.Stops[4].Event+1:] {
+		what := map[trace.Kind]string{
+			trace.Pause: "is paused", trace.Resume: "wakes", trace.PreCampaign: "campaigns", trace.VoteDenied: "refuses",
+			trace.Return: "is told " + r.Trace.Text(e.Text), trace.StepDown: "steps down",
+		}[e.Kind]
+		if what == "" {
+			continue
+		}
+		if what = r.Trace.Node(e.Node).Name + " " + what; what != "B refuses" && !slices.Contains(happened, what) {
+			happened = append(happened, what)
+		}
+	}
+	want := []string{"B is paused", "C campaigns", "A wakes", "A refuses", "client is told NotFound", "B wakes", "A steps down"}
+	assert.Equal(t, want, slices.DeleteFunc(happened, func(what string) bool { return what == "client is told OK" }))
+}
+
+func TestKudusFixEndsTheFailuresOfTheTestButNotTheStaleAnswers(t *testing.T) {
+	shortrun.Skip(t)
+	sc := find(t, "kudu-3266-test")
+	failures, stale := map[string]int{}, map[string]int{}
+	for seed := range uint64(1000) {
+		for _, variant := range []string{"default", "retry"} {
+			r, err := sc.Result(Options{Variant: variant, Seed: seed + 1})
+			require.NoError(t, err)
+			if r.Bad {
+				failures[variant]++
+			}
+			if r.Outcome == check.Anomaly {
+				stale[variant]++
+			}
+		}
+	}
+	assert.Greater(t, failures["default"], 5)
+	assert.Zero(t, failures["retry"])
+	assert.Equal(t, stale["default"], stale["retry"])
+}
+
+// The test is there to catch the double sale of Paxos v1. With the rejected patch it no longer does.
+func TestTheRejectedPatchPassesEvenWithTheOldPaxos(t *testing.T) {
+	oldPaxos := []trace.Setting{{Key: "paxos", Value: "v1"}}
+	for variant, want := range map[string]string{"default": "applied", "known-ring": "not applied: alice"} {
+		for seed := range seedsOf(3, 20) {
+			r := run(t, find(t, "cassandra-echo-race"), Options{Variant: variant, Seed: seed + 1, Settings: oldPaxos})
+			operations := trace.Operations(r.Trace)
+			bobsLast := operations[len(operations)-1]
+			assert.Equal(t, want, r.Trace.Text(r.Trace.Events[bobsLast.End].Text), "%s %d", variant, seed+1)
+		}
+	}
+}
+
+func quotesOf(t *testing.T, id string) (quotes []trace.LogLine) {
+	sc := find(t, id)
+	for _, v := range sc.Variants {
+		for _, stop := range run(t, sc, Options{Variant: v.ID}).WithNamedStops().Stops {
+			quotes = append(quotes, stop.Quotes()...)
+			assert.True(t, id != "kudu-3266-test" || len(stop.Quotes()) > 0, stop.Caption)
+		}
+	}
+	return quotes
+}
+
+func assertQuotes(t *testing.T, line string, q trace.LogLine) {
+	var excerpt strings.Builder
+	for _, phrase := range q.Excerpt {
+		excerpt.WriteString(phrase.Text)
+	}
+	for part := range strings.SplitSeq(excerpt.String(), "…") {
+		assert.Contains(t, line, strings.TrimSpace(part))
+	}
+}
+
+// The lessons shorten the ticket's lines, and write the masters' names in place of their uuids.
+func TestQuotedLogLinesAreThoseOfTheTicket(t *testing.T) {
 	const folder = "recorded/kudu-3266-log/"
 	members, err := os.ReadFile(folder + "members.json")
 	require.NoError(t, err)
 	var byName map[string]struct{ UUID string }
 	require.NoError(t, json.Unmarshal(members, &byName))
+	log, err := os.ReadFile(folder + "ticket.log")
+	require.NoError(t, err)
 
-	var quotes []trace.LogLine
-	for _, stop := range run(t, find(t, "kudu-3266"), Options{}).WithNamedStops().Stops {
-		quotes = append(quotes, stop.Quotes()...)
-	}
-	require.Len(t, quotes, 2)
+	quotes := slices.Concat(quotesOf(t, "kudu-3266"), quotesOf(t, "kudu-3266-test"))
+	quotes = slices.DeleteFunc(quotes, func(q trace.LogLine) bool { return q.File != "ticket.log" })
+	require.Len(t, quotes, 11)
 	for _, q := range quotes {
-		log, err := os.ReadFile(folder + q.File)
-		require.NoError(t, err)
 		line := strings.Split(string(log), "\n")[q.Line-1]
 		assert.Contains(t, line, q.Stamp)
 		assert.Contains(t, line, byName[q.Writer].UUID)
 		for name, member := range byName {
 			line = strings.ReplaceAll(line, member.UUID, name)
 		}
-		for _, phrase := range q.Excerpt {
-			for part := range strings.SplitSeq(phrase.Text, "…") {
-				assert.Contains(t, line, strings.TrimSpace(part))
-			}
+		assertQuotes(t, line, q)
+	}
+}
+
+func TestQuotedLinesOfTheTestAndTheFixAreThoseOfTheTicket(t *testing.T) {
+	lines := strings.Split(ticketOf3266(t), "\n")
+	lineOf := func(text string) int {
+		return slices.IndexFunc(lines, func(line string) bool { return strings.Contains(line, text) })
+	}
+	// The ticket has the test from its line 598 on, and the whole message of the commit.
+	before := map[string]int{
+		"dynamic_multi_master-test.cc": lineOf("Pausing and resuming individual masters") - 598,
+		"commit-ac09d62":               lineOf("[test] KUDU-3266 Fix flakiness") - 1,
+	}
+	for _, q := range quotesOf(t, "kudu-3266-test") {
+		if q.File != "ticket.log" {
+			require.Contains(t, before, q.File)
+			assertQuotes(t, lines[before[q.File]+q.Line], q)
 		}
 	}
 }
 
 func TestAQuoteNamesItsSource(t *testing.T) {
 	_, err := Parse("x.scene", []byte(preamble+"lead A\nstop ready A\ncaption A leads.\nquote : Becoming Leader\n"))
-	assert.ErrorContains(t, err, "want FILE:LINE WRITER TIME : TEXT")
+	assert.ErrorContains(t, err, "want FILE:LINE [WRITER TIME] : TEXT")
 }
 
 func TestALessonThatWasDoneCountsForItsSuccessor(t *testing.T) {
@@ -109,8 +235,17 @@ func TestALessonThatWasDoneCountsForItsSuccessor(t *testing.T) {
 	assert.Equal(t, []string{"soft-state"}, WithSuccessors([]string{"soft-state"}))
 }
 
-func TestTheRefusedVoteIsToldBehindTheEnding(t *testing.T) {
-	leads := find(t, "kudu-3266").LeadsTo
-	require.Len(t, leads, 1)
-	assert.Regexp(t, `reads a request for its vote.*\n.*\n.*refusal\. It is inferred`, find(t, leads[0].Scene).Text)
+func TestTheStaleLeaderLeadsToTheRealTestAndThatToTheRecordings(t *testing.T) {
+	leadsOf := func(id string) (ids []string) {
+		for _, lead := range find(t, id).LeadsTo {
+			ids = append(ids, lead.Scene)
+		}
+		return ids
+	}
+	assert.Equal(t, []string{"kudu-3266-test"}, leadsOf("kudu-3266"))
+	assert.Equal(t, []string{"kudu-3266-log", "kudu-3266-recorded"}, leadsOf("kudu-3266-test"))
+}
+
+func TestFailoverTakesUnderFourMinutes(t *testing.T) {
+	assert.Less(t, find(t, "failover").Minutes(), 4)
 }

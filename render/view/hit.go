@@ -104,3 +104,15 @@ func (m *Model) wallAt(at draw.Point, reach float32) (link query.LinkFault, foun
 	}
 	return link, found
 }
+
+// RacerAt returns the number of the racer whose label is under a point, 0 for none.
+func (m *Model) RacerAt(layout Layout, at draw.Point) int {
+	m.Stage(&draw.List{}, layout)
+	for item, box := range m.kept.board.Items() {
+		reach := max(0, hitRadius-box.Dy()/2)
+		if item.Kind == query.RacerSubject && box.Grow(reach).Contains(at) {
+			return int(item.Index)
+		}
+	}
+	return 0
+}

@@ -82,6 +82,8 @@ type Model struct {
 	Pointed trace.NodeID
 	// CutTargets says that the learner is to cut the Targets off from the other servers: a dotted line shows where.
 	CutTargets bool
+	// OrderIsAsked says that a click on one of two racers lets it go first. The picture then says so.
+	OrderIsAsked bool
 	// ActiveClientsOnly leaves clients that never make a request out of the picture.
 	ActiveClientsOnly bool
 	// AllMessages also draws the messages that a learner is spared, such as heartbeats.
@@ -180,6 +182,7 @@ func (m *Model) request() viewmodel.Request {
 		AllMessages:   m.AllMessages,
 		ReducedMotion: m.ReducedMotion,
 		Playback:      m.playback,
+		OrderIsAsked:  m.OrderIsAsked,
 	}
 	r.Narrated = viewmodel.NarratedAt(r.State, orNone(m.Narrated))
 	if m.OneRequest && !r.Lens {

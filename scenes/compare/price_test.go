@@ -64,6 +64,7 @@ func claims() map[string][]effect {
 		"kudu-3266-recovered clock-lease":        {""},
 		"kudu-3266-recovered check-quorum":       {""},
 		"kudu-3266-recovered no-prevote":         {""},
+		"kudu-3266-test retry":                   {""},
 		"lease-clock pause":                      {lower},
 		"lease-clock slow-clock":                 {same},
 		"lease-clock read-index":                 {lower, higher},
@@ -87,7 +88,8 @@ func claims() map[string][]effect {
 		"kudu-1374 after":                        {lower, lower},
 		"first-start one-down":                   {same, higher},
 		"failover serial":                        {same, higher},
-		"failover heartbeat-leader-only":         {same, higher, lower},
+		"failover heartbeat-leader-only":         {same, higher},
+		"kudu-422-masters two-masters":           {higher},
 		"kudu-422 two-masters":                   {same},
 		"kudu-422 three-masters":                 {lower},
 		"create-through-failover today":          {higher},
@@ -103,6 +105,7 @@ func claims() map[string][]effect {
 		"cassandra-echo-race wait":               {lower},
 		"cassandra-echo-race retry":              {lower},
 		"cassandra-echo-race longer-timeouts":    {same},
+		"cassandra-echo-race known-ring":         {lower},
 		"cassandra-range-movement t3":            {lower, higher},
 	}
 }

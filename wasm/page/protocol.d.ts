@@ -225,6 +225,7 @@ export interface Decision {
   text: string;
   race: boolean;
   open: boolean;
+  invites: boolean;
   ways: Way[];
 }
 
@@ -1070,6 +1071,7 @@ export interface Target {
   node?: string;
   peer?: string;
   message?: number;
+  racer?: number;
   text?: string;
   shelf?: boolean;
 }
@@ -1167,6 +1169,7 @@ export interface Way {
   variant: string;
   text: string;
   chosen: boolean;
+  racer: number;
 }
 
 export interface Weakening {

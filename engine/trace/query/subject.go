@@ -38,6 +38,9 @@ const (
 	TabletSubject
 	CountdownSubject // The time left until the tablets' leaders give up on the silent server Node.
 	OutageSubject    // A workload's first interval without a successful write, from Event on.
+	// RacerSubject: an event of a race that has yet to happen at Node. Index is the racer's number, 1 or 2. Peer sends
+	// the message that brings the event about, and is 0 if Node acts by itself.
+	RacerSubject
 )
 
 // Fate says whether the messages that a FlowSubject stands for were delivered, failed, or were never sent.
@@ -80,7 +83,7 @@ func (s Subject) Includes(thing Subject) bool {
 	switch s.Kind {
 	case MessageSubject, OutageSubject:
 		return s.Event == thing.Event
-	case TabletSubject:
+	case TabletSubject, RacerSubject:
 		return s.Index == thing.Index
 	case EntrySubject:
 		return s.Index == thing.Index || s.Index == 0 && strings.HasPrefix(thing.Name, s.Name)

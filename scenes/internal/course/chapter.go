@@ -19,12 +19,13 @@ func Chapters() []Chapter {
 	return []Chapter{
 		{"Foundations", []string{"keeping-copies", "why-replicate", "raft-leader-election", "raft-election", "raft-replication",
 			"raft-partition", "kudu-tablets", "kudu-basics", "kudu-server-dies", "kudu-1034"}},
-		{"A stale leader", []string{"kudu-3266", "kudu-3266-log", "kudu-3266-recorded", "kudu-3266-recovered", "lease-clock"}},
+		{"A stale leader", []string{"kudu-3266", "kudu-3266-test", "kudu-3266-log", "kudu-3266-recorded",
+			"kudu-3266-recovered", "lease-clock"}},
 		{"Famous failures of Raft", []string{"raft-commit-rule", "raft-figure-8", "etcd-rejoin", "etcd-rejoin-recorded",
 			"etcd-flaky-link", "etcd-flaky-link-recorded", "raft-livelock", "etcd-slow-disk", "etcd-slow-disk-recorded"}},
-		{"Hard and soft state", []string{"soft-state", "hard-soft", "kudu-1353-stuck-alter", "kudu-1353", "kudu-1353-recorded",
-			"kudu-1374"}},
-		{"Several masters", []string{"kudu-422-masters", "kudu-422", "first-start", "failover", "create-through-failover",
+		{"Hard and soft state", []string{"soft-state", "hard-soft", "failover", "kudu-1353-stuck-alter", "kudu-1353",
+			"kudu-1353-recorded", "kudu-1374"}},
+		{"Several masters", []string{"kudu-422-masters", "kudu-422", "first-start", "create-through-failover",
 			"alter-delete-through-failover", "wrong-master-write", "one-to-three", "recover-dead-master"}},
 		{"Paxos on a Cassandra ring", []string{"paxos-promises", "paxos-basics", "paxos-late-proposal",
 			"cassandra-two-rings", "cassandra-both-writes", "cassandra-echo-race", "cassandra-17461",
@@ -59,9 +60,9 @@ func CoreChapters() []CoreChapter {
 		{
 			Title: "What several masters had to solve",
 			Intro: "Another master can take over. These are the things that went wrong when one did.",
-			Scenes: []string{"kudu-3266", "challenge-stale-answer", "soft-state", "kudu-1353-stuck-alter",
+			Scenes: []string{"kudu-3266", "challenge-stale-answer", "soft-state", "failover", "kudu-1353-stuck-alter",
 				"create-through-failover"},
-			Further: []string{"one-to-three", "recover-dead-master"},
+			Further: []string{"kudu-3266-test", "one-to-three"},
 		},
 		{
 			Title:  "Agreeing without a leader",
@@ -92,6 +93,11 @@ func EarlierCorePaths() [][]string {
 			"why-replicate", "raft-election", "raft-replication", "raft-partition", "kudu-basics", "kudu-server-dies",
 			"kudu-3266", "challenge-stale-answer", "soft-state", "kudu-1353", "create-through-failover",
 			"paxos-basics", "cassandra-both-writes", "cassandra-17461",
+		},
+		{ // releases 7d67e866 and 21adf1fe
+			"keeping-copies", "raft-leader-election", "raft-replication", "raft-partition", "kudu-tablets", "kudu-server-dies",
+			"kudu-1034", "kudu-422-masters", "kudu-3266", "challenge-stale-answer", "soft-state", "kudu-1353-stuck-alter",
+			"create-through-failover", "paxos-promises", "cassandra-two-rings", "cassandra-echo-race",
 		},
 	}
 }
@@ -132,11 +138,12 @@ func WithSuccessors(ids []string) []string {
 	return all
 }
 
-// IsUnlisted reports whether a lesson is left off the front page: it repeats another lesson, has been replaced, or is a
-// recording that another lesson links to. Links to an unlisted lesson keep working.
+// IsUnlisted reports whether a lesson is left off the front page: it adds little to another lesson, has been replaced, or
+// is a recording that another lesson links to. Links to an unlisted lesson keep working.
 func IsUnlisted(id string) bool {
-	repeats := []string{"kudu-3266-recovered", "hard-soft", "first-start", "failover", "alter-delete-through-failover",
-		"wrong-master-write", "paxos-late-proposal", "cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2",
+	repeats := []string{"kudu-3266-recovered", "hard-soft", "first-start", "alter-delete-through-failover",
+		"wrong-master-write", "recover-dead-master",
+		"paxos-late-proposal", "cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2",
 		"sandbox", "sandbox-kudu", "sandbox-cassandra"}
 	_, isReplaced := successors[id]
 	return isReplaced || slices.Contains(repeats, id) || strings.HasSuffix(id, "-recorded") || id == "kudu-3266-log"
@@ -151,7 +158,7 @@ type Series struct {
 // SeveralMasters returns the series on what it took to give Kudu more than one master.
 func SeveralMasters() Series {
 	return Series{"Kudu gets several masters: the story of KUDU-422",
-		[]string{"kudu-422-masters", "create-through-failover", "one-to-three", "recover-dead-master"}}
+		[]string{"kudu-422-masters", "create-through-failover", "one-to-three"}}
 }
 
 // Place returns the title of a scene's chapter, and the scene's index in the catalogue. A scene that is in no chapter

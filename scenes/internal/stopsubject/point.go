@@ -20,7 +20,7 @@ type Point struct {
 	Node, Peer string // ids or roles; an empty name matches any node
 	Shelf      string // "disk", "memory", or "" for both
 	Name       string // the beginning of a message's or an entry's name, or the key of a cell
-	Index      uint64 // a position in the raft log, or the number of a tablet
+	Index      uint64 // a position in the raft log, or the number of a tablet or a racer
 	// Since optionally names a mark of the script. Earlier messages are ignored, and an outage is measured from there.
 	Since    string
 	Label    string // the author's text for the subject, with its placeholders
@@ -35,7 +35,7 @@ type Point struct {
 
 // Forms lists what may follow the keyword "point", for error messages.
 const Forms = "NODE, message FROM TO NAME [since MARK], entry NODE NAME, cell NODE [disk|memory] KEY, " +
-	"disk NODE, memory NODE, inbox NODE, full-reports NODE, answer CLIENT, link NODE NODE, race NODE, " +
+	"disk NODE, memory NODE, inbox NODE, full-reports NODE, answer CLIENT, link NODE NODE, race NODE, racer 1|2, " +
 	raftForms + ", " + kuduForms + ", quorums or no-leader"
 
 // Parse parses the words of one of the Forms, without its "since MARK". It returns false if they match no form.
@@ -66,6 +66,9 @@ func Parse(words []string) (Point, bool) {
 		}
 		name := strings.TrimSpace(strings.Join(words[3:], " "))
 		return Point{Kind: query.MessageSubject, Node: words[1], Peer: words[2], Name: name}, n > 2
+	case kind == "racer":
+		number := map[string]uint64{"1": 1, "2": 2}[words[1]]
+		return Point{Kind: query.RacerSubject, Index: number}, n == 1 && number > 0
 	case kind == "link":
 		return Point{Kind: query.LinkSubject, Node: words[1], Peer: words[2]}, n == 2
 	case kind == "entry":

@@ -29,6 +29,8 @@ type Display struct {
 	lastDescribed *protocol.Latest
 	timeline      *view.Timeline // nil until a live run has been drawn
 	viewerChoice
+	racersAt int // the stop whose racers can be clicked; 0 for none
+
 	race    racePicture
 	planned plannedStep
 	motion  motion.Frame

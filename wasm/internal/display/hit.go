@@ -22,6 +22,11 @@ func (d *Display) Hit(x, y float32) (target protocol.Target) {
 		}
 	}
 	at := draw.Point{X: d.xInPane(x) / scale, Y: y / scale}
+	if m.OrderIsAsked {
+		if racer := m.RacerAt(layout, at); racer > 0 {
+			return protocol.Target{Racer: racer}
+		}
+	}
 	hit := m.Hit(layout, at)
 	if layout.Diagram.Contains(at) && hit.Node == 0 && hit.Message == trace.NoEvent {
 		if text := m.DiagramAt(layout, at); text != "" {

@@ -95,7 +95,7 @@ func (d *Display) pictureModel(p *Pane) *view.Model {
 			m.Narrated = nil
 		}
 	}
-	m.Lit = d.lit
+	m.Lit, m.OrderIsAsked = d.lit, n > 0 && n == d.racersAt
 	if d.Learning() && p.run.Narrator != nil && d.chosen == nil {
 		m.Focus.Subjects, m.Focus.Played = p.narratedSubjects(), nil
 	}

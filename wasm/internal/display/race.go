@@ -8,33 +8,39 @@ import (
 // racePicture is the sequence diagram on the stage. Placing its labels is slow, so the drawing is cached.
 type racePicture struct {
 	diagram *view.RaceDiagram // nil if no diagram is set
-	stop    int               // the only stop at which the diagram is shown; 0 for any position
 	drawn   *draw.List        // the cached drawing; nil until it is needed
 	track   view.RaceTrack
 	text    []string
 }
 
-// SetRace shows a diagram on the stage whenever the player rests at the given stop, or anywhere if stop is 0. With a
-// nil diagram the stage shows the cluster.
-func (d *Display) SetRace(diagram *view.RaceDiagram, stop int) {
+// SetRace shows a diagram on the stage whenever the player rests. With a nil diagram the stage shows the cluster.
+func (d *Display) SetRace(diagram *view.RaceDiagram) {
 	if diagram == nil && d.race.diagram == nil {
 		return
 	}
 	before, _ := d.shareWithRace()
-	d.race = racePicture{diagram: diagram, stop: stop}
+	d.race = racePicture{diagram: diagram}
 	after, _ := d.shareWithRace()
 	if after != before {
 		d.FollowAtOnce()
 	}
 }
 
+// OfferRacersAt lets the learner click one of the two racers that a stop shows, so that it goes first. With 0 no stop
+// offers that.
+func (d *Display) OfferRacersAt(stop int) {
+	if d.racersAt == stop {
+		return
+	}
+	d.racersAt = stop
+	if !d.isEmpty() {
+		d.Follow()
+	}
+}
+
 // ShowsRace reports whether the stage has a race's diagram now.
 func (d *Display) ShowsRace() bool {
-	if d.race.diagram == nil || !d.Learning() || d.player.Moving() {
-		return false
-	}
-	isAtItsStop := d.race.stop == d.player.StopNumber() && d.race.stop == d.player.StopInSight()
-	return d.race.stop == 0 || isAtItsStop
+	return d.race.diagram != nil && d.Learning() && !d.player.Moving()
 }
 
 // shareWithRace divides the stage between the cluster and the race diagram. The cluster's area is empty unless both are

@@ -19,6 +19,7 @@ type plannedStep struct {
 type stepInputs struct {
 	run        *runs.Content
 	stop       int
+	racersAt   int
 	leg        *motion.Leg // leg is set instead of stop in a live run.
 	size       draw.Point
 	leastLabel float32
@@ -40,7 +41,7 @@ func (d *Display) setPlans() {
 
 func (d *Display) inputsOfStep(stop int) stepInputs {
 	return stepInputs{
-		run: d.run, stop: stop, size: d.placeLanes(stop), leastLabel: d.leastLabel, brief: d.half.brief,
+		run: d.run, stop: stop, racersAt: d.racersAt, size: d.placeLanes(stop), leastLabel: d.leastLabel, brief: d.half.brief,
 		choice: d.viewerChoice, selected: d.selection(), mode: d.model.Mode, inspected: d.model.Inspected,
 	}
 }

@@ -1,6 +1,7 @@
 package navigator
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -172,7 +173,8 @@ func (n *Navigator) describeChange(variant string) protocol.Change {
 	case !out.Bad && sc.BadText(variant) == "" && sc.Variants[0].Outcome == check.Clean:
 		out.Verdict = "No failure"
 	case !out.Bad && n.isLuck(variant):
-		out.Verdict = "By luck, no " + compare.LowerFirst(name)
+		v, _ := sc.Variant(variant)
+		out.Verdict = cmp.Or(v.LuckVerdict, "By luck, no "+compare.LowerFirst(name))
 	case !out.Bad:
 		out.Verdict = "No " + compare.LowerFirst(name)
 	case isOriginal || !failsAlike || len(n.cures()) == 0:

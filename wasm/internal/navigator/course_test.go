@@ -26,7 +26,7 @@ func TestEachLessonLeadsToTheNextAndTheLastToTheResults(t *testing.T) {
 	assert.Equal(t, scenes.CorePath(), chain("keeping-copies", 100))
 	assert.Equal(t, scenes.CorePath()[1:], chain("why-replicate", 100)[1:], "a lesson that was replaced still leads on")
 	assert.True(t, n.course.After("cassandra-17461").EndsCourse)
-	assert.Equal(t, "recover-dead-master", n.course.After("one-to-three").Next.ID)
+	assert.Equal(t, "failover", n.course.After("soft-state").Next.ID)
 	assert.True(t, n.course.After("why-replicate").Announced)
 
 	chosen := []string{"why-replicate", "hard-soft"}
@@ -40,11 +40,11 @@ func TestEachLessonLeadsToTheNextAndTheLastToTheResults(t *testing.T) {
 
 func TestResultsCountTheCourseAndNameWhatToRevisit(t *testing.T) {
 	n := visit(t, desktop, "#results")
-	got := n.Results(`{"done": ["why-replicate", "challenge-stale-answer", "failover", "gone"],
+	got := n.Results(`{"done": ["why-replicate", "challenge-stale-answer", "first-start", "gone"],
 		"guesses": [{"scene": "kudu-3266", "stop": 7, "option": 2}, {"scene": "hard-soft", "stop": 2, "option": 2},
 			{"scene": "gone", "stop": 1, "option": 0}],
 		"drills": [{"seed": 7, "cause": "crash", "node": "A", "change": "restart"}]}`)
-	assert.Equal(t, protocol.Score{Got: 1, Of: 15}, got.Lessons)
+	assert.Equal(t, protocol.Score{Got: 1, Of: 16}, got.Lessons)
 	assert.Equal(t, protocol.Score{Got: 1, Of: 1}, got.Challenges)
 	assert.Equal(t, protocol.Score{Got: 1, Of: 2}, got.Guesses)
 	assert.Equal(t, protocol.Score{Got: 0, Of: 1}, got.Drills)
@@ -60,9 +60,9 @@ func TestResultsCountTheCourseAndNameWhatToRevisit(t *testing.T) {
 	finished := n.Results(string(all))
 	assert.Empty(t, finished.Left)
 	assert.Empty(t, finished.Revisit)
-	assert.Equal(t, "lease-clock", finished.Further[0].ID)
+	assert.Equal(t, "kudu-3266-test", finished.Further[0].ID)
 
-	assert.Len(t, finished.Ideas, 15)
+	assert.Len(t, finished.Ideas, 16)
 
 	for _, path := range scenes.EarlierCorePaths() {
 		earlier, err := json.Marshal(class.Result{Done: path})
@@ -72,7 +72,7 @@ func TestResultsCountTheCourseAndNameWhatToRevisit(t *testing.T) {
 
 	damaged := n.Results(`{"done": ["soft-state"], "guesses": [{"scene": "hard-soft", "stop": 2, "option": "2"}]}`)
 	assert.NotEmpty(t, damaged.Problem)
-	assert.Equal(t, []protocol.Score{{Got: 1, Of: 15}, {}}, []protocol.Score{damaged.Lessons, damaged.Guesses})
+	assert.Equal(t, []protocol.Score{{Got: 1, Of: 16}, {}}, []protocol.Score{damaged.Lessons, damaged.Guesses})
 	assert.Equal(t, []string{"front"}, pressAll(t, n, "previous"))
 }
 

@@ -22,8 +22,11 @@ func (n *Navigator) decide(variant string, goOn, animate bool) error {
 	}
 	guesses := maps.Clone(n.answers.Guesses) // All variants ask the same questions before the decision.
 	maps.DeleteFunc(guesses, func(asked, _ int) bool { return asked >= stop })
-	if err := n.setVariant(variant); err != nil {
-		return err
+	if run := n.session.Run(); run.Variant.ID != variant {
+		n.answers.SawFailure = n.answers.SawFailure || run.Bad && n.session.Status().Stop >= run.DecisiveStop()
+		if err := n.setVariant(variant); err != nil {
+			return err
+		}
 	}
 	n.answers.Guesses = guesses
 	n.takenWays[n.partNumber()] = variant
@@ -33,16 +36,33 @@ func (n *Navigator) decide(variant string, goOn, animate bool) error {
 	return n.press(stepButton, "", animate)
 }
 
-// asksDecision reports whether the lesson asks the viewer to choose how the run goes on. If the choice is the order of
-// two racing events, and the viewer will get a slider for that order after the last stop, it is not asked: the viewer
-// might choose the harmless order and miss the failure. A talk can ask for it all the same.
+// asksDecision reports whether the lesson asks the viewer to choose how the run goes on. It asks for the order of two
+// racing events only if each way really has another winner, which may not be so with another seed or other settings.
 func (n *Navigator) asksDecision() bool {
-	d, stop := n.lessonRun().Decision()
+	run := n.lessonRun()
+	d, stop := run.Decision()
 	if d == nil || !n.mayAsk(stop) {
 		return false
 	}
-	dragsLater := n.scene().KnobIsOnPath() && n.chosenStops() == nil
-	return !d.Race || !dragsLater || n.showsOnlyChosen()
+	if !d.Race || len(run.Racers) != 2 {
+		return true
+	}
+	first, second := n.winnerIn(d.Ways[0].Variant), n.winnerIn(d.Ways[1].Variant)
+	return first > 0 && second > 0 && first != second
+}
+
+// stopWithRacers returns the stop at which a click on a racer decides the lesson's race, or 0. Finding that out takes
+// another run, so it waits until the learner is on the way to that stop.
+func (n *Navigator) stopWithRacers() int {
+	if !n.isOpen() || n.shown.Kind != screen.Stop || !n.learning() {
+		return 0
+	}
+	d, stop := n.session.Run().Decision()
+	isInSight := d != nil && d.Race && n.session.Status().InSight >= stop
+	if !isInSight || !n.asksDecision() {
+		return 0
+	}
+	return stop
 }
 
 // describeDecision describes the lesson's decision. It returns nil until the learner has reached one that is asked.
@@ -57,8 +77,13 @@ func (n *Navigator) describeDecision() *protocol.Decision {
 		return nil
 	}
 	out := &protocol.Decision{Text: d.Text, Race: d.Race, Open: status.InSight == stop}
+	out.Invites = status.Stop >= n.pathEnd() && n.takesHarmlessWay()
 	for _, way := range d.Ways {
-		out.Ways = append(out.Ways, protocol.Way{Variant: way.Variant, Text: way.Text, Chosen: way.Variant == run.Variant.ID})
+		described := protocol.Way{Variant: way.Variant, Text: way.Text, Chosen: way.Variant == run.Variant.ID}
+		if d.Race {
+			described.Racer = n.winnerIn(way.Variant)
+		}
+		out.Ways = append(out.Ways, described)
 	}
 	return out
 }
@@ -72,14 +97,23 @@ func (n *Navigator) hasChosenOrder() bool {
 	return isRace && answeredInTalk && n.asksDecision()
 }
 
-// takesHarmlessWay reports whether a talk's audience has put two racing events in an order in which nothing goes wrong,
-// while the lesson's default order fails.
+// takesHarmlessWay reports whether the viewer has put two racing events in an order in which nothing goes wrong, and has
+// yet to see the lesson's default order fail. A talk may also name that order itself, and then it stays with it.
 func (n *Navigator) takesHarmlessWay() bool {
-	isOtherWay := n.shown.Kind == screen.Stop && n.takesOtherWay() && n.hasChosenOrder()
-	return isOtherWay && !n.session.Run().Bad && n.goesWrong(n.scene().DefaultVariant)
+	if n.shown.Kind != screen.Stop || n.answers.SawFailure {
+		return false
+	}
+	run := n.session.Run()
+	d, _ := run.Decision()
+	isOtherOrder := d != nil && d.Race && run.Variant.ID != n.scene().DefaultVariant
+	if !isOtherOrder || run.Bad {
+		return false
+	}
+	hasChosen := n.hasChosenOrder() || n.partNumber() == 0 && n.chosenStops() == nil && n.asksDecision()
+	return hasChosen && n.goesWrong(n.scene().DefaultVariant)
 }
 
-// takeHarmfulWay shows the failure to an audience that chose the harmless order of two racing events. It goes back to
+// takeHarmfulWay shows the failure to a viewer who chose the harmless order of two racing events. It goes back to
 // the stop where they chose, and plays the default variant from there.
 func (n *Navigator) takeHarmfulWay(animate bool) error {
 	err := n.decide(n.scene().DefaultVariant, true, animate)
@@ -88,7 +122,7 @@ func (n *Navigator) takeHarmfulWay(animate bool) error {
 }
 
 // replaysHarmfulWay reports whether the stage shows the failing run that takeHarmfulWay started, and the player has
-// left the stop where the audience chose.
+// left the stop where the viewer chose.
 func (n *Navigator) replaysHarmfulWay() bool {
 	run, status := n.session.Run(), n.session.Status()
 	_, stop := run.Decision()
@@ -129,18 +163,38 @@ func (n *Navigator) hasTwoRacers() bool {
 // waysByWinner returns the two variants of a decision about the order of two racing events. Element i is the variant in
 // which event i comes first.
 func (n *Navigator) waysByWinner(d *scenes.Decision) [2]string {
-	secondWins := func(variant string) bool {
-		run, err := n.scene().Run(n.optionsWith(variant, 0))
-		if err != nil { // The error is reported when the learner picks that variant.
-			return false
-		}
-		race, _ := run.Race()
-		winner, _ := race.Winner()
-		return winner == 1
-	}
 	first, second := d.Ways[0].Variant, d.Ways[1].Variant
-	if secondWins(first) && !secondWins(second) {
+	if n.winnerIn(first) == 2 && n.winnerIn(second) != 2 {
 		return [2]string{second, first}
 	}
 	return [2]string{first, second}
+}
+
+// wayOf identifies the run of one way of a lesson's decision.
+type wayOf struct {
+	variantOf
+	setup string // the seed and the settings, as text
+}
+
+// winnerIn returns the number of the racer that comes first in a variant of the open lesson, or 0 if none does.
+func (n *Navigator) winnerIn(variant string) int {
+	o := n.optionsWith(variant, 0)
+	key := wayOf{variantOf: variantOf{n.scene(), variant}, setup: fmt.Sprint(o.Seed, o.Settings)}
+	if winner, known := n.winners[key]; known {
+		return winner
+	}
+	run := n.lessonRun()
+	if run.Variant.ID != variant {
+		var err error
+		if run, err = n.scene().Run(o); err != nil { // The error is reported when the learner picks that variant.
+			return 0
+		}
+	}
+	n.winners[key] = 0
+	if race, found := run.Race(); found {
+		if winner, happened := race.Winner(); happened {
+			n.winners[key] = winner + 1
+		}
+	}
+	return n.winners[key]
 }

@@ -1,6 +1,7 @@
 package navigator
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -13,10 +14,11 @@ import (
 
 func TestEachWayOfADecisionIsToldToTheClosingCardAndReopens(t *testing.T) {
 	for id, goesWrong := range map[string][]bool{
-		"kudu-3266":        {true, false},
-		"cassandra-17461":  {true, false},
-		"soft-state":       {true, false},
-		"kudu-server-dies": {true, true, true, false},
+		"kudu-3266":           {true, false},
+		"cassandra-17461":     {true, false},
+		"soft-state":          {true, false},
+		"cassandra-echo-race": {true, false},
+		"kudu-server-dies":    {true, true, true, false},
 	} {
 		t.Run(id, func(t *testing.T) {
 			shortrun.Only(t, "kudu-3266")
@@ -32,7 +34,8 @@ func TestEachWayOfADecisionIsToldToTheClosingCardAndReopens(t *testing.T) {
 
 			for i, way := range ways {
 				do(t, n, protocol.Intent{Type: "leave"}, protocol.Intent{Type: "decide", Variant: way.Variant})
-				assert.Equal(t, !decision.Race, n.View().Decision != nil, "an order is dragged later, and not asked for")
+				assert.True(t, n.View().Decision.Open)
+				n.answers.SawFailure = false // An address does not keep that.
 				assert.Equal(t, at.Caption, n.Place().Caption)
 				assert.Equal(t, at.AtUs, n.Place().AtUs, "the past stays as it was")
 				assert.True(t, n.session.Run().AsDocumented, way.Variant)
@@ -41,7 +44,9 @@ func TestEachWayOfADecisionIsToldToTheClosingCardAndReopens(t *testing.T) {
 					require.True(t, goOn(t, n))
 					reloaded.follow(t, n.Address().String(), nil)
 					require.Equal(t, placeOf(n), placeOf(reloaded.Navigator))
-					require.Equal(t, n.View(), reloaded.View())
+					shown := n.View()
+					shown.Replays = false // Nor does it keep how the learner came to a run.
+					require.Equal(t, shown, reloaded.View())
 				}
 				assert.Greater(t, n.View().Closing.Stop, at.Step, "the card shows what came of it")
 			}
@@ -90,4 +95,73 @@ func TestReleasedLinksToCardsOpenWhatHasTheirContent(t *testing.T) {
 			assert.Contains(t, pressAll(t, n, "next"), "remember")
 		}
 	}
+}
+
+// clickRacer looks for a racer in the picture as the pointer would, and lets it go first as the page does.
+func clickRacer(t *testing.T, n *Navigator, racer int) {
+	t.Helper()
+	require.True(t, showsRacer(n, racer))
+	ways := n.View().Decision.Ways
+	way := ways[slices.IndexFunc(ways, func(w protocol.Way) bool { return w.Racer == racer })]
+	do(t, n, protocol.Intent{Type: "decide", Variant: way.Variant, On: true})
+}
+
+func showsRacer(n *Navigator, racer int) bool {
+	const pitch = 40
+	for y := float32(pitch / 2); y < 700; y += pitch {
+		for x := float32(pitch / 2); x < n.session.Display.Width(); x += 2 * pitch {
+			if n.session.Display.Hit(x, y).Racer == racer {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func TestTheHarmlessOrderIsPlayedToItsEndAndThenTheOther(t *testing.T) {
+	for _, address := range []string{"kudu-3266&at=7", "soft-state&at=3", "cassandra-echo-race&at=8"} {
+		n := learning(t, address)
+		asked := n.Place().Step
+		assert.Nil(t, n.View().Race, "the lesson's own picture stays")
+		require.True(t, showsRacer(n, 1))
+		clickRacer(t, n, 2)
+		for !n.View().Decision.Invites {
+			require.Equal(t, screen.Stop, n.Place().Screen)
+			require.False(t, n.session.Run().Bad, address)
+			do(t, n, next)
+		}
+		assert.Equal(t, n.session.Run().PathEnd(), n.Place().Step)
+
+		do(t, n, next)
+		assert.True(t, n.session.Run().Bad, address)
+		assert.Equal(t, asked+1, n.Place().Step)
+		assert.True(t, n.View().Replays)
+		assert.Contains(t, pressAll(t, n, "next"), "remember")
+	}
+}
+
+func TestALearnerWhoHasSeenTheFailureIsNotShownItAgain(t *testing.T) {
+	n := learning(t, "kudu-3266&at=7")
+	clickRacer(t, n, 1)
+	assert.True(t, n.session.Run().Bad)
+	do(t, n, protocol.Intent{Type: "decide", Variant: "news-first", On: true})
+	for n.Place().Screen == screen.Stop {
+		assert.Equal(t, "news-first", n.Place().Variant)
+		assert.False(t, n.View().Decision.Invites)
+		do(t, n, next)
+	}
+}
+
+// With most seeds the news comes first in both variants, so a click on the question could not be honoured.
+func TestAnOrderThatCannotBeHadIsNotOffered(t *testing.T) {
+	n := learning(t, "kudu-3266&seed=1&at=7")
+	require.False(t, n.session.Run().Bad)
+	assert.Nil(t, n.View().Decision)
+	assert.False(t, showsRacer(n, 1))
+}
+
+func TestAQuestionAfterTheRaceIsStillAsked(t *testing.T) {
+	n := learning(t, "cassandra-echo-race&at=10")
+	assert.Empty(t, n.View().Unasked)
+	assert.Contains(t, n.View().Prompt.Text, "What will bob be told?")
 }

@@ -82,6 +82,7 @@ func (n *Navigator) Do(x protocol.Intent) protocol.Reply {
 	n.session.SetLearn(n.learning())
 	n.session.Display.AlwaysHint(n.layout.Present && !n.showsOnlyChosen())
 	n.session.Display.LeaveOutNamedStops(n.isOpen() && n.chosenStops() != nil)
+	n.session.Display.OfferRacersAt(n.stopWithRacers())
 	n.session.Display.Recall(n.recalledStop())
 	if !n.keptPicture && x.Type != "point" {
 		n.stageRace()

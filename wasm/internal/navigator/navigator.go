@@ -41,13 +41,14 @@ type Navigator struct {
 	// text.
 	listed      map[string][]string
 	wrong       map[variantOf]bool // whether each variant goes wrong with the scene's own seed
+	winners     map[wayOf]int      // see winnerIn
 	drillTrials map[drill.Answer]*scenes.Scene
 	counter     seedcache.Counter
 
 	race        *drag.Race        // the race of the scene whose knob was shown last
 	diagram     *view.RaceDiagram // the race diagram on the stage; nil for none
 	showsWaking bool              // whether the viewer has asked for the diagram of a live run's race
-	// replayed is the failing run that is shown to an audience after it chose the harmless order of two racing events.
+	// replayed is the failing run that is shown to a viewer who chose the harmless order of two racing events.
 	replayed *scenes.Run
 
 	reply       protocol.Reply // the reply to the intent that is being carried out
@@ -62,6 +63,7 @@ func New(s *session.Session) *Navigator {
 		session:     s,
 		listed:      map[string][]string{},
 		wrong:       map[variantOf]bool{},
+		winners:     map[wayOf]int{},
 		drillTrials: map[drill.Answer]*scenes.Scene{},
 		counter:     seedcache.Counter{},
 		takenWays:   map[int]string{},

@@ -115,7 +115,7 @@ func TestWhoOnlyLooksAtDetailsComesBackToTheScreen(t *testing.T) {
 
 func TestADeckGetsTheClickerBeyondTheStops(t *testing.T) {
 	assert.Equal(t, protocol.PreviousSlide, visit(t, deck, "#scene=kudu-3266").Do(previous).Exit)
-	assert.Equal(t, protocol.NextSlide, visit(t, deck, "#scene=kudu-3266&at=10").Do(next).Exit)
+	assert.Equal(t, protocol.NextSlide, visit(t, deck, "#scene=kudu-3266&at=caught-up").Do(next).Exit)
 }
 
 func TestALinkForSomebodyElseHasNoGuesses(t *testing.T) {

@@ -19,11 +19,16 @@ func (n *Navigator) mayAsk(stop int) bool {
 	return !n.showsOnlyChosen() || slices.Contains(n.part().Asks, n.numberInTalk(stop))
 }
 
-// unaskedStops returns the stops whose questions a talk leaves out.
+// unaskedStops returns the stops whose questions a talk leaves out, or in whose place Learn asks for a decision.
 func (n *Navigator) unaskedStops() []int {
 	all := []int{}
 	for i, stop := range n.session.Run().Stops {
-		if stop.Question != nil && !n.mayAsk(i+1) {
+		if stop.Question == nil {
+			continue
+		}
+		_, isGuessed := n.answers.Guesses[i+1]
+		mayDecide := stop.Decision != nil && n.learning() && !isGuessed && n.session.Status().InSight > i
+		if !n.mayAsk(i+1) || mayDecide && n.asksDecision() {
 			all = append(all, i+1)
 		}
 	}

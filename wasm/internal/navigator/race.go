@@ -89,11 +89,7 @@ func (n *Navigator) stageRace() {
 		n.diagram = n.raceDiagram()
 	}
 	n.showsWaking = n.showsWaking && n.diagram != nil && n.shown.Kind == screen.Live
-	stop := 0
-	if n.diagram != nil && n.diagram.Undecided {
-		_, stop = n.session.Run().Decision()
-	}
-	n.session.Display.SetRace(n.diagram, stop)
+	n.session.Display.SetRace(n.diagram)
 }
 
 func (n *Navigator) raceDiagram() *view.RaceDiagram {
@@ -105,8 +101,6 @@ func (n *Navigator) raceDiagram() *view.RaceDiagram {
 		return &view.RaceDiagram{Race: run.Sequence()}
 	case screen.Cure:
 		return n.diagramOfCure()
-	case screen.Stop:
-		return n.diagramOfDecision()
 	case screen.Live:
 		if !n.showsWaking {
 			return nil
@@ -159,18 +153,6 @@ func (n *Navigator) diagramOfCure() *view.RaceDiagram {
 	return &d
 }
 
-// diagramOfDecision returns the diagram for a stop that asks the viewer which of two racing events comes first. The
-// diagram shows both events and hides their order. It is nil if the lesson does not ask that.
-func (n *Navigator) diagramOfDecision() *view.RaceDiagram {
-	run := n.session.Run()
-	d, _ := run.Decision()
-	isRace := d != nil && d.Race
-	if !isRace || !n.asksDecision() || len(run.Racers) != 2 {
-		return nil
-	}
-	return &view.RaceDiagram{Race: run.Sequence(), Undecided: true}
-}
-
 // curveOf returns a variant's results at each value of the knob, as far as they have been counted.
 func (n *Navigator) curveOf(variant string) (curve drag.Curve) {
 	sc := n.scene()
@@ -187,7 +169,7 @@ func (n *Navigator) describeRace() *protocol.RaceDiagram {
 		return nil
 	}
 	out := &protocol.RaceDiagram{Sentences: n.session.Display.RaceText(), Often: len(d.Plots) > 0, Dragged: n.shown.Dragged}
-	if winner, found := d.Race.Winner(); found && !d.Undecided {
+	if winner, found := d.Race.Winner(); found {
 		out.Order = "This comes first: " + d.Race.Racers[winner].Text + "."
 	}
 	if d.Handle != nil {

@@ -18,11 +18,10 @@ func order(lane int) protocol.Intent { return protocol.Intent{Type: "order", Opt
 
 func dragTo(value string) protocol.Intent { return protocol.Intent{Type: "drag", Value: value} }
 
-func TestALearnerSeesTheFailureFirstAndThenDragsItsRace(t *testing.T) {
+func TestStepAlonePlaysTheFailureAndLeadsToItsRace(t *testing.T) {
 	for id, harmless := range map[string]string{"kudu-3266": "41ms", "cassandra-17461": "250us", "soft-state": "1025ms"} {
 		n := learning(t, id)
 		for n.Place().Screen == screen.Stop {
-			assert.Nil(t, n.View().Decision, id)
 			assert.Nil(t, n.View().Race, id)
 			assert.True(t, n.session.Run().Bad, id)
 			do(t, n, next)
@@ -124,8 +123,8 @@ func TestRacersWithoutAKnobAreAskedForAndThenDrawn(t *testing.T) {
 	n := ownScene(t, "knob ", "Drag the question", "  seed  ", "  with  ")
 	do(t, n, protocol.Intent{Type: "seek", Step: new(7)})
 	assert.True(t, n.View().Decision.Open)
-	assert.Contains(t, n.View().Race.Sentences, "Either can come first.")
-	do(t, n, protocol.Intent{Type: "seek", Step: new(10)}, next)
+	assert.True(t, showsRacer(n, 2))
+	do(t, n, protocol.Intent{Type: "seek", Step: new(10)}, next, next)
 	assert.Equal(t, screen.Race, n.Place().Screen)
 	assert.Equal(t, "This comes first: A reads the question.", n.View().Race.Order)
 	assert.Nil(t, n.View().Race.Handle)
@@ -174,7 +173,7 @@ func TestARoomChoosesAnOrderThatIsHiddenAndThenSeesTheHarmfulOne(t *testing.T) {
 			assert.Nil(t, n.View().Race, "the step is played on the cluster")
 			n.session.Tick(now)
 		}
-		assert.Contains(t, n.View().Race.Sentences, "Either can come first.")
+		assert.True(t, showsRacer(n, 1))
 		assert.Len(t, n.View().Prompt.Choices, 2)
 
 		do(t, n, protocol.Intent{Type: "decide", Variant: way, On: true})

@@ -15,7 +15,7 @@ func TestAKnobShowsATypicalRunAndLeavesTheLessonAsItWas(t *testing.T) {
 	shortrun.Skip(t)
 	n := learning(t, "kudu-3266")
 	assert.Nil(t, n.NextJob())
-	do(t, n, protocol.Intent{Type: "seek", Step: new(10)})
+	do(t, n, protocol.Intent{Type: "seek", Step: new(10)}, next)
 	lesson := n.Place()
 	assert.Nil(t, lesson.Knob)
 	assert.NotNil(t, n.NextJob(), "counting begins at the last stop")

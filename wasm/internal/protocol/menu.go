@@ -6,6 +6,7 @@ type Target struct {
 	Node    string `json:"node,omitempty"`
 	Peer    string `json:"peer,omitempty"`
 	Message int    `json:"message,omitempty"` // the number of its send event
+	Racer   int    `json:"racer,omitempty"`   // the number of a racer that the learner may let go first, 1 or 2
 	Text    string `json:"text,omitempty"`    // a description of the part of a diagram that was clicked
 	Shelf   bool   `json:"shelf,omitempty"`   // whether the click hit the node's disk or memory, which a menu would cover
 }

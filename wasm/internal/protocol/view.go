@@ -9,11 +9,10 @@ import (
 type View struct {
 	Race   *RaceDiagram `json:"race"` // nil unless a race diagram is on the stage
 	Waking *Waking      `json:"waking"`
-	// Replays says that a talk's audience put two racing events in the harmless order, and is now shown the order that
-	// fails.
+	// Replays says that the viewer put two racing events in the harmless order, and is now shown the order that fails.
 	Replays bool    `json:"replays"`
 	Prompt  *Prompt `json:"prompt"`
-	Unasked []int   `json:"unasked"` // the stops whose questions a talk leaves out
+	Unasked []int   `json:"unasked"` // the stops whose questions are left out
 
 	Learn      bool            `json:"learn"`
 	Switchable bool            `json:"switchable"` // whether the viewer can switch between Learn and Details
@@ -51,7 +50,9 @@ type Decision struct {
 	Text string `json:"text"`
 	Race bool   `json:"race"` // whether the choice only decides which of two events comes first
 	Open bool   `json:"open"` // whether the learner is still at the decision's stop
-	Ways []Way  `json:"ways"`
+	// Invites says that the harmless order of a race has been played to its end, and that Step plays the other one.
+	Invites bool  `json:"invites"`
+	Ways    []Way `json:"ways"`
 }
 
 // Way is one choice of a Decision.
@@ -59,6 +60,7 @@ type Way struct {
 	Variant string `json:"variant"`
 	Text    string `json:"text"`
 	Chosen  bool   `json:"chosen"`
+	Racer   int    `json:"racer"` // the number of the racer that comes first this way; 0 if the decision is not about a race
 }
 
 // Closing holds the picture and the links of a lesson's closing card.

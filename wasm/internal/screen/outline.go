@@ -29,7 +29,7 @@ type Run struct {
 	Tried       bool
 	AwaitsOrder bool // whether the learner is asked what a paused node reads first
 	Ordered     bool // whether the learner has chosen what the node reads first
-	// HarmlessWay says that a talk's audience has chosen which of two racing events comes first, and that nothing goes
+	// HarmlessWay says that the viewer has chosen which of two racing events comes first, and that nothing goes
 	// wrong in that order, although the default order fails.
 	HarmlessWay  bool
 	MainIncident int // the number of the logs' main incident; 0 for none

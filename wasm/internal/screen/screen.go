@@ -75,6 +75,8 @@ type Answers struct {
 	Tried   []string    // the changes that were shown
 	Checks  []int       // the stops of the drill's checks, in the order in which the learner made them
 	Drill   DrillAnswer
+	// SawFailure says that the learner saw the failing way of a decision before they chose another one.
+	SawFailure bool
 	// Handle is the value that the race diagram's slider was dragged to. It is empty at the starting position.
 	Handle string
 }

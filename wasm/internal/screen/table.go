@@ -23,7 +23,7 @@ const (
 	StepByChange          // move through a live run to the next or the previous notable event
 	StepByUnit            // move by the unit that the viewer has chosen in Details
 	Wake                  // resume a paused node, which reads in the order that the learner has set
-	TakeHarmfulWay        // replay two racing events in the failing order, after the audience chose the other
+	TakeHarmfulWay        // replay two racing events in the failing order, after the viewer chose the other
 	FinishStep            // complete the movement that is under way
 	ExitToDeck            // change the slide of the surrounding deck
 	ExitToLogs            // return to the logs that a simulation was made from

@@ -157,6 +157,6 @@ func TestATallyStandsBesideItsCandidateOnANarrowStage(t *testing.T) {
 
 func TestAnUndecidedRaceShowsTheNodeThatIsPaused(t *testing.T) {
 	s := learning(t, "kudu-3266")
-	s.Display.SetRace(&view.RaceDiagram{Race: s.Run().Sequence(), Undecided: true}, 0)
+	s.Display.SetRace(&view.RaceDiagram{Race: s.Run().Sequence(), Undecided: true})
 	assert.Subset(t, drawnWords(s), []string{"B", "leads term 2, but is paused"})
 }

@@ -53,9 +53,10 @@ export class DecisionPanel {
  * @param {Decision} decision
  * @param {Dispatch} act
  */
-export function otherWay({ ways }, act) {
+export function otherWay({ ways, race, invites }, act) {
   const ofTwo = ways.length === 2;
   const { variant } = ofTwo && ways[0].chosen ? ways[1] : ways[0];
-  const name = ofTwo ? "Try the other way" : "Choose again";
-  return button(name, () => act({ type: "decide", variant, on: ofTwo }), { class: "big", id: "other-way" });
+  const name = race ? "Try the other order" : ofTwo ? "Try the other way" : "Choose again";
+  const take = () => act(invites ? { type: "next" } : { type: "decide", variant, on: ofTwo });
+  return button(name, take, { class: invites ? "big main" : "big", id: "other-way" });
 }

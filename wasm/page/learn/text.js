@@ -126,9 +126,10 @@ export class LearnText {
    * @param {View} view
    * @returns {Words}
    */
-  ofRun(state, lesson, { replays }) {
+  ofRun(state, lesson, { replays, decision }) {
     if (state.live) return liveWords(state, lesson, this.hints);
-    const order = replays ? { below: "This is the other order." } : {};
+    const aboutOrder = decision?.invites ? "Now try the other order." : replays && "This is the other order.";
+    const order = aboutOrder ? { below: aboutOrder } : {};
     if (this.heading) return { ...watchWords(lesson, this.heading), ...order };
     if (state.attempt) return attemptWords(lesson, state.attempt);
     return { ...(state.between ? { caption: state.caption, note: [] } : stopWords(lesson, state.step)), ...order };

@@ -37,7 +37,7 @@ export class Quiz {
       (!lesson.stops[stop - 1].decides && (stop === state.step || view.path.includes(stop)));
     const isCurrent = (q) => q.stop <= state.step && state.step <= Math.max(q.stop, this.answerStop(q, lesson));
     const answerIsLeftOut = (q) => q.stop !== view.prompt?.stop && this.path.includes(q.stop) && this.answerStop(q, lesson) > this.path.at(-1);
-    const raceTakesRoom = view.learn && (view.race || view.decision?.race);
+    const raceTakesRoom = view.learn && (view.race || (view.decision?.race && view.decision.open));
     const asked = lesson.trace || raceTakesRoom ? [] : state.questions.filter((q) => isCurrent(q) && isAsked(q) && !answerIsLeftOut(q) && !view.unasked.includes(q.stop));
     // which counts from 0, as traces do
     const decided = (q) => state.event > q.event;

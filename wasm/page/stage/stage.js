@@ -60,11 +60,19 @@ export class Stage {
   hover(event) {
     const target = this.hit(event);
     this.box.classList.toggle("over", Object.keys(target).length > 0);
-    this.box.title = target.text ?? "";
+    const way = target.racer && this.wayOf(target.racer);
+    this.box.title = way ? `First: ${way.text}` : target.text ?? "";
+  }
+
+  // wayOf returns the way of the lesson's decision in which a racer comes first.
+  wayOf(racer) {
+    return this.simulator.query("view").decision?.ways.find((way) => way.racer === racer);
   }
 
   click(event) {
-    const { node, peer, message, text, shelf } = this.hit(event);
+    const { node, peer, message, text, shelf, racer } = this.hit(event);
+    const way = racer && this.wayOf(racer);
+    if (way) return this.act({ type: "decide", variant: way.variant, on: true });
     if (text) {
       const picture = (s) => [s.version, s.event, s.diagram, s.show, s.selected].join(), now = picture(this.simulator.query("place"));
       return this.toast.sayWhile((state) => picture(state) === now, text);

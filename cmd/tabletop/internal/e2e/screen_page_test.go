@@ -131,7 +131,7 @@ func TestARecordedLessonSaysThatItLoads(t *testing.T) {
 	p := learner(t, "#scene=hard-soft&at=2", 1280, 720)
 	const open = `location.hash = "#scene=kudu-3266-log"`
 	p.run(chromedp.Evaluate(`var post = Worker.prototype.postMessage; Worker.prototype.postMessage = () => {}; `+open, nil))
-	p.sees("#opening", "In the real test")
+	p.sees("#opening", "What the ticket's lines prove")
 	p.press("#opening button")
 	p.until(`document.querySelector("#opening").hidden && location.hash.startsWith("#scene=hard-soft")`)
 	p.run(chromedp.Evaluate(`Worker.prototype.postMessage = post; `+open, nil))

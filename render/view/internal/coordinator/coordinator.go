@@ -76,6 +76,7 @@ func (c *Picture) Paint() {
 		}
 	}
 	messages.PlanArrows()
+	messages.PlanRacers(c.Plan.Paths())
 	messages.DrawCuts()
 	messages.DrawMessages()
 }

@@ -12,6 +12,7 @@ import (
 	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/part"
+	"tabletop/render/view/internal/traffic"
 )
 
 // usualSteps is how many steps the request thread and the gossip thread take in a request in which they race. The
@@ -71,7 +72,12 @@ func (c *Picture) drawThreads(spot *grouplayout.Spot) {
 		}
 	}
 	for _, s := range h.next {
-		c.drawStep(s, l.box(s.thread, len(h.done)), true)
+		box := l.box(s.thread, len(h.done))
+		if racer, races := c.racerOn(s.thread); races {
+			c.drawRacer(racer, box)
+		} else {
+			c.drawStep(s, box, true)
+		}
 	}
 	// Both threads have a next step. Highlight both steps, because the outcome depends on which comes first.
 	if len(h.next) == 2 {
@@ -79,6 +85,22 @@ func (c *Picture) drawThreads(spot *grouplayout.Spot) {
 		shape = part.Region(both.Grow(1))
 	}
 	c.Board.Drew(query.Subject{Kind: query.RaceSubject, Node: spot.Node}, shape)
+}
+
+// racerOn returns the racer that is a thread's next step, if the stop points at it. The gossip thread's is the one that
+// waits for a message.
+func (c *Picture) racerOn(of thread) (query.Subject, bool) {
+	for _, s := range c.Frame.Subjects() {
+		if s.Kind == query.RacerSubject && (s.Peer != 0) == (of == gossipThread) {
+			return s, true
+		}
+	}
+	return query.Subject{}, false
+}
+
+func (c *Picture) drawRacer(racer query.Subject, step draw.Rect) {
+	label := traffic.RacerLabel(c.Frame, racer, step.Dx())
+	c.Board.Drew(racer, c.pen.Message(draw.Box(step.Min.X, step.Min.Y, step.Dx(), label.Size().Y), label))
 }
 
 // drawLane draws the background and heading of a thread's column. If idle is true, it also writes the thread's purpose.
@@ -104,7 +126,11 @@ func (c *Picture) drawBelief(l columns, h history) {
 			state, from = s.sets, row
 		}
 	}
-	band = paint.Union(band, c.drawStretch(l, state, from, max(1, h.rows())))
+	newest := c.drawStretch(l, state, from, max(1, h.rows()))
+	band = paint.Union(band, newest)
+	if c.Frame.Playback != nil { // A message brings only the newest belief, so only that may travel.
+		band = newest
+	}
 	cell := query.Subject{Kind: query.CellSubject, Node: c.ring.Viewer, Shelf: trace.Memory, Name: c.seesKey()}
 	c.Board.DrewIn(cell, band)
 }

@@ -68,6 +68,7 @@ func (g *Picture) Paint() {
 		g.drawClient(&g.Frame.Clients[i])
 	}
 	g.traffic.PlanArrows()
+	g.traffic.PlanRacers(g.Plan.Paths())
 	g.pointAtCoordinator()
 	g.traffic.DrawCuts()
 	switch {

@@ -69,7 +69,7 @@ func Point(f *viewmodel.Frame, b *canvas.Board, picture Picture, targets []trace
 		if mark.Told {
 			words = cmp.Or(words, subject.Tell(b.State, mark.Subject))
 		}
-		onItsArrow := mark.Kind == query.FlowSubject && !mark.Told
+		onItsArrow := (mark.Kind == query.FlowSubject || mark.Kind == query.RacerSubject) && !mark.Told
 		if words != "" && !onItsArrow {
 			picture.Annotate(mark, words)
 		}

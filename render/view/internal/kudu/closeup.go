@@ -178,11 +178,10 @@ func (s *shelf) addMemorySections(m content.Master) {
 	if !followsAlter || isSubject(vocab.Table) {
 		s.addLoadedTables(m)
 	}
-	if !followsAlter || isSubject(vocab.Server) {
-		s.addLiveServers(m.Memory.Servers)
-	}
 	if m.Memory.FullReports != nil {
-		s.addReportRecord(m)
+		s.addRegistrations(m)
+	} else if !followsAlter || isSubject(vocab.Server) {
+		s.addLiveServers(m.Memory.Servers)
 	}
 	s.addKnownLeaders(m)
 	s.addKnownVersions(m)
@@ -231,17 +230,22 @@ func (s *shelf) addLiveServers(servers []content.Server) {
 	s.addSection(fmt.Sprintf("live servers: %d known", alive), "live servers", "servers")
 }
 
-func (s *shelf) addReportRecord(m content.Master) {
-	record := m.Memory.FullReports
-	item := reported(fmt.Sprintf("in term %d", record.Term))
-	switch {
-	case record.Count == 0:
-		item = emptySlot("none")
-	case m.Leads() && uint64(m.Term) > record.Term && s.arrangement != tabled:
-		item = s.shortened(reported(fmt.Sprintf("in old term %d", record.Term)), item.Words)
+// addRegistrations lists the servers that have registered with a master of Kudu 0.7, which asks each of them for a full
+// report only then.
+func (s *shelf) addRegistrations(m content.Master) {
+	for _, server := range m.Memory.Servers {
+		item := reported(server.Name)
+		item.MinWidth = part.Value{Words: server.Name, State: part.Held, Tight: true}.Width()
+		if !server.Known {
+			item.Words, item.State, item.Tone = "", part.Absent, part.Plain
+		}
+		s.add(item, s.cell(vocab.Server.Key(server.Name)), query.Subject{Kind: query.FullReportsSubject, Node: s.node})
 	}
-	s.add(item, query.Subject{Kind: query.FullReportsSubject, Node: s.node})
-	s.addSection("last full reports", "full reports", "reports")
+	headings := []string{"registered servers", "registered"}
+	if record := m.Memory.FullReports; record.Count > 0 && record.OneTerm {
+		headings = []string{fmt.Sprintf("registered in term %d", record.Term), "registered"}
+	}
+	s.addSection(headings...)
 }
 
 // addAbout adds an item with the mark of its tablet. If there is only one tablet, a narrow memory can do without the mark.
@@ -274,8 +278,13 @@ func (s *shelf) addKnownVersions(m content.Master) {
 		item := reported(t.Version.String())
 		if t.Version == query.NoVersion {
 			item = unknownTo(m)
+		} else if !s.World.Versions { // Nothing else in the picture says what the number is.
+			item = s.shortened(reported("schema "+item.Words), item.Words)
 		}
 		s.addAbout(t, item, s.cell(vocab.Reported.Key(t.Tablet)), s.cell(vocab.KeyRebuilt))
+	}
+	if !s.World.Versions {
+		s.addSection("from the reports", "reported")
 	}
 	s.addSection("version on the replicas", "replicas have", "version")
 }

@@ -67,6 +67,7 @@ func (k *Picture) Paint() {
 	}
 	k.aimReports()
 	k.traffic.PlanArrows()
+	k.traffic.PlanRacers(k.Layout.Paths())
 	k.drawCopyWays()
 	flows.DrawArrows(k.Board)
 	k.drawCountdowns()

@@ -172,7 +172,11 @@ func (k *Picture) drawBesideMaster(m content.Master) {
 	if !k.placesMessagesFirst() {
 		k.annotateShelves(place)
 	}
-	if m.Stuck != nil && k.Layout.View == "" && !slices.Contains(k.tasksDrawn, m.ID) {
+	switch {
+	case m.Stuck == nil || k.Layout.View != "":
+	case slices.Contains(k.tasksDrawn, m.ID):
+		k.drawDeadEnd(m)
+	default:
 		k.drawStuckTask(m, place)
 	}
 	for _, wordings := range [][]string{machinetext.Of(m.Node).ClockWordings(), machinetext.Of(m.Node).DiskWordings()} {
@@ -190,6 +194,30 @@ func obstacleOf(stuck *content.Task) string {
 		return "no spare server"
 	}
 	return "nowhere to send"
+}
+
+// drawDeadEnd draws a stuck task that the stop points at as a message that sets out from the memory, and has no receiver.
+func (k *Picture) drawDeadEnd(m content.Master) {
+	const shaft = 22
+	memory := shelf{node: m.ID, kind: trace.Memory}
+	task := memory.cell(vocab.Tasks.Key(m.Stuck.What))
+	from := k.Board.Only(task)
+	if !k.Board.PointsAt(task) || from.Empty() || k.Layout.Upright {
+		return
+	}
+	words := part.Value{About: k.mark(k.Board.TabletName(m.Stuck.Tablet())), Words: string(m.Stuck.Verb()) + " to whom?"}
+	message := part.Message{Lines: []part.Value{words}, Tone: part.Alarm}
+	size, y := message.Size(), paint.Centre(from).Y
+	box := draw.Box(k.Layout.Master(m.ID).Box.Max.X+shaft, y-size.Y/2, size.X, size.Y)
+	end := draw.Point{X: box.Max.X + shaft, Y: y}
+	whole := paint.Union(box, draw.Ring(end, 8))
+	if !k.pen.Free(whole) {
+		return
+	}
+	k.pen.Line(part.Path, part.Alarm, draw.Point{X: from.Max.X, Y: y}, end)
+	k.pen.Badge(part.Cross, end, 8, part.Alarm)
+	k.pen.Message(box, message)
+	k.pen.Take(whole)
 }
 
 // drawStuckTask draws the message that a master cannot send.

@@ -92,6 +92,10 @@ func (k *Picture) wordsOf(m *viewmodel.Message) string {
 		words = "Is there a " + paint.Clip(asked.Target(), 20) + "?"
 	case refusal.Reason == label.HigherTerm:
 		words = "the term is " + strconv.FormatUint(refusal.Term, 10)
+	case t.Text(m.Event.Text) == vocab.DeniedLeaderAlive && ledWhenSending(k.Frame, m):
+		words = "No, I lead"
+	case t.Text(m.Event.Text) == leaderAnswer:
+		words = "I lead"
 	case t.Text(m.Event.Text) == vocab.DeniedLeaderAlive: // This is only the voter's belief. The leader may have crashed.
 		words = "I trust the leader"
 	case m.Form == viewmodel.Report:
@@ -100,6 +104,15 @@ func (k *Picture) wordsOf(m *viewmodel.Message) string {
 		words = "heartbeat (" + paint.TermWords(uint64(m.Event.Term)) + ")"
 	}
 	return words
+}
+
+// leaderAnswer is how a master answers a client that asks who leads, if it believes that it does.
+const leaderAnswer = "LEADER"
+
+// ledWhenSending reports whether the sender of a message leads, and has done so since before it sent the message.
+func ledWhenSending(f *viewmodel.Frame, m *viewmodel.Message) bool {
+	sender := f.Node(m.Event.Node)
+	return sender != nil && sender.Leads() && sender.Raft.Role.Source < m.Send
 }
 
 // leastOfCatchUp is the number of entries from which an append is no longer named after its last one.

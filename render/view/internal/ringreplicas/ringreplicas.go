@@ -60,6 +60,7 @@ func (r *Picture) Paint() {
 		}
 	}
 	messages.PlanArrows()
+	messages.PlanRacers(r.Plan.Paths())
 	r.drawLegend()
 	r.labelQuorums(quorums)
 	messages.DrawCuts()

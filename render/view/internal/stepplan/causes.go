@@ -287,7 +287,7 @@ func (p *planner) canTravel(send trace.EventID) bool {
 	_, ends := p.ends[send]
 	isUnderWay := p.contains(send) || ends || send <= p.From.Event && arrival > p.From.Event
 	areOnStage := slices.Contains(p.OnStage, e.Node) && slices.Contains(p.OnStage, e.Peer)
-	hasPath := e.Node != e.Peer && areOnStage && p.Joins(e.Node, e.Peer)
+	hasPath := e.Node != e.Peer && areOnStage && p.Joins(e.Node, e.Peer) && !p.IsStaged(send)
 	isStated := e.Prov != trace.Inferred || arrival != trace.NoEvent && p.trace.Events[arrival].Prov != trace.Inferred
 	// The operating system resets a crashed node's connections. Played, that would look as if the node still ran.
 	isReset := vocab.RoutineOf(p.trace, send) == vocab.Closing

@@ -31,6 +31,7 @@ var kinds = map[query.SubjectKind]kind{
 	query.OutageSubject:      {place: "the time without a successful write"},
 	query.QuorumsSubject:     {place: "who takes part in each write"},
 	query.RaceSubject:        {place: "what {node} does first"},
+	query.RacerSubject:       {place: "what may come first at {node}"},
 	query.NoLeaderSubject:    {place: "the time without a leader", chips: leaderGap},
 	query.TimeoutSubject:     {place: "{node}'s election timeout"},
 	query.LeaseSubject:       {place: "{node}'s lease"},

@@ -40,6 +40,7 @@ type Painter struct {
 
 	ways   []route.Way // ways has the paths of this frame's arrows.
 	arrows []arrow
+	racers []racer
 	layer  part.Layer // layer is where the arrows go: above the nodes, and below all later words.
 }
 
@@ -60,6 +61,7 @@ func tone(m *viewmodel.Message) part.Tone {
 // label passes over it.
 func (t *Painter) DrawMessages() {
 	f, p := t.Frame, t.Board.Pen
+	t.drawRacers()
 	var labelled []*route.Trip
 	for i := range t.Routes.Trips {
 		trip := &t.Routes.Trips[i]

@@ -31,6 +31,7 @@ func (f *Frame) readClient(id trace.NodeID) Client {
 	for _, call := range slices.Backward(f.History.UpTo(id, f.callsShown(id), f.State.Event())) {
 		e := &f.Trace().Events[call]
 		switch {
+		case f.isStagedCall(call):
 		case c.Invoke != trace.NoEvent && e.At < f.Now():
 			return c
 		case e.Kind == trace.Return: // Requests may overlap, so this answer need not belong to the latest request.

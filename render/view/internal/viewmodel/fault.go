@@ -19,7 +19,7 @@ type Fault struct {
 
 func (f *Frame) readFaults() {
 	t := f.Trace()
-	f.links = query.LinkFaults(t, f.State.Event())
+	f.links = slices.DeleteFunc(query.LinkFaults(t, f.State.Event()), f.isStagedFault)
 	for _, link := range f.links {
 		f.Faults = append(f.Faults, Fault{LinkFault: link, Inferred: t.Events[link.Since].Prov == trace.Inferred})
 	}

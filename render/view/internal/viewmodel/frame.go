@@ -39,6 +39,7 @@ type Request struct {
 	Logged        bool
 	AllMessages   bool
 	ReducedMotion bool
+	OrderIsAsked  bool // OrderIsAsked is true if a click on one of two racers lets it go first.
 	// Rerank lets a system change how prominently a message is drawn, unless the stop is about that message. It may be
 	// nil.
 	Rerank func(r *Request, send trace.EventID, p query.Prominence) query.Prominence

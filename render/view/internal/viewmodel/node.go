@@ -97,7 +97,7 @@ func (n *Node) readRole() {
 	case n.Raft != nil:
 		n.Started = n.Started || n.Raft.Role.Known()
 		n.Role = trace.Role(n.Raft.Role.V)
-		if f.State.Logged() && n.hasGivenUpCampaign() {
+		if f.State.Logged() && n.hasGivenUpCampaign() || n.isStrayCampaign() {
 			n.Role = trace.Follower
 		}
 		n.Term, n.TermKnown = uint32(n.Raft.Term.V), n.Raft.Term.Known()

@@ -22,6 +22,8 @@ func (r *Request) Prominence(send trace.EventID) query.Prominence {
 		return query.Hidden
 	case r.IsSubject(send):
 		return query.Shown
+	case r.IsStaged(send):
+		return query.Hidden
 	case r.Focus.Omit&query.OmitVotes != 0 && IsOfElection(t, send):
 		return query.Faint
 	case r.Focus.Diagram == query.ValuesDiagram && betweenServers && !r.aboutValues(send):

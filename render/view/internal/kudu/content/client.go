@@ -70,8 +70,10 @@ func (w *World) readClient(c *viewmodel.Client) Client {
 	if c.Invoke != trace.NoEvent && about(f, c.ID, query.AnswerSubject) && !remembered {
 		client.HasOutcome = true
 	}
-	if f.Playback != nil && !waits && c.Return <= f.Since { // It would be taken for the outcome of this step's request.
-		client.HasOutcome = false
+	// An answer from before a step would be taken for the outcome of that step's request, unless the step is about it.
+	isRecalled := func(s query.Subject) bool { return s.Includes(c.Answer()) && 0 <= s.Event && s.Event < c.Return }
+	if f.Playback != nil && !waits && c.Return <= f.Since {
+		client.HasOutcome = client.HasOutcome && slices.ContainsFunc(f.Focus.Subjects, isRecalled)
 	}
 	client.Faded = isBystander(c) && !c.Wrong() && !w.isContradicted(client)
 	return client

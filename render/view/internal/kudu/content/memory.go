@@ -64,7 +64,9 @@ func (r masterReader) readMemory() Memory {
 	reported := slices.ContainsFunc(tablets, func(t query.Tablet) bool { return t.Reported != query.NoVersion })
 	withLeaders := r.known.MapsLeaders && (hasLed || mapped) || aboutCell(f, r.ID, string(vocab.Replicas))
 	showsVersions := r.versions && !r.known.MapsLeaders
-	withReports := showsVersions && (hasLed || reported) || aboutReports(f, r.ID)
+	// Two masters in close-up are there to be compared, and only what reports have told them may differ.
+	isCompared := r.isCloseUp() && len(r.CloseUp) > 1 && !r.known.MapsLeaders
+	withReports := showsVersions && (hasLed || reported) || aboutReports(f, r.ID) || isCompared
 	for _, t := range tablets {
 		tablet := Tablet{TabletName: t.TabletName, Pending: t.State != vocab.Running, Leader: t.Leader, Version: t.Reported}
 		if r.known.MapsLeaders {

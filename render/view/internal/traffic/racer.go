@@ -1,0 +1,80 @@
+package traffic
+
+import (
+	"slices"
+
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
+	"tabletop/render/view/internal/route"
+	"tabletop/render/view/internal/subject"
+	"tabletop/render/view/internal/viewmodel"
+)
+
+// racer is one of two competing events that a stop shows before either has happened.
+type racer struct {
+	query.Subject
+	ways []route.Way // ways has the paths of the messages that bring the event about. It is empty if there are none.
+}
+
+// PlanRacers reserves the arrows of the racers that the stop points at, unless the picture has a place of its own for
+// them. The arrows are dotted all the way, and both labels look alike, so that neither seems to be ahead.
+func (t *Painter) PlanRacers(paths *route.Router) {
+	for _, s := range t.Frame.Subjects() {
+		_, isDrawn := t.Board.Where(s)
+		if s.Kind != query.RacerSubject || isDrawn || !t.Frame.OnStage(s.Node) {
+			continue
+		}
+		i := slices.IndexFunc(t.racers, func(r racer) bool { return r.Includes(s) })
+		if i < 0 {
+			i, t.racers = len(t.racers), append(t.racers, racer{Subject: s})
+		}
+		if s.Peer != 0 && t.Frame.OnStage(s.Peer) {
+			way := paths.Way(s.Peer, s.Node, false)
+			t.racers[i].ways = append(t.racers[i].ways, way)
+			t.plan(arrow{way: way, tone: part.Accent})
+		}
+	}
+}
+
+// RacerLabel returns the label of a racer, no wider than room.
+func RacerLabel(f *viewmodel.Frame, racer query.Subject, room float32) part.Message {
+	label := part.Message{Lines: part.Words(racer.Words, room), Tone: part.Accent, Travels: true}
+	if f.OrderIsAsked {
+		label.Note = "let it go first"
+	}
+	return label
+}
+
+// drawRacers draws the label of each racer on its middle arrow, or else beside its node.
+func (t *Painter) drawRacers() {
+	const widest = 190
+	p := t.Board.Pen
+	for _, r := range t.racers {
+		label := RacerLabel(t.Frame, r.Subject, min(widest, 0.45*p.Area.Dx()))
+		box, found := t.settleRacer(r, &label)
+		if !found {
+			node, _ := t.Board.Where(query.Subject{Kind: query.NodeSubject, Node: r.Node})
+			box = subject.Beside(p, node.Box, label.Size())
+			p.Line(part.Wire, part.Accent, paint.Centre(box), paint.Nearest(node.Box, paint.Centre(box)))
+		}
+		p.Take(box)
+		t.Board.Drew(r.Subject, p.Message(box, label))
+	}
+}
+
+// settleRacer finds a box for a racer's label on its middle arrow. It drops the label's note if that is the only way to
+// stay on the arrow.
+func (t *Painter) settleRacer(r racer, label *part.Message) (draw.Rect, bool) {
+	const nearSender = 0.4
+	if len(r.ways) == 0 {
+		return draw.Rect{}, false
+	}
+	way := r.ways[len(r.ways)/2]
+	if box, found := t.Settle(Label{Way: way, Size: label.Size()}, nearSender, false); found {
+		return box, true
+	}
+	label.Note = ""
+	return t.Settle(Label{Way: way, Size: label.Size()}, nearSender, true)
+}
