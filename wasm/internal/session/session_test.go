@@ -65,7 +65,7 @@ func TestAShorterStepTellsItsEvent(t *testing.T) {
 	require.NoError(t, s.Do(protocol.Intent{Type: "step", Unit: "stop"}))
 	assert.False(t, s.State().Between)
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", AtUs: number(s.run.Data().Trace.End())}))
-	assert.Equal(t, s.Run().WithoutNamedStops().Stops[9].Caption, s.State().Caption,
+	assert.Equal(t, s.Run().Stops[len(s.Run().Stops)-1].Caption, s.State().Caption,
 		"the end of the run is the end of the lesson")
 }
 

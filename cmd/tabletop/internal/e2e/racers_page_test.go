@@ -20,7 +20,7 @@ func (p person) clickRacer(title string) {
 		const stage = document.querySelector("#stage"), box = stage.getBoundingClientRect();
 		for (let y = 20; y < box.height; y += 40) {
 			for (let x = 30; x < box.width; x += 80) {
-				stage.dispatchEvent(new MouseEvent("mousemove", {clientX: box.x + x, clientY: box.y + y}));
+				stage.dispatchEvent(new PointerEvent("pointermove", {clientX: box.x + x, clientY: box.y + y}));
 				if (stage.title === %q) return [box.x + x, box.y + y];
 			}
 		}

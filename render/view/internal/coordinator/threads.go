@@ -98,9 +98,13 @@ func (c *Picture) racerOn(of thread) (query.Subject, bool) {
 	return query.Subject{}, false
 }
 
+// drawRacer draws a thread's next step in the colour of things to press.
 func (c *Picture) drawRacer(racer query.Subject, step draw.Rect) {
-	label := traffic.RacerLabel(c.Frame, racer, step.Dx())
-	c.Board.Drew(racer, c.pen.Message(draw.Box(step.Min.X, step.Min.Y, step.Dx(), label.Size().Y), label))
+	text := part.Strong(part.Accent).On(part.Accent, part.Loud).Centred()
+	c.Board.Drew(racer, c.pen.Value(step, part.Value{Tone: part.Accent, State: part.Loud}))
+	c.pen.WriteLines(step, text, text.Wrap(racer.Words, step.Dx()-6))
+	below := draw.Box(step.Min.X, step.Max.Y+2, step.Dx(), part.LineHeight)
+	c.pen.Write(below, part.Label(part.Accent).Centred(), traffic.RacerNote(c.Frame), "")
 }
 
 // drawLane draws the background and heading of a thread's column. If idle is true, it also writes the thread's purpose.

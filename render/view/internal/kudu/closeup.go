@@ -233,17 +233,27 @@ func (s *shelf) addLiveServers(servers []content.Server) {
 // addRegistrations lists the servers that have registered with a master of Kudu 0.7, which asks each of them for a full
 // report only then.
 func (s *shelf) addRegistrations(m content.Master) {
+	record, subject := m.Memory.FullReports, query.Subject{Kind: query.FullReportsSubject, Node: s.node}
+	headings := []string{"registered servers", "registered"}
+	if record.Count > 0 && record.OneTerm {
+		headings = []string{fmt.Sprintf("registered in term %d", record.Term), "registered"}
+	}
+	if s.arrangement >= tabled && s.width < wideShelf { // There is no room for the names.
+		count := emptySlot("none")
+		if record.Count > 0 {
+			count = reported(fmt.Sprintf("%d known", record.Count))
+		}
+		s.add(count, s.cell(vocab.Server.Key("*")), subject)
+		s.addSection("servers")
+		return
+	}
 	for _, server := range m.Memory.Servers {
 		item := reported(server.Name)
 		item.MinWidth = part.Value{Words: server.Name, State: part.Held, Tight: true}.Width()
 		if !server.Known {
 			item.Words, item.State, item.Tone = "", part.Absent, part.Plain
 		}
-		s.add(item, s.cell(vocab.Server.Key(server.Name)), query.Subject{Kind: query.FullReportsSubject, Node: s.node})
-	}
-	headings := []string{"registered servers", "registered"}
-	if record := m.Memory.FullReports; record.Count > 0 && record.OneTerm {
-		headings = []string{fmt.Sprintf("registered in term %d", record.Term), "registered"}
+		s.add(item, s.cell(vocab.Server.Key(server.Name)), subject)
 	}
 	s.addSection(headings...)
 }
@@ -265,7 +275,7 @@ func (s *shelf) addKnownLeaders(m content.Master) {
 		} else if !m.Memory.MapsLeaders {
 			item = part.Kept(t.Leader)
 		}
-		s.addAbout(t, item, s.cell(vocab.Replicas.Key(t.Tablet)))
+		s.addAbout(t, item, s.cell(vocab.Replicas.Key(t.Tablet)), s.cell(vocab.Tablet.Key(t.Tablet)))
 	}
 	if len(s.top) == 0 && m.Memory.MapsLeaders {
 		s.add(emptySlot(""))

@@ -148,6 +148,8 @@ func TestEveryPointOfABuiltInSceneFindsItsSubject(t *testing.T) {
 				}
 			}
 			found := slices.DeleteFunc(slices.Concat(stop.Focus().Subjects, stop.Focus().Played), isNotFound)
+			// A racer has a subject for each of its senders.
+			found = slices.CompactFunc(found, func(a, b query.Subject) bool { return a.Kind == query.RacerSubject && a.Includes(b) })
 			// If all points are only played, the stop's conditions choose what its picture points at.
 			if points > len(stop.Focus().Played) || slices.ContainsFunc(stop.Focus().Played, isNotFound) {
 				assert.Len(t, found, points, "%s, stop %d", l.name(), i+1)
@@ -177,6 +179,7 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"kudu-3266 4":             {`stale`, `B is elected`},
 		"kudu-3266 7": {`no table-1`, `Is there a.table-1`,
 			`A has not read it.*the.term.is.2|(unread|not read yet).*the.term.is.2|the term is 2: A has not read it`, `Wrong answer`},
+		"failover 5":                {`ts-1: full report`, `ts-3: full report`},
 		"soft-state 3":              {`0 of 3`},
 		"kudu-1353-stuck-alter 8":   {`heartbeat`, `unknown`, `to do\|nothing`},
 		"create-through-failover 5": {`exists`},

@@ -111,8 +111,8 @@ var explainedAt = map[string][2]string{
 	"read-index":               {"kudu-3266 card", "asks a majority whether it still leads"},
 	"hard state":               {"soft-state 1", "keeps on disk"},
 	"soft state":               {"soft-state 1", "keeps only in memory"},
-	"schema":                   {"kudu-1353-stuck-alter 5", "list of columns"},
-	"schema version":           {"kudu-1353-stuck-alter 5", "counts its alters"},
+	"schema":                   {"failover before", "its list of columns"},
+	"schema version":           {"failover before", "counts its changes"},
 	"alter":                    {"kudu-1353-stuck-alter 0", "is called an alter"},
 	"consensus":                {"keeping-copies 8", "is called consensus"},
 	"split brain":              {"raft-partition 4", "is called split brain"},
@@ -160,7 +160,10 @@ func TestTheCorePathUsesNoTermBeforeItExplainsIt(t *testing.T) {
 }
 
 // followTickets has the lessons that follow a ticket step by step. They have to say where their runs differ from it.
-var followTickets = []string{"kudu-1034", "kudu-3266", "kudu-1353-stuck-alter", "cassandra-echo-race"}
+// failover is among them because it says which version of Kudu keeps what in memory.
+var followTickets = []string{
+	"kudu-1034", "kudu-3266", "kudu-3266-test", "failover", "kudu-1353-stuck-alter", "cassandra-echo-race",
+}
 
 func TestOtherCoreLessonsKeepTicketsTestsAndVersionsForTheirLastCard(t *testing.T) {
 	for _, p := range corePassages(t) {

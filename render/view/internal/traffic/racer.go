@@ -30,21 +30,24 @@ func (t *Painter) PlanRacers(paths *route.Router) {
 		if i < 0 {
 			i, t.racers = len(t.racers), append(t.racers, racer{Subject: s})
 		}
-		if s.Peer != 0 && t.Frame.OnStage(s.Peer) {
-			way := paths.Way(s.Peer, s.Node, false)
+		if s.Peer == 0 || !t.Frame.OnStage(s.Peer) {
+			continue
+		}
+		// Of a racer's several messages, one is enough if the others would cross an arrow.
+		way := paths.Way(s.Peer, s.Node, false)
+		if len(t.racers[i].ways) == 0 || !slices.ContainsFunc(t.ways, way.Crosses) {
 			t.racers[i].ways = append(t.racers[i].ways, way)
 			t.plan(arrow{way: way, tone: part.Accent})
 		}
 	}
 }
 
-// RacerLabel returns the label of a racer, no wider than room.
-func RacerLabel(f *viewmodel.Frame, racer query.Subject, room float32) part.Message {
-	label := part.Message{Lines: part.Words(racer.Words, room), Tone: part.Accent, Travels: true}
-	if f.OrderIsAsked {
-		label.Note = "let it go first"
+// RacerNote returns the words below a racer, which say what a click does. They are empty if a click does nothing.
+func RacerNote(f *viewmodel.Frame) string {
+	if !f.OrderIsAsked {
+		return ""
 	}
-	return label
+	return "let it go first"
 }
 
 // drawRacers draws the label of each racer on its middle arrow, or else beside its node.
@@ -52,7 +55,8 @@ func (t *Painter) drawRacers() {
 	const widest = 190
 	p := t.Board.Pen
 	for _, r := range t.racers {
-		label := RacerLabel(t.Frame, r.Subject, min(widest, 0.45*p.Area.Dx()))
+		lines := part.Words(r.Words, min(widest, 0.45*p.Area.Dx()))
+		label := part.Message{Lines: lines, Tone: part.Accent, Travels: true, Note: RacerNote(t.Frame)}
 		box, found := t.settleRacer(r, &label)
 		if !found {
 			node, _ := t.Board.Where(query.Subject{Kind: query.NodeSubject, Node: r.Node})

@@ -62,7 +62,8 @@ func (r masterReader) readMemory() Memory {
 	tablets := r.tablets()
 	mapped := slices.ContainsFunc(tablets, func(t query.Tablet) bool { return t.MappedLeader != "" })
 	reported := slices.ContainsFunc(tablets, func(t query.Tablet) bool { return t.Reported != query.NoVersion })
-	withLeaders := r.known.MapsLeaders && (hasLed || mapped) || aboutCell(f, r.ID, string(vocab.Replicas))
+	isAboutLeaders := aboutCell(f, r.ID, string(vocab.Replicas)) || (&Master{Node: r.Node}).PointsAt(trace.Memory, vocab.Tablet)
+	withLeaders := r.known.MapsLeaders && (hasLed || mapped) || isAboutLeaders
 	showsVersions := r.versions && !r.known.MapsLeaders
 	// Two masters in close-up are there to be compared, and only what reports have told them may differ.
 	isCompared := r.isCloseUp() && len(r.CloseUp) > 1 && !r.known.MapsLeaders
