@@ -44,6 +44,9 @@ type Options struct {
 	ReportNames bool
 	// Stops gives the worst and the earliest incidents their turning points. That reads parts of the files again.
 	Stops bool
+	// Chronicles puts what the logs show of each cluster into the header of the trace, so that the picture is drawn from that.
+	// It is meant for the short logs of a recorded lesson.
+	Chronicles bool
 	// Since and Until bound what is shown, in microseconds since 1970; nil for no bound.
 	Since, Until *int64
 	// RegionSize is how many bytes are parsed at a time, source.RegionSize if 0. Workers is how many logs are read side by side, 1 if 0.

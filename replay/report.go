@@ -363,7 +363,7 @@ func (m *inference) finish(t *trace.Trace, hash string, stageNodes []roster.Node
 
 // conclude adds the incidents and the summary to the report of an import.
 func (m *inference) conclude(done *Import, o Options) {
-	done.Headlines = m.Conclude(&done.Report, compose.Options{Since: o.Since, Until: o.Until, Stops: o.Stops})
+	done.Headlines = m.Conclude(&done.Report, compose.Options{Since: o.Since, Until: o.Until, Stops: o.Stops, Chronicles: o.Chronicles})
 	done.present(o)
 }
 

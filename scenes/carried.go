@@ -12,7 +12,10 @@ func CarriedStops(t *trace.Trace) (stops []Stop) {
 	}
 	for _, carried := range t.Header.Lesson.Stops {
 		stop := Stop{Event: carried.Event, Caption: trace.Visible(carried.Caption), Note: carried.Note, Occurred: true}
-		stop.Name = carried.Name
+		stop.Name, stop.Skipped = carried.Name, carried.Skipped
+		if carried.Turn != nil {
+			stop.Watch = trace.Visible(carried.Turn.Watch)
+		}
 		f := query.FocusOf(t, carried)
 		stop.setFocus(f, false)
 		stop.shown.omit = f.Omit

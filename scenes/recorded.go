@@ -13,6 +13,10 @@ import (
 // Recorded is the kind of a scene that is played from logs: its script commands nothing and only stops.
 const Recorded = "recorded"
 
+// IsDrawnFromLines reports whether a recorded scene gets the same picture as an incident from logs. The scenes of other
+// systems are about ballots and log entries, which that picture does not have.
+func (s *Scene) IsDrawnFromLines() bool { return s.Kind == Recorded && s.System == "kudu" }
+
 // reel goes through the trace of a recorded scene from stop to stop.
 type reel struct {
 	scene   *Scene

@@ -52,6 +52,7 @@ func table() map[string]row {
 		"engine/calls/internal/progress": {2, nil}, "engine/calls": {5, nil},
 		"replay/text": {3, nil}, "replay/internal/read/stamp": {3, nil}, "replay/internal/read/message": {4, nil}, "replay/internal/read/jsonscan": {4, nil}, "replay/internal/read/clean": {3, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
 
+		"internal/chronicle":            {1, nil},
 		"replay/internal/read/severity": {0, nil},
 		"replay/internal/read/wording":  {0, nil},
 		"replay/internal/withdrawn":     {0, nil},
@@ -139,7 +140,7 @@ func stages() (all []string) {
 			"infer/verify infer/pause infer/retold infer/cause infer/leadership infer/paxos infer/tracegen infer/tables " +
 			"infer/analyze infer/settings "
 		accounting = "account/advice account/words account/states account/quote account/loglines account/observe " +
-			"account/incidents account/turning " +
+			"account/incidents account/turning account/story " +
 			"account/summary account/compose account/store"
 	)
 	for name := range strings.FieldsSeq(helpers + reading + inferring + accounting) {
@@ -164,7 +165,7 @@ func viewSteps() (all []string) {
 		placed   = "route grouplayout kudu/matrix kudu/layout "
 		worded   = "machinetext eventtext frametext statetext "
 		painting = "canvas depict annotation subject nodestate payload traffic finding highlight clientcard " +
-			"group coordinator ringreplicas lanes timeline kudu sequence "
+			"group coordinator ringreplicas lanes timeline kudu sequence logged "
 		moving = "transition stepplan"
 	)
 	for name := range strings.FieldsSeq(tools + shown + placed + worded + painting + moving) {

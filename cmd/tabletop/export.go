@@ -267,7 +267,7 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 	}
 	x.logs, x.since, x.until, x.cluster, x.incident = imported, f.reading.Since, f.reading.Until, f.cluster, f.incident
 	if f.followsStops() {
-		return x, x.playIncident()
+		return x, x.playIncident(f.at)
 	}
 	return x, nil
 }

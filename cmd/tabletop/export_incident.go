@@ -9,11 +9,11 @@ import (
 	"strconv"
 	"strings"
 
-	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/engine/trace"
 	"tabletop/render/postmortem"
 	"tabletop/render/slide"
 	"tabletop/replay/report"
+	"tabletop/scenes/storyboard"
 )
 
 // This file exports an incident from logs as a series of stops, like a lesson. It also reads and writes post-mortems.
@@ -30,8 +30,8 @@ func (f *exportFlags) followsStops() bool {
 }
 
 // playIncident makes the export show the stops of one incident: the one that the user chose, or else the cluster's main
-// incident. It leaves x.story unchanged if the logs have no incident, or already have stops.
-func (x *exported) playIncident() error {
+// incident. At is the value of --at. It leaves x.story unchanged if the logs have no incident, or already have stops.
+func (x *exported) playIncident(at string) error {
 	r := &x.logs.Report
 	cluster, index := max(0, x.cluster), x.incident-1
 	switch {
@@ -45,7 +45,11 @@ func (x *exported) playIncident() error {
 	if index < 0 || x.logs.Trace.Header.Lesson != nil || len(x.logs.Trace.Events) == 0 {
 		return nil
 	}
-	x.story = slide.OfLesson(x.story.Title, material.PlayIncident(x.logs, index))
+	play := storyboard.TellIncident
+	if _, err := strconv.Atoi(at); err == nil { // A number means the stop that it has always meant.
+		play = storyboard.PlayIncident
+	}
+	x.story = slide.OfLesson(x.story.Title, play(x.logs, index))
 	return nil
 }
 

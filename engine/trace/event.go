@@ -179,6 +179,9 @@ type Header struct {
 	Report []byte
 	// Lesson has the stops at which the trace is to be looked at; nil for none.
 	Lesson *Lesson
+	// Chronicles is what the logs show of each cluster over time, as JSON. If it is set, the picture is drawn from it. The
+	// hash does not cover it.
+	Chronicles []byte
 }
 
 // Origin is when time 0 of a trace of logs was, in microseconds since 1970 UTC; not Known for a simulation. Where no line

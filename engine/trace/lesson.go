@@ -39,6 +39,8 @@ type Stop struct {
 	Reworded bool   `json:"reworded,omitempty"`
 	// Name is set for a stop without a number. It is not stored, because all stops of a stored lesson have numbers.
 	Name string `json:"-"`
+	// Skipped is true for a stop that Step passes over. It is not stored either.
+	Skipped bool `json:"-"`
 }
 
 // Lines returns the log lines that are the evidence for a stop.

@@ -20,22 +20,23 @@ const (
 const maxLine = 16 << 20
 
 type headerLine struct {
-	Format    string          `json:"format"`
-	Version   int             `json:"version"`
-	Producer  string          `json:"producer,omitempty"`
-	System    string          `json:"system,omitempty"`
-	Traits    *Traits         `json:"traits,omitempty"`
-	Scene     string          `json:"scene,omitempty"`
-	Variant   string          `json:"variant,omitempty"`
-	Seed      uint64          `json:"seed,omitempty"`
-	Settings  []keyValue      `json:"settings,omitempty"`
-	Origin    *int64          `json:"origin,omitempty"` // no text: the year may lie before the year 0
-	YearKnown bool            `json:"year_known,omitempty"`
-	ZoneKnown bool            `json:"zone_known,omitempty"`
-	Nodes     []nodeLine      `json:"nodes"`
-	Groups    []string        `json:"groups,omitempty"`
-	Report    json.RawMessage `json:"report,omitempty"`
-	Lesson    json.RawMessage `json:"lesson,omitempty"`
+	Format     string          `json:"format"`
+	Version    int             `json:"version"`
+	Producer   string          `json:"producer,omitempty"`
+	System     string          `json:"system,omitempty"`
+	Traits     *Traits         `json:"traits,omitempty"`
+	Scene      string          `json:"scene,omitempty"`
+	Variant    string          `json:"variant,omitempty"`
+	Seed       uint64          `json:"seed,omitempty"`
+	Settings   []keyValue      `json:"settings,omitempty"`
+	Origin     *int64          `json:"origin,omitempty"` // no text: the year may lie before the year 0
+	YearKnown  bool            `json:"year_known,omitempty"`
+	ZoneKnown  bool            `json:"zone_known,omitempty"`
+	Nodes      []nodeLine      `json:"nodes"`
+	Groups     []string        `json:"groups,omitempty"`
+	Report     json.RawMessage `json:"report,omitempty"`
+	Lesson     json.RawMessage `json:"lesson,omitempty"`
+	Chronicles json.RawMessage `json:"chronicles,omitempty"`
 }
 
 type keyValue struct {
@@ -131,7 +132,7 @@ func (e *encoder) header() headerLine {
 	line := headerLine{
 		Format: Format, Version: Version, Producer: h.Producer, System: h.System, Scene: h.Scene, Variant: h.Variant,
 		Seed: h.Seed, Traits: h.Traits, Nodes: make([]nodeLine, 0, len(e.refs)), Groups: e.trace.groups, Report: h.Report,
-		Lesson: writeLesson(h.Lesson),
+		Lesson: writeLesson(h.Lesson), Chronicles: h.Chronicles,
 	}
 	if o := h.Origin; o.Known {
 		line.Origin, line.YearKnown, line.ZoneKnown = &o.At, o.YearKnown, o.ZoneKnown

@@ -108,6 +108,7 @@ func (d *decoder) header(line []byte) error {
 			len(h.Nodes), len(h.Groups))
 	}
 	header := Header{Producer: h.Producer, System: h.System, Scene: h.Scene, Variant: h.Variant, Seed: h.Seed, Traits: h.Traits, Report: h.Report}
+	header.Chronicles = h.Chronicles
 	lesson, err := readLesson(h.Lesson)
 	if header.Lesson = lesson; err != nil {
 		return err

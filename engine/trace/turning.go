@@ -17,6 +17,8 @@ type TurningPoint struct {
 	Waiting []WaitingRequest `json:"waiting,omitempty"`
 	// Minor is true if the stop adds little to the previous one. A post-mortem skips such a stop.
 	Minor bool `json:"minor,omitempty"`
+	// Watch is shown instead of the caption during the step to the stop. It says where to look.
+	Watch string `json:"watch,omitempty"`
 }
 
 // WaitingRequest is a request that a server has received and not yet answered, according to a later line of its log.

@@ -10,6 +10,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/chronicle"
 )
 
 // A post-mortem page begins with signature and version. Its trace is embedded between traceOpens and traceEnds.
@@ -58,7 +59,23 @@ func excerpt(t *trace.Trace) *trace.Trace {
 	}
 	lesson.Excerpt = lesson.Excerpt || len(part.Events) < len(t.Events) || from > 0
 	part.Header.Lesson = &lesson
+	if c := chronicle.Of(t); c != nil {
+		keepOnlyQuoted(c, &lesson)
+		part.Header.Chronicles = chronicle.Encode(c)
+	}
 	return part
+}
+
+// keepOnlyQuoted removes the lines from a chronicle that no stop quotes. A post-mortem must not hold a line that its
+// author cannot see in it.
+func keepOnlyQuoted(c *chronicle.Chronicle, lesson *trace.Lesson) {
+	for i, e := range c.Events {
+		isSame := func(l trace.LogLine) bool { return l.File == e.Line.File && l.Line == e.Line.Line }
+		quotes := func(stop trace.Stop) bool { return slices.ContainsFunc(stop.Lines(), isSame) }
+		if e.Line != nil && !slices.ContainsFunc(lesson.Stops, quotes) {
+			c.Events[i].Line = nil
+		}
+	}
 }
 
 // beginning returns the earliest time that an excerpt must include to draw the picture at event e. The picture needs

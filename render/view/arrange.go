@@ -68,6 +68,8 @@ func (m *Model) LearnScale(stage draw.Point) float32 {
 	const roomyMembers, leastWidth, comparedReplicasHeight = 4, 480, 280
 	scale, cluster := LearnScale(stage), m.cluster()
 	switch members := len(m.nodesOf(cluster, trace.Master, trace.Member)); {
+	case m.chronicle() != nil:
+		return m.scaleOfLogs(stage)
 	case m.showsTimeline():
 		// The timeline chooses its own magnification from its number of rows.
 		return 1
@@ -119,6 +121,10 @@ func (m *Model) LearnLayout(size draw.Point) Layout {
 
 func (m *Model) layOut(size draw.Point, c choices) Layout {
 	l := Layout{Size: size, Phone: size.X <= paint.PhoneWidth, choices: c}
+	if !c.unfocused && m.chronicle() != nil {
+		m.layOutLogs(&l)
+		return l
+	}
 	footnote := c.unfocused || m.Name != "" || m.lens() || m.inOtherClusters(c.cluster) > 0
 	if m.isKudu(c.cluster) {
 		m.layOutKudu(&l, footnote)

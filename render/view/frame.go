@@ -23,6 +23,10 @@ import (
 // Stage draws the current frame of the cluster's picture into a display list.
 func (m *Model) Stage(l *draw.List, layout Layout) {
 	layout = m.suited(layout)
+	if layout.logged != nil {
+		m.paintLogs(l, layout)
+		return
+	}
 	if m.showsTimeline() {
 		m.memory().named = nil
 		m.paintTimeline(l, layout)
@@ -35,6 +39,9 @@ func (m *Model) Stage(l *draw.List, layout Layout) {
 
 // Sentences returns what the stage shows as one sentence per node, open operation and message.
 func (m *Model) Sentences(layout Layout) []string {
+	if layout.logged != nil {
+		return m.sentencesOfLogs()
+	}
 	if m.showsTimeline() {
 		return m.timelineSoFar().Sentences()
 	}

@@ -21,6 +21,14 @@ const hitRadius = 22
 func (m *Model) Hit(layout Layout, at draw.Point) Target {
 	layout = m.suited(layout)
 	hit, nearest := Target{Message: trace.NoEvent}, float32(1e9)
+	if layout.logged != nil {
+		for _, spot := range layout.logged.Spots {
+			if spot.Box.Contains(at) {
+				hit.Node = m.Cursor.Trace().Lookup(m.chronicle().Node(spot.Node).ID)
+			}
+		}
+		return hit
+	}
 	for _, p := range layout.Places {
 		if d := paint.Distance(p.At, at); layout.hits(p, at) && d < nearest {
 			hit.Node, nearest = p.Node, d
@@ -78,7 +86,9 @@ func (m *Model) QueuedAt(layout Layout, at draw.Point) trace.EventID {
 // LinkAt returns the ends of the link under a point, zeros for none. A link can be hit where its line or its fault is
 // drawn, and between two masters.
 func (m *Model) LinkAt(layout Layout, at draw.Point) (a, b trace.NodeID) {
-	layout = m.suited(layout)
+	if layout = m.suited(layout); layout.logged != nil {
+		return 0, 0
+	}
 	m.read(layout)
 	m.place(layout)
 	for _, cut := range m.kept.routes.Cuts {

@@ -8,6 +8,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/grouplayout"
 	kudulayout "tabletop/render/view/internal/kudu/layout"
+	"tabletop/render/view/internal/logged"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -45,9 +46,10 @@ type Layout struct {
 	Diagram draw.Rect
 
 	choices
-	// One of these two has the places.
-	group *grouplayout.Plan
-	kudu  *kudulayout.Layout
+	// One of these has the places.
+	logged *logged.Layout
+	group  *grouplayout.Plan
+	kudu   *kudulayout.Layout
 
 	foot    draw.Rect
 	leftOut int // members that have no place
@@ -87,7 +89,7 @@ func (m *Model) suited(l Layout) Layout {
 }
 
 // Pictured reports whether the layout has been made, which the zero value has not.
-func (l Layout) Pictured() bool { return l.group != nil || l.kudu != nil }
+func (l Layout) Pictured() bool { return l.group != nil || l.kudu != nil || l.logged != nil }
 
 // listGroup takes the places from the plan of a raft group or a ring.
 func (l *Layout) listGroup(t *trace.Trace) {

@@ -15,6 +15,9 @@ type Reference = reference.Reference
 
 // References returns how the phrases of the subjects look. A phrase whose subjects are not drawn is left out.
 func (m *Model) References(layout Layout) []Reference {
+	if layout.logged != nil {
+		return m.paintLogs(&draw.List{}, layout).References
+	}
 	if !slices.ContainsFunc(m.Focus.Subjects, hasPhrase) {
 		return nil
 	}

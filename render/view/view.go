@@ -29,6 +29,7 @@ import (
 	"tabletop/render/view/internal/kudu/content"
 	kudulayout "tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/kudu/matrix"
+	"tabletop/render/view/internal/logged"
 	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/viewmodel"
@@ -117,6 +118,11 @@ type Model struct {
 	Alone bool
 	// ReducedMotion puts every message in the middle of its way.
 	ReducedMotion bool
+	// FromEvents draws the trace's events even if its header has a chronicle of its logs, which the picture otherwise shows.
+	FromEvents bool
+
+	// played is set in the frames of a Step through logs.
+	played *logged.Frame
 	// playback is set in the frames of a Step.
 	playback *viewmodel.Playback
 	// kept is memory for the next frame. A model and its copies are therefore used one at a time.
@@ -140,6 +146,7 @@ type kept struct {
 	board   canvas.Board
 	marks   []highlight.Mark
 	named   []highlight.Mark
+	logs    keptChronicle
 }
 
 // memory returns the room that earlier frames made.

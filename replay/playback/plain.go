@@ -110,7 +110,7 @@ func (s Source) Copies(lines map[trace.EventID][]trace.LogLine) (Playback, bool)
 		stop.Subjects = []trace.StopSubject{{Node: target.ID}}
 		stops = append(stops, stop)
 	}
-	p := s.play(stops)
+	p := s.play(s.insertionsOf(stops))
 	p.Trace.Header.Lesson.Title = "Tablet copies"
 	return p, true
 }

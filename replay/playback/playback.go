@@ -3,7 +3,7 @@
 // the report knows: link faults, slow disks, and the times at which clients gave up.
 //
 //	source := playback.Source{Trace: imported.Trace, Incidents: imported.Report.Incidents, GaveUp: imported.GaveUp()}
-//	played := source.Incident(0)
+//	played := source.Story(0)
 //	played.Trace.Header.Lesson.Stops // Each stop has a caption and log lines.
 package playback
 
@@ -16,6 +16,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/report"
 )
 
@@ -40,21 +41,59 @@ type Playback struct {
 	Places []trace.EventID
 }
 
-// Incident returns the playback of s.Incidents[index], which must belong to the source's cluster.
+// Incident returns the playback of s.Incidents[index], which must belong to the source's cluster. It pauses at the
+// numbered stops, to which talks and links refer.
 func (s Source) Incident(index int) Playback {
-	n := &s.Incidents[index]
-	stops := n.Stops
-	if len(stops) == 0 {
-		stops = stopsOfSteps(n)
+	return s.playIncident(index, s.numbered(index), nil)
+}
+
+// Story is like Incident, but pauses at the five to eight stops of the incident's story, and numbers those. An incident
+// from a trace of an earlier release has no story, and is played as by Incident.
+func (s Source) Story(index int) Playback {
+	c := s.chronicleOf(index)
+	if c == nil {
+		return s.Incident(index)
 	}
-	p := s.play(stops)
+	return s.playIncident(index, s.storyStops(c), c)
+}
+
+// Watch is like Story, but the story's stops have names, and the numbered stops are there too. Step passes over those.
+func (s Source) Watch(index int) Playback {
+	c := s.chronicleOf(index)
+	if c == nil {
+		return s.Incident(index)
+	}
+	numbered, told := s.numbered(index), s.storyStops(c)
+	for i := range numbered {
+		numbered[i].skipped = true
+	}
+	for i := range told {
+		told[i].name = fmt.Sprint(storyPrefix, i+1)
+	}
+	return s.playIncident(index, append(numbered, told...), c)
+}
+
+func (s Source) numbered(index int) []insertion {
+	stops := s.Incidents[index].Stops
+	if len(stops) == 0 {
+		stops = stopsOfSteps(&s.Incidents[index])
+	}
+	return s.insertionsOf(stops)
+}
+
+func (s Source) playIncident(index int, stops []insertion, c *chronicle.Chronicle) Playback {
+	n, p := &s.Incidents[index], s.play(stops)
 	lesson := p.Trace.Header.Lesson
 	began := s.Trace.Header.Origin.At + int64(s.timeOf(n.From))
 	lesson.Title, lesson.Summary = "Incident at "+trace.TimeOfDay(began)[:len("15:04:05")], n.Headline
 	lesson.Stops[len(lesson.Stops)-1].Scene = n.Scene
+	folder := ""
 	if s.Report != nil {
-		lesson.Account = s.Report.Account(index).Stored()
-		shortenPaths(lesson, s.Report.CommonFolder())
+		lesson.Account, folder = s.Report.Account(index).Stored(), s.Report.CommonFolder()
+		shortenPaths(lesson, folder)
+	}
+	if c != nil {
+		p.Trace.Header.Chronicles = forPicture(c, folder)
 	}
 	return p
 }
@@ -77,25 +116,26 @@ func shortenPaths(lesson *trace.Lesson, folder string) {
 const (
 	commandsFirst = iota
 	thenAnswers
-	stopsLast
+	thenNumberedStops
+	storyLast
 )
 
 type insertion struct {
 	trace.Insertion
-	order int
-	stop  *report.Stop
-	name  string
+	order   int
+	stop    *report.Stop
+	name    string
+	skipped bool
 }
 
 func (s Source) insertionOf(stop *report.Stop, name string) insertion {
 	note := trace.Event{At: s.timeOf(stop.At), Kind: trace.Note, Cause: trace.NoEvent, Prov: trace.Inferred}
 	after := max(s.Trace.At(note.At-1), s.Trace.At(note.At)-trace.EventID(max(0, stop.Ahead)))
 	placed := trace.Insertion{After: after, Event: note, Text: stopText}
-	return insertion{Insertion: placed, order: stopsLast, stop: stop, name: name}
+	return insertion{Insertion: placed, order: thenNumberedStops, stop: stop, name: name}
 }
 
-func (s Source) play(stops []report.Stop) Playback {
-	all := slices.Concat(s.faultCommands(), s.lastAnswers())
+func (s Source) insertionsOf(stops []report.Stop) (all []insertion) {
 	for i := range stops {
 		all = append(all, s.insertionOf(&stops[i], ""))
 		if !s.Observations {
@@ -105,6 +145,11 @@ func (s Source) play(stops []report.Stop) Playback {
 			all = append(all, s.insertionOf(&stops[i].Observed[k], fmt.Sprintf("logged-%d-%d", i+1, k+1)))
 		}
 	}
+	return all
+}
+
+func (s Source) play(stops []insertion) Playback {
+	all := slices.Concat(s.faultCommands(), s.lastAnswers(), stops)
 	slices.SortStableFunc(all, func(a, b insertion) int {
 		return cmp.Or(cmp.Compare(a.Event.At, b.Event.At), cmp.Compare(a.After, b.After), cmp.Compare(a.order, b.order))
 	})
@@ -118,7 +163,7 @@ func (s Source) play(stops []report.Stop) Playback {
 	for i, x := range all {
 		if x.stop != nil {
 			stop := trace.Stop{Event: inserted[i], Caption: x.stop.Caption, Note: x.stop.Note, Turn: &x.stop.TurningPoint}
-			stop.Name = x.name
+			stop.Name, stop.Skipped = x.name, x.skipped
 			lesson.Stops = append(lesson.Stops, stop)
 		}
 	}

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"encoding/json"
 	"slices"
 
 	"tabletop/engine/trace"
@@ -18,6 +19,9 @@ type Stop struct {
 	trace.TurningPoint
 	// Observed has a stop for each observation between this stop and the next. Those stops have no numbers.
 	Observed []Stop `json:"observed,omitempty"`
+	// Story is the incident's story, which package playback reads. Only the first stop has it, so that it is saved and sent
+	// together with the stops.
+	Story json.RawMessage `json:"story,omitempty"`
 }
 
 // StopsOf returns the stops of each incident, so that they can be saved or sent separately. It returns nil if no

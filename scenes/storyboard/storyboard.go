@@ -60,7 +60,7 @@ func playRecorded(sc *scenes.Scene, variant string) (*Lesson, error) {
 		return nil, fmt.Errorf("%s: the logs of this recorded scene are missing from the program", sc.ID)
 	}
 	o := formats.All()
-	o.StageNames = true
+	o.StageNames, o.Chronicles = true, sc.IsDrawnFromLines()
 	imported, err := replay.Read(files, o)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", sc.ID, err)
@@ -98,9 +98,18 @@ func StoryOf(run *scenes.Run, illegal map[trace.EventID]bool) slide.Story {
 	return story
 }
 
-// PlayIncident returns a trace with stops for one incident of imported logs. Index is the incident's position in the
-// report.
+// PlayIncident returns a trace with the numbered stops of one incident of imported logs. Index is the incident's position
+// in the report.
 func PlayIncident(logs *replay.Import, index int) *trace.Trace {
+	return sourceOf(logs, index).Incident(index).Trace
+}
+
+// TellIncident is like PlayIncident, with the stops of the incident's story.
+func TellIncident(logs *replay.Import, index int) *trace.Trace {
+	return sourceOf(logs, index).Story(index).Trace
+}
+
+func sourceOf(logs *replay.Import, index int) playback.Source {
 	cluster := logs.Report.Incidents[index].Cluster
 	played := playback.Source{
 		Trace:     logs.Trace,
@@ -114,7 +123,7 @@ func PlayIncident(logs *replay.Import, index int) *trace.Trace {
 	if played.Trace.Clusters() > 1 {
 		played.Trace, _ = played.Trace.OfCluster(cluster)
 	}
-	return played.Incident(index).Trace
+	return played
 }
 
 // namesInReport returns the report's name for each node of the trace. The trace itself may name the nodes only by

@@ -25,6 +25,7 @@ import { $, el } from "./lib/dom.js";
 import { learning } from "./lib/learning.js";
 import { currentTheme } from "./lib/look.js";
 import { Lines } from "./lines/lines.js";
+import { LogsPanel } from "./lines/logs.js";
 import { LiveControls } from "./live/controls.js";
 import { Troubles } from "./live/troubles.js";
 import { WhatIf } from "./live/whatif.js";
@@ -143,7 +144,7 @@ export function createApp(go, front, extra) {
     new Tape({ act }),
     new Onward(services),
     new DrillChecks({ act }),
-    new Transport({ act }), new LiveControls({ act }), new Timeline({ simulator, act }),
+    new Transport({ act }), new LiveControls({ act }), new Timeline({ simulator, act }), new LogsPanel({ simulator, act, lines }),
     new Troubles({ act }), new WhatIf({ simulator, act, menu, refresh }),
     new DecisionPanel({ act }), new WakingButtons({ act, command: (line) => actions.command(line) }),
     new CurePanel({ act }), new RaceDiagram({ act }),

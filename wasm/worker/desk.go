@@ -30,6 +30,7 @@ import (
 	"tabletop/replay/formats"
 	"tabletop/replay/report"
 	"tabletop/replay/source"
+	"tabletop/scenes"
 	"tabletop/scenes/recorded"
 	"tabletop/wasm/internal/workerproto"
 )
@@ -44,6 +45,9 @@ func (d *desk) options(x workerproto.Request, progress func(done, all int64)) re
 	o := formats.All()
 	o.ReportNames, o.Stops = true, true
 	o.StageNames = x.Type == "recorded" // the scripts of recorded lessons call nodes by their letters
+	if sc, err := scenes.Find(x.Scene); err == nil && x.Type == "recorded" {
+		o.Chronicles = sc.IsDrawnFromLines()
+	}
 	o.Year, o.RawClocks, o.Progress = x.Year, x.Raw, progress
 	return o
 }

@@ -77,7 +77,7 @@ func (d *Display) pictureModel(p *Pane) *view.Model {
 	p.picture.model = p.model
 	m, n := &p.picture.model, p.player.StopInSight()
 	m.AllMessages, m.LeastLabel = !d.Learning(), d.leastLabel
-	m.Brief = d.half.brief
+	m.Brief, m.FromEvents = d.half.brief, d.chosen != nil || p.isAtSkippedStop()
 	if d.Learning() { // The caption says what is shown, so the picture needs no name.
 		m.Name, m.Narrated = "", p.narratedRequest()
 	}
@@ -154,7 +154,7 @@ func (p *Pane) previewedStop() int {
 // them in the introduction, and the result is the last of those. It is 0 if none is skipped, and once the player has
 // left the introduction.
 func (p *Pane) stopOfStory() int {
-	if p.player.StopInSight() > 0 || p.run.Growing() || p.run.PathEnd() == 0 {
+	if p.player.StopInSight() > 0 || p.run.Growing() || p.run.PathEnd() == 0 || p.run.HasStory() {
 		return 0
 	}
 	return p.run.Path()[0] - 1
@@ -211,7 +211,7 @@ func (d *Display) placeLanes(stop int) draw.Point {
 	if cluster, _ := d.shareWithRace(); !cluster.Empty() {
 		return cluster.Max
 	}
-	wantsLanes := stop != 0 && d.run.Stops[stop-1].Lanes()
+	wantsLanes := stop != 0 && d.run.Stops[stop-1].Lanes() && !d.run.HasChronicle()
 	lanesFit := d.size.X >= leastWidth && d.leastLabel <= 0
 	showsLesson := !d.run.Growing() && !d.inTrial
 	if !wantsLanes || !lanesFit || !showsLesson {

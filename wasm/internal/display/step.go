@@ -56,7 +56,7 @@ func (d *Display) stepTo(stop int) *view.Step {
 	if d.inTrial { // The screen has a text of its own, which stays.
 		sentence = ""
 	}
-	d.planned = plannedStep{Step: view.NewStep(d.modelAt(stop-1), d.modelAt(stop), inputs.size, sentence), inputs: inputs}
+	d.planned = plannedStep{Step: view.NewStep(d.modelAt(d.run.StopBefore(stop)), d.modelAt(stop), inputs.size, sentence), inputs: inputs}
 	return d.planned.Step
 }
 

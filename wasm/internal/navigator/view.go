@@ -65,6 +65,7 @@ func (n *Navigator) View() protocol.View {
 		Question:   n.describeQuestion(),
 		References: n.session.Display.References(),
 		Checks:     n.describeChecks(),
+		Logs:       n.session.Display.Logs(),
 	}
 	// The result of the learner's own command is shown. Step and Back continue from the stop that asked for a command.
 	if attempt := n.session.Attempt(); attempt != nil {

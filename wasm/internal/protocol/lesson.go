@@ -139,6 +139,7 @@ type Phrase struct {
 type Editing struct {
 	Title          string `json:"title"` // the incident's title
 	Dropped        int    `json:"dropped"`
+	Saved          int    `json:"saved"` // how many stops a post-mortem would have
 	LongestCaption int    `json:"longest_caption"`
 	LongestRemark  int    `json:"longest_remark"`
 	Holds          string `json:"holds"` // a notice that says which parts of the logs a saved file contains

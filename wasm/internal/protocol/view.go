@@ -1,6 +1,7 @@
 package protocol
 
 import (
+	"tabletop/engine/trace"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/screen"
 )
@@ -36,6 +37,32 @@ type View struct {
 	Checks   []DrillCheck   `json:"checks"`
 	// References are the words that refer to things in the picture, if the text that is shown has them.
 	References []Reference `json:"references"`
+	Logs       *LogsPanel  `json:"logs"` // nil unless the stage shows the picture of logs
+}
+
+// LogsPanel is what the page shows around the picture of logs.
+type LogsPanel struct {
+	// Left, Top, Width and Height are the part of the stage across which the chart's cursor is dragged, as fractions of
+	// the stage's size. Its edges are at the times FromUs and ToUs.
+	Left   float32    `json:"left"`
+	Top    float32    `json:"top"`
+	Width  float32    `json:"width"`
+	Height float32    `json:"height"`
+	FromUs trace.Time `json:"from_us"`
+	ToUs   trace.Time `json:"to_us"`
+	AtUs   trace.Time `json:"at_us"` // the time of the cursor
+	Clock  string     `json:"clock"`
+	// Between says how the cluster stands, if the cursor rests between two stops. It is empty otherwise.
+	Between string    `json:"between"`
+	Rows    []LogsRow `json:"rows"`
+}
+
+// LogsRow is one of the log lines below the picture of logs.
+type LogsRow struct {
+	Line   LogLine `json:"line"`
+	Stamp  string  `json:"stamp"`
+	Writer string  `json:"writer"`
+	Lit    bool    `json:"lit"` // whether the line is behind what the picture shows now
 }
 
 // Reference is some words, with the colour and the number of the thing in the picture that they refer to.

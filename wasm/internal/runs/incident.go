@@ -48,7 +48,7 @@ func (r *Imported) playbackOf(number int) (playback.Playback, bool) {
 	case !r.HasIncident(number):
 		return playback.Playback{}, false
 	}
-	return source.Incident(number - 1), true
+	return source.Watch(number - 1), true
 }
 
 // playing returns a copy of the run that shows the trace and the stops of played, such as those of one incident. The

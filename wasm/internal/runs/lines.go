@@ -22,17 +22,22 @@ func (r *Content) groundsOf(stop int) slide.Grounds {
 func (r *Content) linesOf(stop int) []protocol.LogLine {
 	all := []protocol.LogLine{}
 	for _, l := range r.groundsOf(stop).Lines {
-		shown := protocol.LogLine{Node: l.Node, File: l.File, Line: l.Line, Text: l.Text, Cut: l.Cut, Heading: l.Heading()}
-		shown.Excerpt = []protocol.Phrase{}
-		for _, p := range l.Excerpt {
-			shown.Excerpt = append(shown.Excerpt, protocol.Phrase{Text: trace.Visible(p.Text), Deciding: p.Deciding})
-		}
-		all = append(all, shown)
+		all = append(all, DescribeLine(l))
 	}
 	if len(all) > 0 {
 		all[r.mainLine(stop)].Main = true
 	}
 	return all
+}
+
+// DescribeLine returns a log line as the page shows it.
+func DescribeLine(l trace.LogLine) protocol.LogLine {
+	shown := protocol.LogLine{Node: l.Node, File: l.File, Line: l.Line, Text: l.Text, Cut: l.Cut, Heading: l.Heading()}
+	shown.Excerpt = []protocol.Phrase{}
+	for _, p := range l.Excerpt {
+		shown.Excerpt = append(shown.Excerpt, protocol.Phrase{Text: trace.Visible(p.Text), Deciding: p.Deciding})
+	}
+	return shown
 }
 
 // mainLine returns the index of the log line to show for a stop when there is room for only one. That is the first

@@ -229,12 +229,29 @@ func stepInWatch(o Outline) Move {
 	if o.atLastStop() && !o.Layout.Details {
 		return show(Screen{Kind: Incident, Incident: o.Shown.Incident})
 	}
+	if o.Layout.Details {
+		return stepInRun(o)
+	}
+	next, _ := slices.BinarySearch(o.Run.Path, o.Run.Stop+1)
+	switch {
+	case next == len(o.Run.Path) && next > 0:
+		return show(Screen{Kind: Incident, Incident: o.Shown.Incident})
+	case next < len(o.Run.Path) && o.Run.Path[next] > o.Run.Stop+1:
+		return Move{Action: SkipToStop, Stop: o.Run.Path[next]}
+	}
 	return stepInRun(o)
 }
 
 func backInWatch(o Outline) Move {
-	if o.Run.InSight <= 1 && !o.Layout.Details {
+	if o.Layout.Details {
+		return backInRun(o)
+	}
+	here, isOnPath := slices.BinarySearch(o.Run.Path, o.Run.InSight)
+	switch {
+	case o.Run.InSight <= 1, here == 0 && len(o.Run.Path) > 0:
 		return show(Screen{Kind: Incident, Incident: o.Shown.Incident})
+	case here > 0 && (!isOnPath || o.Run.Path[here-1] < o.Run.InSight-1):
+		return Move{Action: SkipToStop, Stop: o.Run.Path[here-1]}
 	}
 	return backInRun(o)
 }

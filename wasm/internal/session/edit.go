@@ -64,10 +64,17 @@ func (s *Session) dropStop(position int) error {
 		return errors.New("the only stop cannot be dropped")
 	}
 	lesson.Stops = slices.Delete(lesson.Stops, position-1, position)
-	if !slices.ContainsFunc(lesson.Stops, func(stop trace.Stop) bool { return stop.Name == "" }) {
+	if !slices.ContainsFunc(lesson.Stops, r.IsSaved) {
 		return errors.New("the only stop cannot be dropped: a post-mortem needs one turning point")
 	}
-	s.showEdited(r, &lesson, min(position, len(lesson.Stops)))
+	next := min(position, len(lesson.Stops))
+	for next < len(lesson.Stops) && lesson.Stops[next-1].Skipped {
+		next++
+	}
+	for next > 1 && lesson.Stops[next-1].Skipped {
+		next--
+	}
+	s.showEdited(r, &lesson, next)
 	return nil
 }
 
@@ -104,11 +111,11 @@ func (s *Session) WritePostMortem(w io.Writer, rehearsals map[int]*report.Rehear
 	if !ok || !r.Editable() {
 		return errors.New("an incident must be watched to be saved")
 	}
-	// A post-mortem lists the observations in a section of their own. Only those that the author has edited are stops too.
 	lesson := *r.Trace.Header.Lesson
-	lesson.Stops = slices.DeleteFunc(slices.Clone(lesson.Stops), func(stop trace.Stop) bool {
-		return stop.Name != "" && !stop.Reworded && stop.Remark == ""
-	})
+	lesson.Stops = slices.DeleteFunc(slices.Clone(lesson.Stops), func(stop trace.Stop) bool { return !r.IsSaved(stop) })
+	for i := range lesson.Stops {
+		lesson.Stops[i].Name, lesson.Stops[i].Skipped = "", false
+	}
 	t := r.WithLesson(&lesson).Trace
 	return postmortem.Write(w, r.File, postmortem.WithRehearsal(t, rehearsals[postmortem.IncidentOf(t)]))
 }

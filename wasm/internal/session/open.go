@@ -286,7 +286,7 @@ func (s *Session) showImported(r *runs.Imported) {
 	s.start(r, scenes.Options{})
 	if r.CarriesStops() {
 		s.player.SetUnit(player.UnitStop)
-		s.player.SeekEvent(r.StopEvents()[0])
+		s.player.SeekEvent(r.StopEvents()[r.Path()[0]-1])
 	}
 }
 

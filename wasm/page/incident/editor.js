@@ -75,21 +75,22 @@ export class StopEditor {
       this.dialog.close();
     };
     const restore = `Bring back ${editing.dropped === 1 ? "the dropped stop" : `${editing.dropped} dropped stops`}`;
-    this.open(`Stop ${step} of ${stops.length}`,
+    const { path } = this.simulator.query("view");
+    this.open(path.includes(step) ? `Stop ${path.indexOf(step) + 1} of ${path.length}` : "This stop",
       el("label", {}, "Sentence. Empty it to get back the one that was opened.", caption),
       el("label", {}, "Your note. It is marked as the author's, like a sentence that you change.", remark),
       el("div", { class: "foot" },
         el("span", {},
-          stops.length > 1 && button("Drop this stop", () => change("drop-stop")),
+          path.length > 1 && button("Drop this stop", () => change("drop-stop")),
           editing.dropped > 0 && button(restore, () => change("restore-stops"))),
         button("Keep", () => change("edit-stop"), { class: "small-btn main" })));
     caption.focus();
   }
 
   offerSaving() {
-    const { stops, editing } = this.simulator.lesson;
+    const { editing } = this.simulator.lesson;
     if (!editing) return;
-    const count = stops.length === 1 ? "this stop" : `these ${stops.length} stops`;
+    const count = editing.saved === 1 ? "this stop" : `these ${editing.saved} stops`;
     this.open("Save for the post-mortem",
       el("p", {}, `One file with ${count}, their pictures and your notes. It opens in any browser, without Tabletop.`),
       el("p", {}, this.rehearsal.trial?.running

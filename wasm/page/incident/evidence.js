@@ -28,7 +28,7 @@ export function parts(account, { cause }, read) {
 }
 
 /**
- * Returns what the nodes logged, each with its quotation. "Watch it" steps through the same list.
+ * Returns what the nodes logged, each with its quotation.
  * @param {Account} account
  * @param {Reader} read
  */

@@ -15,6 +15,9 @@ const unprintable = /[^\P{Cc}\t\n]|\p{Bidi_Control}/gu;
 /** @param {string} text */
 const visible = (text) => text.replace(unprintable, "\ufffd");
 
+/** @param {LogLine} line */
+export const excerptOf = (line) => line.excerpt.map(({ text, deciding }) => (deciding ? el("mark", {}, text) : text));
+
 export class Lines {
   dialog = /** @type {HTMLDialogElement} */ (element("raw-lines"));
 
@@ -47,9 +50,8 @@ export class Lines {
   row(line, place, lesson) {
     const show = () => this.show(line, lesson);
     const open = !!line.text && button("Show in the log", show, { class: "link", "data-key": `line ${place}` });
-    const excerpt = line.excerpt.map(({ text, deciding }) => (deciding ? el("mark", {}, text) : text));
     return el("div", { "data-main": line.main && "true" }, el("p", {}, el("span", {}, line.heading), open),
-      el("code", {}, ...excerpt));
+      el("code", {}, ...excerptOf(line)));
   }
 
   /**

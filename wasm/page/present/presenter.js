@@ -191,7 +191,9 @@ export class Presenter {
     const improvised = !!state.live || state.branch !== "main";
     const own = !!view.talk?.note && el("div", { class: "own" }, ...paragraphs(view.talk.note));
     const title = state.screen === "card" ? view.talk?.title : lesson.title;
-    const place = screenNotes || improvised ? title : `${title} · stop ${stopCounter(lesson, state)}`;
+    // The stops of an incident are counted as the room sees them.
+    const counter = lesson.trace && view.learn ? `${view.progress.at} of ${view.progress.stops}` : stopCounter(lesson, state);
+    const place = screenNotes || improvised ? title : `${title} · stop ${counter}`;
     const notes = screenNotes ? screenNotes.notes.flatMap(paragraphs)
       : improvised ? paragraphs(aside) : notesOfStop(state, lesson);
     fill(this.now, el("small", {}, place), el("h1", {}, screenNotes?.title ?? caption),
@@ -275,7 +277,7 @@ export class Presenter {
    */
   renderOutline(state, lesson, { talk, path }) {
     const stops = el("ol", {},
-      ...(state.screen === "stop" ? path : []).map((step) => el("li", { value: stopNumber(lesson, step) },
+      ...(state.screen === "stop" ? path : []).map((step, i) => el("li", { value: lesson.trace ? i + 1 : stopNumber(lesson, step) },
         control(lesson.stops[step - 1]?.caption ?? lesson.question, () => this.act({ type: "seek", step }),
           { "aria-current": String(step === state.step) }))));
     const cures = el("ul", {}, ...(talk?.cures ?? []).map(({ text, variant, chosen }) => el("li", {},

@@ -2,8 +2,6 @@
 package material
 
 import (
-	"tabletop/engine/trace"
-	"tabletop/replay"
 	"tabletop/scenes"
 	"tabletop/scenes/storyboard"
 )
@@ -20,9 +18,3 @@ func Play(sc *scenes.Scene, o scenes.Options) (*Lesson, error) {
 // WithNamedStops returns the lesson with all the stops that a learner sees. Besides the numbered stops, those include
 // the extra ones that the scene file identifies by a name.
 func (l *Lesson) WithNamedStops() *Lesson { return (*Lesson)((*storyboard.Lesson)(l).WithNamedStops()) }
-
-// PlayIncident returns a trace with stops for one incident of imported logs. Index is the incident's position in the
-// report.
-func PlayIncident(logs *replay.Import, index int) *trace.Trace {
-	return storyboard.PlayIncident(logs, index)
-}

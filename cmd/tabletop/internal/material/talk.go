@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"path"
 	"path/filepath"
 	"slices"
@@ -19,6 +20,7 @@ import (
 	"tabletop/replay/source"
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
+	"tabletop/scenes/storyboard"
 )
 
 // Pack parses a course file and embeds the logs and images that the file names. Their paths are relative to dir.
@@ -75,9 +77,20 @@ func postMortemOf(dir string, p scenes.CoursePart) (string, error) {
 			trace.Counted(len(all), "incident"))
 	}
 	worst := slices.IndexFunc(all, func(n report.Incident) bool { return n.Main && n.Rank <= 1 })
+	play := storyboard.TellIncident
+	if namesStops(p) {
+		play = storyboard.PlayIncident
+	}
 	var page strings.Builder
-	err = postmortem.Write(&page, path.Base(p.Logs), PlayIncident(logs, cmp.Or(p.Incident, max(0, worst)+1)-1))
+	err = postmortem.Write(&page, path.Base(p.Logs), play(logs, cmp.Or(p.Incident, max(0, worst)+1)-1))
 	return page.String(), err
+}
+
+// namesStops reports whether a part of a talk refers to a stop by its number. It was then written for the numbered stops.
+func namesStops(p scenes.CoursePart) bool {
+	isNumber := func(key string) bool { return key != "" && key != "0" }
+	keys := slices.Concat(slices.Collect(maps.Keys(p.Captions)), slices.Collect(maps.Keys(p.Notes)))
+	return p.Stops != nil || slices.ContainsFunc(keys, isNumber)
 }
 
 // filesBelow opens the files at the path name inside dir, and names them relative to dir. It refuses symbolic links

@@ -20,6 +20,7 @@ import (
 // Options say which incidents to report, and in how much detail.
 type Options struct {
 	Since, Until *int64 // The bounds are microseconds since 1970, or nil for no bound.
+	Chronicles   bool   // Chronicles asks for a chronicle of each cluster's whole logs, in the header of the trace.
 	Stops        bool   // Stops asks for the moments at which the page pauses when it plays an incident.
 }
 
@@ -59,6 +60,9 @@ func (m *Composer) Conclude(r *report.Report, o Options) []report.Headline {
 		m.addObservations(r, observed, quoted)
 	}
 	m.addIncidents(r, worst, m.newStopWriter(in, ofAllTime, o))
+	if o.Chronicles && m.LogLines != nil {
+		m.addChronicles(in, ofAllTime)
+	}
 	sum := &summary.Input{
 		Input:        in,
 		Window:       window,
@@ -102,7 +106,7 @@ func (m *Composer) addIncidents(r *report.Report, worst []*incidents.Incident, w
 		entry, points := m.incidentReport(n), writer.Points(n)
 		entry.Rank = i + 1
 		entry.Steps = m.steps(&entry, points, quoted || writer.early[n])
-		entry.Stops = writer.stops(n, points, quoted)
+		entry.Stops = writer.stops(n, points, entry.Rank)
 		r.Incidents = append(r.Incidents, entry)
 	}
 	slices.SortStableFunc(r.Incidents, func(a, b report.Incident) int { return cmp.Compare(a.From, b.From) })

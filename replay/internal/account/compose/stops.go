@@ -5,8 +5,10 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/account/loglines"
+	"tabletop/replay/internal/account/story"
 	"tabletop/replay/internal/account/turning"
 	"tabletop/replay/internal/account/words"
 	"tabletop/replay/internal/corrected"
@@ -18,6 +20,9 @@ import (
 // firstWithStops is how many of the earliest incidents can be played on the page, in addition to the worst.
 // The page lists incidents by time, so these are the ones that a user sees first.
 const firstWithStops = 60
+
+// The stories of the worst few incidents also quote some lines between their stops.
+const richStories, linesBetweenStops = 10, 60
 
 // stopWriter turns an incident's turning points into stops, the moments at which the page pauses and shows a caption.
 type stopWriter struct {
@@ -35,20 +40,13 @@ func (m *Composer) newStopWriter(in incidents.Input, all []*incidents.Incident, 
 		return nil
 	}
 	s := &stopWriter{
-		Finder: turning.NewFinder(turning.Input{
-			Input:     in,
-			Incidents: all,
-			Trace:     m.Shown,
-			Refs:      m.Refs,
-			Origin:    m.Origin,
-			Checker:   m.Checker,
-		}),
+		Finder: turning.NewFinder(m.turningInput(in, all)),
 		reader: m.LogLines,
 		wanted: o.Stops && m.LogLines != nil,
 		early:  map[*incidents.Incident]bool{},
 	}
 	if s.wanted {
-		s.words = m.Words.For(slices.Concat(m.LogLines.Nodes, m.Causes.Outsiders)).Rounding()
+		s.words = m.wordsOfStops()
 	}
 	for _, n := range all[:min(len(all), firstWithStops)] {
 		s.early[n] = true
@@ -56,10 +54,31 @@ func (m *Composer) newStopWriter(in incidents.Input, all []*incidents.Incident, 
 	return s
 }
 
+func (m *Composer) turningInput(in incidents.Input, all []*incidents.Incident) turning.Input {
+	return turning.Input{Input: in, Incidents: all, Trace: m.Shown, Refs: m.Refs, Origin: m.Origin, Checker: m.Checker}
+}
+
+// wordsOfStops returns a writer that calls the nodes by their names in the trace.
+func (m *Composer) wordsOfStops() *words.Writer {
+	return m.Words.For(slices.Concat(m.LogLines.Nodes, m.Causes.Outsiders)).Rounding()
+}
+
+// addChronicles puts a chronicle of each cluster's whole logs into the header of the trace.
+func (m *Composer) addChronicles(in incidents.Input, all []*incidents.Incident) {
+	teller := story.Teller{Input: m.turningInput(in, all), Words: m.wordsOfStops(), Lines: m.LogLines}
+	var chronicles []*chronicle.Chronicle
+	for cluster := range m.states {
+		if c := teller.Whole(cluster); c != nil {
+			chronicles = append(chronicles, c)
+		}
+	}
+	m.Shown.Header.Chronicles = chronicle.Encode(chronicles...)
+}
+
 // stops returns the moments at which the page pauses and shows a caption while it plays an incident. Each quotes log
 // lines, which are slow to read again, so only the worst and the earliest incidents get stops.
-func (s *stopWriter) stops(n *incidents.Incident, points []turning.Point, amongWorst bool) (all []report.Stop) {
-	selected := amongWorst || s.early[n]
+func (s *stopWriter) stops(n *incidents.Incident, points []turning.Point, rank int) (all []report.Stop) {
+	selected := n.Main || rank <= quotedIncidents || s.early[n]
 	if !s.wanted || !selected || len(points) == 0 {
 		return nil
 	}
@@ -70,6 +89,15 @@ func (s *stopWriter) stops(n *incidents.Incident, points []turning.Point, amongW
 			stop.Observed = append(stop.Observed, s.stop(n, p))
 		}
 		all = append(all, stop)
+	}
+	// Few of very many incidents are ever watched, so the lesser ones quote only the lines of their stops.
+	moreLines := 0
+	if rank <= richStories {
+		moreLines = linesBetweenStops
+	}
+	teller := story.Teller{Input: s.Input, Words: s.words, Lines: s.reader}
+	if c := teller.Of(n, points, moreLines); c != nil {
+		all[0].Story = chronicle.Encode(c)
 	}
 	return all
 }

@@ -187,12 +187,24 @@ func (w *Writer) Phrase(c claim.Claim) string {
 // Caption writes the sentence that the page shows when it pauses an incident. If the log line is shown too, the
 // sentence does not repeat its error.
 func (w *Writer) Caption(c claim.Claim, showsLine bool) string {
+	return w.sentence(w.Clause(c, showsLine))
+}
+
+// Clause is like Caption, for a part of a longer sentence.
+func (w *Writer) Clause(c claim.Claim, showsLine bool) string {
 	c = w.supported(c)
 	p := pattern(c.Kind)
 	if showsLine {
 		p = strings.TrimSuffix(p, withError)
 	}
-	return w.sentence(w.punctuate(w.clause(p, c)))
+	return w.punctuate(w.clause(p, c))
+}
+
+// Lasted writes how long a claim held, with how well that is known.
+func (w *Writer) Lasted(c claim.Claim) string {
+	c = w.supported(c)
+	text, _ := w.fill("{length}", &c)
+	return text
 }
 
 // Note writes the explanation below a caption. It returns the empty string if there is none.

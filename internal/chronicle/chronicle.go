@@ -1,0 +1,265 @@
+// Package chronicle holds what the logs of one cluster show over some time: the states of its nodes, its outages, and a
+// selection of its log lines. An incident's story is told from a chronicle, and its picture and chart are drawn from the
+// same one, so that they cannot disagree.
+//
+// Package replay writes chronicles, and package view draws them. This package infers nothing.
+package chronicle
+
+import (
+	"math"
+
+	"tabletop/engine/trace"
+)
+
+// Chronicle covers the times from 0 to End, which count from Origin.
+type Chronicle struct {
+	Version int `json:"version"`
+	// Origin is a timestamp of the report. It keeps the chronicle valid in an excerpt of its trace.
+	Origin string     `json:"origin"`
+	End    trace.Time `json:"end_us"`
+	System System     `json:"system"`
+
+	Nodes []Node `json:"nodes"`
+	// MoreNodes counts the nodes that a large cluster has besides Nodes.
+	MoreNodes int `json:"more_nodes,omitempty"`
+
+	Outages []Outage `json:"outages,omitempty"`
+	Cuts    []Link   `json:"cuts,omitempty"`
+	// Suspicions are the times in which a node of a ring had marked another as down.
+	Suspicions []Link         `json:"suspicions,omitempty"`
+	Tablets    []TabletCounts `json:"tablets,omitempty"`  // Tablets is in order of time.
+	Memories   []Memory       `json:"memories,omitempty"` // Memories is in order of time.
+	Events     []Event        `json:"events,omitempty"`   // Events is in order of time.
+	Stops      []Stop         `json:"stops,omitempty"`    // Stops is in order of time, and no two have the same time.
+}
+
+// System decides how a cluster is drawn, and what its nodes are called.
+type System string
+
+// These are the systems.
+const (
+	Kudu System = "kudu"
+	Raft System = "raft"
+	Ring System = "ring"
+)
+
+// NodeRef is a position in Chronicle.Nodes, counted from 1. It is 0 for a client, or for a node that is not known.
+type NodeRef int
+
+// Node returns the node that a reference other than 0 points to.
+func (c *Chronicle) Node(n NodeRef) *Node { return &c.Nodes[n-1] }
+
+// Node is a server with its history.
+type Node struct {
+	ID           string `json:"id"`
+	Name         string `json:"name"`
+	TabletServer bool   `json:"tablet_server,omitempty"`
+	HasLog       bool   `json:"has_log,omitempty"`
+	// Periods follow each other without a gap, and the first begins at 0.
+	Periods []Period `json:"periods"`
+}
+
+// Period is a time in which a node's state does not change. It lasts until the next period begins.
+type Period struct {
+	From      trace.Time `json:"from_us"`
+	Condition Condition  `json:"condition"`
+	Leads     bool       `json:"leads,omitempty"` // Leads is true if the node believes that it leads the cluster.
+	Term      uint64     `json:"term,omitempty"`  // Term is the term that it leads, if that is known.
+	Inferred  bool       `json:"inferred,omitempty"`
+}
+
+// Condition says whether a node takes part in its cluster, and what hinders it.
+type Condition string
+
+// A node in one of these conditions takes part.
+const (
+	Runs         Condition = "runs"
+	SlowDisk     Condition = "slow-disk"
+	LogsError    Condition = "error"
+	UnknownFault Condition = "unknown-fault"
+)
+
+// A node in one of these conditions does not take part.
+const (
+	Crashed  Condition = "crashed"
+	Exited   Condition = "exited" // The process logged an error and ended.
+	Stopped  Condition = "stopped"
+	Down     Condition = "down" // The process has ended in an unknown way.
+	Stopping Condition = "stopping"
+	Starting Condition = "starting"
+	Paused   Condition = "paused"
+	Silent   Condition = "silent"
+	CutOff   Condition = "cut-off"
+	NoVote   Condition = "no-vote"
+	Sealed   Condition = "sealed"
+)
+
+// These conditions count neither way.
+const (
+	Unknown Condition = "unknown"
+	Removed Condition = "removed"
+)
+
+// TakesPart reports whether a node is known to run and to be in contact with its cluster.
+func (k Condition) TakesPart() bool {
+	return k == Runs || k == SlowDisk || k == LogsError || k == UnknownFault
+}
+
+// IsAway reports whether a member is known not to take part.
+func (k Condition) IsAway() bool { return !k.TakesPart() && k != Unknown && k != Removed }
+
+// HasEnded reports whether a node's process is gone.
+func (k Condition) HasEnded() bool { return k == Crashed || k == Exited || k == Stopped || k == Down }
+
+// Span runs from From up to, but not including, To.
+type Span struct {
+	From trace.Time `json:"from_us"`
+	To   trace.Time `json:"to_us"`
+}
+
+// Unended is the end of a span that the logs show no end of. JavaScript can still represent it exactly.
+const Unended trace.Time = math.MaxInt64 >> 11
+
+// Has reports whether a time is within the span.
+func (s Span) Has(at trace.Time) bool { return s.From <= at && at < s.To }
+
+// Outage is a time in which clients could not be served.
+type Outage struct {
+	Span
+	Kind  OutageKind `json:"kind"`
+	Nodes []NodeRef  `json:"nodes,omitempty"` // Nodes is set for KnowsNoLeader and AnswersNoReads.
+	// Lasted gives the length of an outage that has ended, in the words of the report.
+	Lasted string `json:"lasted,omitempty"`
+}
+
+// OutageKind says why clients could not be served.
+type OutageKind string
+
+// These are the kinds of outages.
+const (
+	NoLeader       OutageKind = "no-leader"
+	NoMajority     OutageKind = "no-majority" // There is a leader, but it can commit nothing.
+	WritesRefused  OutageKind = "writes-refused"
+	KnowsNoLeader  OutageKind = "knows-no-leader"
+	AnswersNoReads OutageKind = "answers-no-reads"
+	FailedRequests OutageKind = "failed-requests"
+	WrongAnswers   OutageKind = "wrong-answers"
+)
+
+// IsOfCluster reports whether the outage hits every client, whichever node it asks.
+func (k OutageKind) IsOfCluster() bool { return k == NoLeader || k == NoMajority || k == WritesRefused }
+
+// IsOfClients reports whether the outage is known from the clients' own history.
+func (k OutageKind) IsOfClients() bool { return k == FailedRequests || k == WrongAnswers }
+
+// Link is a time in which something held between two nodes.
+type Link struct {
+	Span
+	A NodeRef `json:"a"`
+	B NodeRef `json:"b"`
+	// Inferred is true for a cut that no line states.
+	Inferred bool `json:"inferred,omitempty"`
+}
+
+// TabletCounts gives the health of a Kudu cluster's tablets, until the next counts begin.
+type TabletCounts struct {
+	From            trace.Time `json:"from_us"`
+	Total           int        `json:"total"`
+	Unavailable     int        `json:"unavailable,omitempty"`
+	UnderReplicated int        `json:"under_replicated,omitempty"`
+	// AtLeast is true if the logs may not show every tablet, or not every tablet's health.
+	AtLeast bool `json:"at_least,omitempty"`
+}
+
+// Suffer reports whether any tablet is unhealthy.
+func (t TabletCounts) Suffer() bool { return t.Unavailable+t.UnderReplicated > 0 }
+
+// Memory is the soft state that a Kudu master rebuilds after its election or its start. The events of that time fill it.
+type Memory struct {
+	Span
+	Master NodeRef `json:"master"`
+	// Awaits is the kind of event that fills a server's slot: Report or Registration. It is empty if the logs show neither.
+	Awaits EventKind `json:"awaits"`
+}
+
+// Event is what one log line says.
+type Event struct {
+	At   trace.Time `json:"at_us"`
+	Kind EventKind  `json:"kind"`
+	// From is the node that acted or sent a message, and To is the node that the message or the remark was for.
+	From NodeRef `json:"from,omitempty"`
+	To   NodeRef `json:"to,omitempty"`
+	// Words is the label of a FailedCall or a Remark, or a client's request. Result is the answer to that request.
+	Words  string `json:"words,omitempty"`
+	Result string `json:"result,omitempty"`
+	// Tables and Tablets count what a master has Loaded.
+	Tables  int `json:"tables,omitempty"`
+	Tablets int `json:"tablets,omitempty"`
+	// Inferred is true for a WrongAnswer whose line does not say that From gave it.
+	Inferred bool `json:"inferred,omitempty"`
+	// Line is nil if the line cannot be read again, or was left out of a post-mortem.
+	Line *trace.LogLine `json:"line,omitempty"`
+}
+
+// EventKind says what a line is about.
+type EventKind string
+
+// These events are messages between two nodes.
+const (
+	FailedCall   EventKind = "failed-call"
+	Campaign     EventKind = "campaign" // It goes to all other voters, so it has no To.
+	Vote         EventKind = "vote"
+	Report       EventKind = "report"       // The server's log shows that it was sent.
+	Registration EventKind = "registration" // The master's log shows that it was received.
+	Copy         EventKind = "copy"
+	Hints        EventKind = "hints"
+)
+
+// These events are from a client's history.
+const (
+	Answer      EventKind = "answer"
+	WrongAnswer EventKind = "wrong-answer"
+	NoAnswer    EventKind = "no-answer"
+)
+
+// These events happen at one node.
+const (
+	Elected    EventKind = "elected"
+	Loaded     EventKind = "loaded"
+	MarkedDown EventKind = "marked-down"
+	MarkedUp   EventKind = "marked-up"
+	TimedOut   EventKind = "timed-out"
+	Dropped    EventKind = "dropped"
+	Remark     EventKind = "remark" // It is any other line, such as the evidence for a change of state.
+)
+
+// IsOfClient reports whether the event is the end of a client's request.
+func (k EventKind) IsOfClient() bool { return k == Answer || k == WrongAnswer || k == NoAnswer }
+
+// IsMessage reports whether the event is drawn as something that travels.
+func (e *Event) IsMessage() bool {
+	switch e.Kind {
+	case Campaign:
+		return true
+	case FailedCall, Vote, Report, Registration, Copy, Hints:
+		return e.From != 0 && e.To != 0
+	}
+	return e.Kind.IsOfClient() && e.From+e.To != 0
+}
+
+// Stop is a moment at which the story pauses.
+type Stop struct {
+	At    trace.Time  `json:"at_us"`
+	Phase trace.Phase `json:"phase"`
+	// Nodes are highlighted. Events are indexes into Chronicle.Events, in order, of the lines that the stop is about.
+	Nodes  []NodeRef `json:"nodes,omitempty"`
+	Events []int     `json:"events,omitempty"`
+	Words
+}
+
+// Words is the text of a stop. A playback moves it to its lesson, where the user can edit it.
+type Words struct {
+	Caption string `json:"caption,omitempty"`
+	Note    string `json:"note,omitempty"`
+	Watch   string `json:"watch,omitempty"` // Watch is shown during the step to the stop.
+}

@@ -1,0 +1,206 @@
+package chronicle
+
+import (
+	"slices"
+	"sort"
+
+	"tabletop/engine/trace"
+)
+
+// Moment is the cluster at one time. Both the sentences and the picture ask it, so that they agree.
+type Moment struct {
+	*Chronicle
+	At trace.Time
+}
+
+// Moment returns the cluster at a time.
+func (c *Chronicle) Moment(at trace.Time) Moment { return Moment{Chronicle: c, At: at} }
+
+// State returns the period that a node is in.
+func (m Moment) State(n NodeRef) Period {
+	periods := m.Node(n).Periods
+	return periods[max(0, sort.Search(len(periods), func(i int) bool { return periods[i].From > m.At })-1)]
+}
+
+// Where returns the nodes that pass a test.
+func (c *Chronicle) Where(wanted func(NodeRef) bool) (all []NodeRef) {
+	for i := range c.Nodes {
+		if n := NodeRef(i + 1); wanted(n) {
+			all = append(all, n)
+		}
+	}
+	return all
+}
+
+// TabletServers returns Kudu's tablet servers.
+func (c *Chronicle) TabletServers() []NodeRef {
+	return c.Where(func(n NodeRef) bool { return c.Node(n).TabletServer })
+}
+
+// Members returns the masters, or the members of a Raft group or a ring, without those that have been removed.
+func (m Moment) Members() []NodeRef {
+	return m.Where(func(n NodeRef) bool { return !m.Node(n).TabletServer && m.State(n).Condition != Removed })
+}
+
+// Away returns the members that are known not to take part.
+func (m Moment) Away() []NodeRef {
+	return slices.DeleteFunc(m.Members(), func(n NodeRef) bool { return !m.State(n).Condition.IsAway() })
+}
+
+// LacksMajority reports whether so many voters are away that the others are no majority. Logs that name fewer than three
+// voters have probably missed some. A voter that is stopping may still vote, so it counts only once there is no leader.
+func (m Moment) LacksMajority() bool {
+	const usual = 3
+	members, away := len(m.Members()), m.Away()
+	if m.Outage(NoLeader) == nil {
+		away = slices.DeleteFunc(away, func(n NodeRef) bool { return m.State(n).Condition == Stopping })
+	}
+	return m.System != Ring && m.MoreNodes == 0 && members >= usual && 2*len(away) >= members
+}
+
+// Leader returns the node that leads, or 0. If several believe that they do, it is the one in the latest term.
+func (m Moment) Leader() (leader NodeRef) {
+	if m.Outage(NoLeader) != nil {
+		return 0
+	}
+	for _, n := range m.Members() {
+		if state := m.State(n); state.Leads && (leader == 0 || state.Term > m.State(leader).Term) {
+			leader = n
+		}
+	}
+	return leader
+}
+
+// IsStale reports whether a node believes that it leads, although it does not.
+func (m Moment) IsStale(n NodeRef) bool {
+	leader := m.Leader()
+	isSuperseded := leader == 0 || m.State(leader).Term > m.State(n).Term
+	return m.State(n).Leads && isSuperseded
+}
+
+// Outage returns the present outage of a kind, or nil.
+func (m Moment) Outage(kind OutageKind) *Outage {
+	for i := range m.Outages {
+		if o := &m.Outages[i]; o.Kind == kind && o.Has(m.At) {
+			return o
+		}
+	}
+	return nil
+}
+
+// Suffering returns the members that are in an outage of a kind, although they run.
+func (m Moment) Suffering(kind OutageKind) []NodeRef {
+	return m.Where(func(n NodeRef) bool {
+		hits := func(o Outage) bool { return o.Kind == kind && o.Has(m.At) && slices.Contains(o.Nodes, n) }
+		return !m.State(n).Condition.HasEnded() && slices.ContainsFunc(m.Outages, hits)
+	})
+}
+
+// Present returns the links that hold at this moment.
+func (m Moment) Present(links []Link) []Link {
+	return slices.DeleteFunc(slices.Clone(links), func(l Link) bool { return !l.Has(m.At) })
+}
+
+// Separates reports whether a message from one node is known not to reach another.
+func (m Moment) Separates(from, to NodeRef) bool {
+	joins := func(l Link) bool {
+		return l.Has(m.At) && min(l.A, l.B) == min(from, to) && max(l.A, l.B) == max(from, to)
+	}
+	sender, receiver := m.State(from).Condition, m.State(to).Condition
+	isAcrossCut := (sender == CutOff) != (receiver == CutOff)
+	isDeaf := receiver.HasEnded() || receiver == Paused || receiver == Silent
+	return isAcrossCut || isDeaf || slices.ContainsFunc(m.Cuts, joins)
+}
+
+// TabletCounts returns the health of the tablets. Its Total is 0 if the logs name none.
+func (m Moment) TabletCounts() TabletCounts {
+	i := sort.Search(len(m.Tablets), func(i int) bool { return m.Tablets[i].From > m.At })
+	if i == 0 {
+		return TabletCounts{}
+	}
+	return m.Tablets[i-1]
+}
+
+// IsOfTablets reports whether any tablet is unhealthy at some time.
+func (c *Chronicle) IsOfTablets() bool { return slices.ContainsFunc(c.Tablets, TabletCounts.Suffer) }
+
+// Memory returns what a master is rebuilding, or nil.
+func (m Moment) Memory(master NodeRef) *Memory {
+	for i := range slices.Backward(m.Memories) {
+		if memory := &m.Memories[i]; memory.Master == master && memory.Has(m.At) {
+			return memory
+		}
+	}
+	return nil
+}
+
+// Filled returns the index of the event that has filled a server's slot in a master's memory, or -1.
+func (m Moment) Filled(memory *Memory, server NodeRef) int {
+	return m.firstSince(memory.From, func(e Event) bool {
+		return e.Kind == memory.Awaits && e.From == server && e.To == memory.Master
+	})
+}
+
+// Loaded returns the index of the event by which a master has loaded the catalog into a memory, or -1.
+func (m Moment) Loaded(memory *Memory) int {
+	return m.firstSince(memory.From, func(e Event) bool { return e.Kind == Loaded && e.From == memory.Master })
+}
+
+func (m Moment) firstSince(since trace.Time, wanted func(Event) bool) int {
+	return slices.IndexFunc(m.Events[:m.Happened()], func(e Event) bool { return e.At >= since && wanted(e) })
+}
+
+// Happened returns how many events have happened.
+func (m Moment) Happened() int {
+	return sort.Search(len(m.Events), func(i int) bool { return m.Events[i].At > m.At })
+}
+
+// Slots returns the servers whose slots in a memory the logs could show being filled. Only a server's own log shows its
+// full report.
+func (c *Chronicle) Slots(memory *Memory) []NodeRef {
+	return c.Where(func(n NodeRef) bool {
+		isShown := memory.Awaits == Registration || memory.Awaits == Report && c.Node(n).HasLog
+		return c.Node(n).TabletServer && isShown
+	})
+}
+
+// Stop returns the stop at this very time, or nil.
+func (m Moment) Stop() *Stop {
+	if i := slices.IndexFunc(m.Stops, func(s Stop) bool { return s.At == m.At }); i >= 0 {
+		return &m.Stops[i]
+	}
+	return nil
+}
+
+// Recent returns the index of the last event after a time that still describes this moment. If that is a message, it also
+// returns those of the same kind that other nodes have sent to its target.
+func (m Moment) Recent(since trace.Time) (all []int) {
+	const most = 5
+	for i := m.Happened() - 1; i >= 0 && m.Events[i].At > since && len(all) < most; i-- {
+		e := &m.Events[i]
+		isApart := func(later int) bool {
+			other := &m.Events[later]
+			return other.Kind != e.Kind || other.To != e.To || other.To == 0 || other.From == e.From
+		}
+		if !m.IsOutdated(e) && !slices.ContainsFunc(all, isApart) {
+			all = slices.Insert(all, 0, i)
+		}
+	}
+	return all
+}
+
+// IsOutdated reports whether drawing an earlier event would misrepresent this moment.
+func (m Moment) IsOutdated(e *Event) bool {
+	if e.From != 0 && !e.Kind.IsOfClient() {
+		if sender := m.State(e.From); sender.From > e.At && !sender.Condition.TakesPart() {
+			return true
+		}
+	}
+	switch leader := m.Leader(); {
+	case e.Kind == FailedCall && e.To != 0:
+		return m.State(e.To).From > e.At && m.State(e.To).Condition.TakesPart()
+	case e.Kind == Campaign:
+		return leader != 0 && m.State(leader).From >= e.At
+	}
+	return false
+}

@@ -1,0 +1,96 @@
+package story
+
+import (
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
+	"tabletop/replay/internal/account/turning"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/read/roster"
+)
+
+// This file chooses the lines of a client history that a chronicle keeps.
+
+// citeClients cites the answers that the turning points tell of, and a few of the requests that got none.
+func (w *writer) citeClients(points []turning.Point) {
+	w.citeAnswers(func(e trace.EventID) bool {
+		return slices.ContainsFunc(points, func(p turning.Point) bool {
+			return p.After == e && (p.Says.Kind == claim.NowWrongAnswer || p.Says.Kind == claim.NowAcknowledged)
+		})
+	})
+	const mostFailures = 8
+	next := trace.Time(0)
+	for _, call := range w.Calls {
+		e := chronicle.Event{At: w.time(call.To), Kind: chronicle.NoAnswer, To: w.refs[call.Server], Result: "failed"}
+		if call.Cluster != w.number || !call.GaveUp || e.At < next || e.At > w.End {
+			continue
+		}
+		if call.TimedOut {
+			e.Result = "timed out"
+		}
+		for id := w.Trace.At(trace.Time(call.From.Sub(w.Input.Origin))); id >= 0 && w.timeOf(id) == w.time(call.From); id-- {
+			if w.Refs[id] == call.Line {
+				e.Words = w.Trace.Text(w.Trace.Events[id].Text)
+			}
+		}
+		w.cited, next = append(w.cited, cited{Event: e, ref: call.Line}), e.At+w.End/mostFailures
+	}
+}
+
+func (w *writer) timeOf(e trace.EventID) trace.Time {
+	return w.time(w.Input.Origin.Add(int64(w.Trace.TimeOf(e))))
+}
+
+// citeAnswers cites the chosen answers that clients got in the chronicle's time.
+func (w *writer) citeAnswers(chosen func(trace.EventID) bool) {
+	wrong := w.wrongAnswers()
+	first := w.Trace.At(trace.Time(w.covered.From.Sub(w.Input.Origin))-1) + 1
+	for id := first; int(id) < len(w.Trace.Events) && w.timeOf(id) <= w.End; id++ {
+		answer := &w.Trace.Events[id]
+		isAnswer := answer.Kind == trace.Return && answer.Cause != trace.NoEvent
+		if !isAnswer || w.Trace.Node(answer.Node).Cluster != w.number || !chosen(id) {
+			continue
+		}
+		e := chronicle.Event{
+			At:     w.timeOf(id),
+			Kind:   chronicle.Answer,
+			From:   w.refs[roster.NodeIndex(answer.Peer)-1],
+			Words:  w.Trace.Text(w.Trace.Events[answer.Cause].Text),
+			Result: w.Trace.Text(answer.Text),
+		}
+		if wrong[id] {
+			e.Kind = chronicle.WrongAnswer
+		}
+		if e.Kind == chronicle.WrongAnswer && e.From == 0 {
+			e.From = w.onlyStaleLeader(w.timeOf(answer.Cause), e.At)
+			e.Inferred = e.From != 0
+		}
+		w.cited = append(w.cited, cited{Event: e, ref: w.Refs[id]})
+	}
+}
+
+// wrongAnswers returns the answers that contradict an earlier, acknowledged write.
+func (w *writer) wrongAnswers() map[trace.EventID]bool {
+	var findings []check.Finding
+	for i := range w.Findings {
+		if f := &w.Findings[i]; check.Contradicts(f.Kind) {
+			findings = append(findings, check.Finding{Kind: f.Kind, Events: f.Events})
+		}
+	}
+	return check.Illegal(w.Trace, findings)
+}
+
+// onlyStaleLeader returns the node that believed, during a request, that it led a term that was over. Only a master that
+// believes so answers from old data. It returns 0 unless there was exactly one.
+func (w *writer) onlyStaleLeader(asked, answered trace.Time) chronicle.NodeRef {
+	stale := w.Where(func(n chronicle.NodeRef) bool {
+		isStale := func(p chronicle.Period) bool { return p.From <= answered && w.Moment(max(asked, p.From)).IsStale(n) }
+		return slices.ContainsFunc(w.Node(n).Periods, isStale)
+	})
+	if len(stale) != 1 || w.System != chronicle.Kudu {
+		return 0
+	}
+	return stale[0]
+}

@@ -1,0 +1,261 @@
+package story
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
+	"tabletop/replay/internal/account/loglines"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/text"
+)
+
+// This file chooses the servers' lines that a chronicle keeps.
+
+// cited is an event whose line has not been read again yet.
+type cited struct {
+	chronicle.Event
+	ref logfile.Ref
+	// silent is set instead of a line for the start of a pause. The line is that node's last one before the time.
+	silent *silence
+}
+
+type silence struct {
+	node roster.NodeIndex
+	at   corrected.Time
+}
+
+func (c cited) isBare() bool { return c.Kind == chronicle.Remark && c.Words == "" }
+
+func (c cited) read(r *loglines.Reader) *trace.LogLine {
+	lines := r.Append(nil, c.ref)
+	if c.silent != nil {
+		lines = r.AroundSilence(c.silent.node, c.silent.at)
+	}
+	if len(lines) == 0 || lines[0].Side == trace.AfterSilence {
+		return nil
+	}
+	return &lines[0]
+}
+
+func isOfMainGroup(f *timeline.Fact) bool {
+	return f.Statement.Group == trace.SysCatalog || timeline.GroupOf(f.Statement.Group) == ""
+}
+
+func stating(kind text.Kind, wanted func(*timeline.Fact) bool) *evidence.Filter {
+	return evidence.Where(func(f *timeline.Fact) bool { return f.Says(kind) && wanted(f) })
+}
+
+func ofReason(reasons ...text.Reason) *evidence.Filter {
+	return evidence.Where(func(f *timeline.Fact) bool { return slices.Contains(reasons, f.Statement.Reason) })
+}
+
+// handoffs selects the only line that shows where Cassandra's hints go:
+//
+//	Finished hinted handoff of file 7f9a….hints to endpoint /10.77.0.3:7000: 7f9a…
+var handoffs = stating(text.Note, func(f *timeline.Fact) bool {
+	said := f.Statement.Text
+	return f.Peer != roster.None && strings.HasPrefix(said, text.HandedOffHints) && !strings.HasSuffix(said, "partially")
+})
+
+// sources says which lines become which events.
+var sources = []struct {
+	kind  chronicle.EventKind
+	lines *evidence.Filter
+}{
+	{chronicle.FailedCall, stating(text.Unreachable, func(f *timeline.Fact) bool {
+		return f.Peer != roster.None && f.Peer != f.Node && timeline.MissesPeer(f)
+	})},
+	{chronicle.Campaign, stating(text.Stands, isOfMainGroup)},
+	{chronicle.Vote, stating(text.HearsVote, func(f *timeline.Fact) bool {
+		return isOfMainGroup(f) && f.Statement.Won && !f.Statement.Pre && f.Peer != f.Node
+	})},
+	{chronicle.Elected, stating(text.RoleIs, func(f *timeline.Fact) bool {
+		return isOfMainGroup(f) && f.Statement.Now && f.Statement.Role == trace.Leader
+	})},
+	{chronicle.Remark, stating(text.StepsDown, isOfMainGroup)},
+	{chronicle.Remark, evidence.OfKind(text.SlowDisk)},
+	{chronicle.Remark, stating(text.Slow, func(f *timeline.Fact) bool { return f.Statement.Text == text.ReadIndex })},
+	{chronicle.TimedOut, ofReason(text.ReasonTimedOut)},
+	{chronicle.Dropped, ofReason(text.ReasonDropped)},
+	{chronicle.Hints, handoffs},
+}
+
+func (w *writer) citeLines() {
+	periods := w.periodsOfQuoting()
+	for _, source := range sources {
+		all := w.Evidence.InCluster(w.members[0], source.lines)
+		for i := 1; i < len(periods); i++ {
+			w.citeFirstOfEach(source.kind, all.From(periods[i-1]).Before(periods[i]))
+		}
+	}
+	w.citeChanges()
+	w.citeSuspicions()
+	w.citeCopies()
+	w.addMemories()
+}
+
+// periodsOfQuoting divides the chronicle's time. A line that repeats is quoted once in each part. A new part begins
+// whenever a state changes, so that the first lines about each change are kept.
+func (w *writer) periodsOfQuoting() (edges []corrected.Time) {
+	const evenParts, mostChanges = 6, 40
+	var changes []trace.Time
+	for _, n := range w.Chronicle.Nodes {
+		for _, p := range n.Periods[1:] {
+			changes = append(changes, p.From)
+		}
+	}
+	for _, o := range w.Outages {
+		if !o.Kind.IsOfClients() {
+			changes = append(changes, o.From)
+		}
+	}
+	for _, l := range w.Cuts {
+		changes = append(changes, l.From)
+	}
+	slices.Sort(changes)
+	if changes = slices.Compact(changes); len(changes) > mostChanges {
+		changes = slices.Delete(changes, mostChanges/2, len(changes)-mostChanges/2)
+	}
+	for i := range trace.Time(evenParts + 1) {
+		changes = append(changes, (w.End+1)*i/evenParts)
+	}
+	for _, at := range changes {
+		edges = append(edges, w.corrected(max(0, at)))
+	}
+	slices.Sort(edges)
+	return slices.Compact(edges)
+}
+
+// citeFirstOfEach cites the first line of each writer about each peer, for the first few of them.
+func (w *writer) citeFirstOfEach(kind chronicle.EventKind, lines evidence.Series) {
+	const mostSearched, mostCited = 200, 4
+	var seen []timeline.Observation
+	for _, f := range lines[:min(len(lines), mostSearched)] {
+		ends := timeline.Observation{By: f.Node, Of: f.Peer}
+		if len(seen) < mostCited && !slices.Contains(seen, ends) {
+			seen = append(seen, ends)
+			w.cite(kind, f)
+		}
+	}
+}
+
+// cite adds the event of a line, unless the chronicle lacks its writer.
+func (w *writer) cite(kind chronicle.EventKind, f *timeline.Fact) {
+	e := chronicle.Event{At: w.time(f.At), Kind: kind, From: w.refs[f.Node], To: w.refs[f.Peer]}
+	if e.From == 0 {
+		return
+	}
+	switch kind {
+	case chronicle.Vote, chronicle.Registration: // The receiver logs these.
+		e.From, e.To = e.To, e.From
+	case chronicle.Campaign, chronicle.Elected, chronicle.Remark, chronicle.TimedOut, chronicle.Dropped:
+		e.To = 0
+	case chronicle.FailedCall:
+		e.Words = whyFailed(f.Statement.Reason)
+	}
+	w.cited = append(w.cited, cited{Event: e, ref: f.Ref})
+}
+
+func whyFailed(reason text.Reason) string {
+	switch reason {
+	case text.ReasonCallRefused, text.ReasonDialRefused:
+		return "refused"
+	case text.ReasonConnectTimeout, text.ReasonReplyTimeout, text.ReasonReadTimeout, text.ReasonSilentProcess:
+		return "timed out"
+	case text.ReasonConnectionEnded:
+		return "connection lost"
+	}
+	return "call failed"
+}
+
+// citeChanges cites the line behind each change of a node's condition.
+func (w *writer) citeChanges() {
+	const mostChanges = 24
+	for i, n := range w.members {
+		periods := w.Chronicle.Nodes[i].Periods
+		for k := 1; k < min(len(periods), mostChanges); k++ {
+			if periods[k].Condition != periods[k-1].Condition && periods[k].Condition != chronicle.Unknown {
+				w.citeChange(n, periods[k-1], periods[k])
+			}
+		}
+	}
+}
+
+func (w *writer) citeChange(n roster.NodeIndex, before, now chronicle.Period) {
+	at := w.corrected(now.From)
+	own := w.Evidence.Own(n).Within(at-threshold.ReorderWindow, at+threshold.TooLate)
+	isWritten := func(f *timeline.Fact) bool { return f.Says(f.Kind) }
+	// The first line of a Kudu process only heads a list of flags.
+	showsStart := func(f *timeline.Fact) bool { return f.Says(text.Named) || f.Statement.Reason == text.ReasonServes }
+	var line *timeline.Fact
+	switch {
+	case now.Condition == chronicle.Paused:
+		remark := chronicle.Event{At: now.From, Kind: chronicle.Remark, From: w.refs[n]}
+		w.cited = append(w.cited, cited{Event: remark, ref: logfile.NoLine, silent: &silence{node: n, at: at + threshold.PromptRead}})
+	case before.Condition.HasEnded() && w.System == chronicle.Kudu && own.Find(showsStart) != nil:
+		line = own.Find(showsStart)
+	case now.Condition == chronicle.Runs, now.Condition == chronicle.Starting:
+		line = own.Find(isWritten)
+	default:
+		line = w.factOf(w.cluster.Nodes[n].At(at).Lines, at)
+	}
+	switch {
+	case line == nil:
+	case line.Peer == n && line.Node != n && now.Condition.IsAway() && line.Kind == text.Unreachable:
+		w.cite(chronicle.FailedCall, line)
+	default:
+		remark := chronicle.Event{At: w.time(line.At), Kind: chronicle.Remark, From: w.refs[line.Node], To: w.refs[n]}
+		w.cited = append(w.cited, cited{Event: remark, ref: line.Ref})
+	}
+}
+
+// factOf returns the one of some lines that was written nearest to a time, or nil if none is near.
+func (w *writer) factOf(lines []logfile.Ref, near corrected.Time) (nearest *timeline.Fact) {
+	const mostSearched, reach = 5, 3 * threshold.CauseEstimate
+	distance := func(f *timeline.Fact) int64 { return max(f.At.Sub(near), near.Sub(f.At)) }
+	for _, line := range lines[:min(len(lines), mostSearched)] {
+		if line.Log < 0 || w.Evidence.Writer(line) == roster.None {
+			continue
+		}
+		written := w.Evidence.Own(w.Evidence.Writer(line)).Within(near-reach, near+reach)
+		f := written.Find(func(f *timeline.Fact) bool { return f.Ref == line })
+		if f != nil && (nearest == nil || distance(f) < distance(nearest)) {
+			nearest = f
+		}
+	}
+	return nearest
+}
+
+func (w *writer) citeSuspicions() {
+	if w.System != chronicle.Ring {
+		return
+	}
+	for _, n := range w.members {
+		for _, v := range w.Evidence.PeerViews(n) {
+			w.cite(chronicle.MarkedDown, &v.Down)
+			if v.End == evidence.PeerUp {
+				w.cite(chronicle.MarkedUp, v.Last)
+			}
+		}
+	}
+}
+
+// citeCopies cites the first copy of a replica between each two servers.
+func (w *writer) citeCopies() {
+	seen := map[[2]chronicle.NodeRef]bool{}
+	for _, copied := range w.Tables.Copies {
+		c := w.Tables.CopyOf(copied)
+		e := chronicle.Event{At: w.time(c.From), Kind: chronicle.Copy, From: w.refs[c.Source], To: w.refs[c.Target]}
+		if ends := [2]chronicle.NodeRef{e.From, e.To}; e.To != 0 && e.At >= 0 && !seen[ends] {
+			seen[ends] = true
+			w.cited = append(w.cited, cited{Event: e, ref: c.Line})
+		}
+	}
+}
