@@ -43,6 +43,8 @@ type action struct {
 	Kind  string
 	Node  string
 	Nodes []string
+	// These name the ends of a cut.
+	Between, Side, Others []string
 }
 
 // endedBy gives the action that ends each kind of cause, and how long before or after it the logs may show the end. A

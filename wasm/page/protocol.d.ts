@@ -305,6 +305,7 @@ export interface DrillTrial {
 export interface Editing {
   title: string;
   dropped: number;
+  saved: number;
   longest_caption: number;
   longest_remark: number;
   holds: string;
@@ -644,6 +645,26 @@ export interface LogLine {
   heading: string;
   main: boolean;
   excerpt: Phrase[];
+}
+
+export interface LogsPanel {
+  left: number;
+  top: number;
+  width: number;
+  height: number;
+  from_us: number;
+  to_us: number;
+  at_us: number;
+  clock: string;
+  between: string;
+  rows: LogsRow[];
+}
+
+export interface LogsRow {
+  line: LogLine;
+  stamp: string;
+  writer: string;
+  lit: boolean;
 }
 
 export interface Mark {
@@ -1151,6 +1172,7 @@ export interface View {
   question: DrillQuestion | null;
   checks: DrillCheck[];
   references: Reference[];
+  logs: LogsPanel | null;
 }
 
 export interface Waking {

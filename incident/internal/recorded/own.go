@@ -40,6 +40,12 @@ func (c *reportReader) ownWindow(all []fault, number int) span {
 	if c.touchesServers(all) {
 		settled = max(settled, min(extent.to+toSettle, last+longestGapOfTablets(c.consideredFailed, c.longestCopy())))
 	}
+	// The report counts every election of the incident, so the rehearsal must not stop before the last one.
+	for _, l := range c.leaderships {
+		if l.elected && l.from <= min(extent.to, last+reach) {
+			settled = max(settled, l.from+c.ElectionTimeout())
+		}
+	}
 	if states := c.report.StatesOf(c.cluster); states != nil {
 		c.end = max(c.end, c.at(states.To))
 	}

@@ -50,6 +50,9 @@ func (d *Display) Logs() *protocol.LogsPanel {
 	if d.picture.step == nil && !d.restsAtStop() && d.player.At() > 0 {
 		out.Between = trace.Visible(logs.Description)
 	}
+	if stop := d.player.StopNumber(); d.picture.step == nil && d.restsAtStop() && !d.run.HasStory() {
+		logs.Lines, logs.Lit = d.run.QuotedAt(stop)
+	}
 	for i, line := range logs.Lines {
 		writer := line.Writer
 		if line.Side == trace.BeforeSilence {

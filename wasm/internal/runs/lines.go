@@ -30,6 +30,11 @@ func (r *Content) linesOf(stop int) []protocol.LogLine {
 	return all
 }
 
+// QuotedAt returns the lines that a stop quotes, and the index of the main one.
+func (r *Content) QuotedAt(stop int) (lines []trace.LogLine, main int) {
+	return r.groundsOf(stop).Lines, r.mainLine(stop)
+}
+
 // DescribeLine returns a log line as the page shows it.
 func DescribeLine(l trace.LogLine) protocol.LogLine {
 	shown := protocol.LogLine{Node: l.Node, File: l.File, Line: l.Line, Text: l.Text, Cut: l.Cut, Heading: l.Heading()}

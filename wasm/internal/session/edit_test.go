@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/render/postmortem"
 	"tabletop/replay/report"
 	"tabletop/wasm/internal/protocol"
 )
@@ -22,13 +23,20 @@ func watching(t *testing.T) *Session {
 	return s
 }
 
-// wordsOf returns the numbered stops without their positions, events and times, which a saved file counts anew.
-func wordsOf(s *Session) []protocol.Stop {
-	stops := slices.DeleteFunc(s.Lesson().Stops, func(stop protocol.Stop) bool { return stop.Name != "" })
-	for i := range stops {
-		stops[i].Number, stops[i].Event, stops[i].AtUs = i+1, 0, 0
+// wordsOf returns the stops on the path of Step without their names, events and times, which a saved file counts anew.
+func wordsOf(s *Session) (stops []protocol.Stop) {
+	for i, position := range s.Run().Path() {
+		stop := s.Lesson().Stops[position-1]
+		stop.Number, stop.Name, stop.Event, stop.AtUs = i+1, "", 0, 0
+		stops = append(stops, stop)
 	}
 	return stops
+}
+
+// atStop completes an intent that is about the stop that the viewer sees under a number.
+func atStop(s *Session, seen int, x protocol.Intent) protocol.Intent {
+	x.Step, x.ByPosition = new(s.Run().Path()[seen-1]), true
+	return x
 }
 
 func TestAPostMortemKeepsTheResultOfItsOwnIncident(t *testing.T) {
@@ -52,11 +60,9 @@ func TestAPostMortemKeepsTheResultOfItsOwnIncident(t *testing.T) {
 func TestEditsSurviveLeavingSavingAndOpening(t *testing.T) {
 	s := watching(t)
 	before := wordsOf(s)
-	require.NoError(t, s.Do(protocol.Intent{
-		Type: "edit-stop", Step: new(2), Text: "The VM <b>froze</b>.", Value: "See\nthe ticket.",
-	}))
-	require.NoError(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(4), Text: before[3].Caption, Value: "Only a note."}))
-	require.NoError(t, s.Do(protocol.Intent{Type: "drop-stop", Step: new(3)}))
+	require.NoError(t, s.Do(atStop(s, 2, protocol.Intent{Type: "edit-stop", Text: "The VM <b>froze</b>.", Value: "See\nthe ticket."})))
+	require.NoError(t, s.Do(atStop(s, 4, protocol.Intent{Type: "edit-stop", Text: before[3].Caption, Value: "Only a note."})))
+	require.NoError(t, s.Do(atStop(s, 3, protocol.Intent{Type: "drop-stop"})))
 	edited := wordsOf(s)
 	require.Len(t, edited, len(before)-1)
 	assert.Equal(t, []any{"The VM <b>froze</b>.", "See\nthe ticket.", true}, []any{
@@ -65,17 +71,23 @@ func TestEditsSurviveLeavingSavingAndOpening(t *testing.T) {
 	assert.Equal(t, []any{before[3].Caption, "Only a note.", false}, []any{
 		edited[2].Caption, edited[2].Remark, edited[2].Reworded,
 	})
-	assert.Equal(t, 3, s.State().Step, "the next stop takes the place of one that is dropped")
+	assert.Equal(t, before[3].Caption, s.State().Caption, "the next stop takes the place of one that is dropped")
 
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
 	require.NoError(t, watch(s, 1))
-	assert.False(t, s.Lesson().Stops[1].Reworded, "another incident has its own stops")
+	assert.False(t, wordsOf(s)[1].Reworded, "another incident has its own stops")
 	require.NoError(t, watch(s, staleLeaderIncident))
 	assert.Equal(t, edited, wordsOf(s), "the logs were read again")
 
 	var file strings.Builder
 	require.NoError(t, s.WritePostMortem(&file, nil))
-	assert.NotContains(t, file.String(), before[2].Caption)
+	embedded, err := postmortem.Trace(file.String())
+	require.NoError(t, err)
+	assert.Contains(t, embedded, before[3].Lines[0].Stamp)
+	for _, dropped := range []string{before[1].Caption, before[2].Caption, before[2].Lines[0].Stamp} {
+		assert.NotContains(t, file.String()+embedded, dropped)
+	}
+	assert.Equal(t, len(edited), s.Lesson().Editing.Saved)
 	colleague := New()
 	require.NoError(t, colleague.Do(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "a.html", Text: file.String()}}}))
 	assert.Equal(t, edited, wordsOf(colleague))
@@ -106,32 +118,36 @@ func TestAnEditThatCannotBeMadeChangesNothing(t *testing.T) {
 	}), "at most 240")
 	assert.Equal(t, before, wordsOf(s))
 	for range len(before) - 1 {
-		require.NoError(t, s.Do(protocol.Intent{Type: "drop-stop", Step: new(1)}))
+		require.NoError(t, s.Do(atStop(s, 1, protocol.Intent{Type: "drop-stop"})))
 	}
-	require.ErrorContains(t, s.Do(protocol.Intent{Type: "drop-stop", Step: new(1)}), "the only stop")
+	require.ErrorContains(t, s.Do(atStop(s, 1, protocol.Intent{Type: "drop-stop"})), "the only stop")
 	require.NoError(t, s.Apply(false, s.StopWatching))
 	require.ErrorContains(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(1)}), "must be watched")
 	require.ErrorContains(t, s.WritePostMortem(&strings.Builder{}, nil), "must be watched")
 }
 
-func TestAnObservationIsAStopWithoutANumberUntilItIsEditedAndSaved(t *testing.T) {
+func TestAStopOffThePathKeepsItsNumberAndIsSavedOnlyIfItIsEdited(t *testing.T) {
 	s := watching(t)
-	numbered, all := wordsOf(s), s.Lesson().Stops
-	observed := slices.IndexFunc(all, func(stop protocol.Stop) bool { return stop.Name != "" })
+	told, all := wordsOf(s), s.Lesson().Stops
+	observed := slices.IndexFunc(all, func(stop protocol.Stop) bool { return strings.HasPrefix(stop.Name, "logged-") })
 	require.Positive(t, observed)
 	assert.NotEmpty(t, all[observed].Lines)
 
-	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: new(observed + 1)}))
-	assert.Equal(t, numbered[observed].Caption, s.State().Caption, "a number passes over the observation")
-	require.NoError(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(observed + 1), Text: "By number."}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: new(3)}))
+	assert.Equal(t, "m3 times out waiting for the leader m1, and asks for pre-votes.", s.State().Caption, "as it was released")
+	require.NoError(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(3), Text: "By number."}))
 	require.NoError(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(observed + 1), ByPosition: true, Text: "By position."}))
 
 	var file strings.Builder
 	require.NoError(t, s.WritePostMortem(&file, nil))
 	colleague := New()
 	require.NoError(t, colleague.Do(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "a.html", Text: file.String()}}}))
-	saved := wordsOf(colleague)
-	require.Len(t, saved, len(numbered)+1)
-	assert.Equal(t, "By position.", saved[observed].Caption)
-	assert.Equal(t, "By number.", saved[observed+1].Caption)
+	var edited []string
+	for _, stop := range wordsOf(colleague) {
+		if stop.Reworded {
+			edited = append(edited, stop.Caption)
+		}
+	}
+	assert.ElementsMatch(t, []string{"By number.", "By position."}, edited)
+	assert.Len(t, wordsOf(colleague), len(told)+2)
 }

@@ -188,11 +188,15 @@ func (p *Picture) paintTablets() {
 		if i > 0 && c.tablet.Table == l.columns[i-1].tablet.Table {
 			continue
 		}
-		last := c
+		last, exists := c, false
 		for _, other := range l.columns[i:] {
 			if other.tablet.Table == c.tablet.Table {
-				last = other
+				_, isThere := other.tablet.At(p.Event)
+				last, exists = other, exists || isThere
 			}
+		}
+		if !exists {
+			continue
 		}
 		span := draw.Box(head.Min.X+padding+c.left, head.Min.Y-2, last.left+last.width-c.left, head.Dy())
 		p.Pen.Write(span, part.Label(part.Plain).Centred(), c.tablet.Table)

@@ -211,8 +211,10 @@ func (p *Picture) tripsOf(e *chronicle.Event, done float32) (all []trip) {
 }
 
 func (p *Picture) paintPath(t trip) {
+	const nearEnd = 0.05
 	gone := t.reach * t.done
-	p.Pen.Line(part.Path, t.tone, t.points(0, min(gone, 0.97))...)
+	neck := 1 - nearEnd*min(2, 0.8*part.HeadLength/paint.Distance(t.at(1-nearEnd), t.at(1)))
+	p.Pen.Line(part.Path, t.tone, t.points(0, min(gone, neck))...)
 	if t.failed {
 		p.Pen.Line(part.Ahead, t.tone, t.points(gone, t.reach)...)
 		if t.done == 1 {
@@ -221,7 +223,7 @@ func (p *Picture) paintPath(t trip) {
 		}
 		return
 	}
-	p.Pen.Line(part.Ahead, t.tone, t.points(gone, 0.97)...)
+	p.Pen.Line(part.Ahead, t.tone, t.points(gone, neck)...)
 	p.Pen.Head(t.curve[3], t.toward(1), t.tone)
 }
 

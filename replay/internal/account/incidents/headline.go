@@ -30,7 +30,7 @@ func title(n *Incident, harms claim.Claims, k chain) claim.Claim {
 		return n.marked(claim.New(claim.Dated).With("what", firstFew(k.faults)))
 	}
 	beginsLater := harms[0].From() > n.From+tail && !wordingHasTime(harms[0]) && harms[0].Kind != claim.TabletsSuffered
-	return n.harmBecause(harms[:1], shortenAndMerge(k.beforeHarm()), k).With("when", claim.If(beginsLater, harms[0].Span().From))
+	return n.harmBecause(harms[:1], shortenAndMerge(notAfter(k.beforeHarm(), harms[:1])), k).With("when", claim.If(beginsLater, harms[0].Span().From))
 }
 
 // marked marks a sentence about the cause as unconfirmed, if it is a guess.
@@ -77,6 +77,7 @@ func (n *Incident) headlineOfHarm(harms claim.Claims, k chain) claim.Claim {
 		when = begins
 	}
 	harms, faults, course := harms[:min(len(harms), 2)], k.beforeHarm(), n.Course
+	faults = notAfter(faults, harms)
 	// For these kinds of outage, omit the faults that began well after the outage's start. They cannot be its cause.
 	if worst.Kind == claim.AnsweredNoRead || worst.Kind == claim.WritesRefused {
 		later := slices.IndexFunc(faults, func(f claim.Claim) bool { return f.From() > worst.From()+tail })
@@ -91,6 +92,21 @@ func (n *Incident) headlineOfHarm(harms claim.Claims, k chain) claim.Claim {
 		faults = shortenAndMerge(faults)
 	}
 	return n.harmBecause(harms, faults, k).With("when", when).With("course", shortened(course))
+}
+
+// notAfter drops the faults that began only when some times without a leader were over, since they cannot have caused them.
+func notAfter(faults, harms claim.Claims) claim.Claims {
+	mayBeCause := func(f claim.Claim) bool {
+		return slices.ContainsFunc(harms, func(harm claim.Claim) bool {
+			isOverBy := harm.Kind == claim.NoLeader && !harm.Span().Open && harm.Span().To.Bound != claim.Lower
+			mayBeEarlier := f.Span().From.Bound == claim.Upper && f.From() < harm.To()+threshold.CauseEstimate
+			return !isOverBy || mayBeEarlier || f.From() <= harm.To()
+		})
+	}
+	if later := slices.IndexFunc(faults, func(f claim.Claim) bool { return len(f.Spans) > 0 && !mayBeCause(f) }); later > 0 {
+		return faults[:later]
+	}
+	return faults
 }
 
 // timeOfPeak returns the time for a sentence that counts all affected tablets. The first may have suffered much earlier.

@@ -111,6 +111,32 @@ func (w *writer) unprovenSince(n roster.NodeIndex, i, next states.Interval) (cor
 	return 0, false
 }
 
+// addPrelude adds the leaderships and pauses that the trace infers for the time before the first line. An excerpt may begin
+// while its leader is already paused.
+func (w *writer) addPrelude() {
+	cursor := w.Trace.Cursor()
+	for id, e := range w.Trace.Events {
+		n, at := w.refs[roster.NodeIndex(e.Node)-1], w.timeOf(trace.EventID(id))
+		if n == 0 || at >= w.time(w.cluster.Extent.From) {
+			continue
+		}
+		cursor.Seek(trace.EventID(id))
+		p := chronicle.Period{From: at, Condition: chronicle.Paused, Inferred: true}
+		if g := cursor.Node(e.Node).In(e.Group); e.Kind != trace.Pause {
+			if g == nil || !g.Role.Known() || trace.Role(g.Role.V) != trace.Leader {
+				continue
+			}
+			p.Condition, p.Leads, p.Term = chronicle.Runs, true, g.Term.V
+		}
+		periods := slices.DeleteFunc(w.Node(n).Periods, func(other chronicle.Period) bool { return other.From == at })
+		later := slices.IndexFunc(periods, func(other chronicle.Period) bool { return other.From > at })
+		if later < 0 {
+			later = len(periods)
+		}
+		w.Node(n).Periods = slices.Insert(periods, later, p)
+	}
+}
+
 // alignWithTrace moves each pause, resume and crash to the time of its event in the trace, since a lesson stops at those
 // events. Both times are estimates. The trace has a crash at the node's last line, and the states where it was first missed.
 func (w *writer) alignWithTrace() {
@@ -125,7 +151,7 @@ func (w *writer) alignWithTrace() {
 			pauses := e.Kind == trace.Pause && is == chronicle.Paused
 			resumes := e.Kind == trace.Resume && was == chronicle.Paused
 			crashes := e.Kind == trace.Crash && is.HasEnded()
-			isNear := at < periods[k].From && periods[k].From-at < threshold.CauseEstimate
+			isNear := at < periods[k].From && periods[k].From-at < threshold.CauseEstimate && was != is
 			if isNear && (pauses || resumes || crashes) {
 				first := slices.IndexFunc(periods, func(p chronicle.Period) bool { return p.From >= at })
 				periods[k].From = at

@@ -79,10 +79,16 @@ func (t *Teller) Whole(cluster int) *chronicle.Chronicle {
 	if cluster >= len(t.States) {
 		return nil
 	}
-	w := t.newWriter(cluster, t.States[cluster].Extent)
+	covered := t.States[cluster].Extent
+	isOwn := func(e trace.Event) bool { return e.Node != 0 && t.Trace.Node(e.Node).Cluster == cluster }
+	if first := slices.IndexFunc(t.Trace.Events, isOwn); first >= 0 {
+		covered.From = min(covered.From, t.Origin.Add(int64(t.Trace.Events[first].At)))
+	}
+	w := t.newWriter(cluster, covered)
 	if w == nil {
 		return nil
 	}
+	w.addPrelude()
 	w.alignWithTrace()
 	w.citeLines()
 	w.citeAnswers(func(trace.EventID) bool { return true })
