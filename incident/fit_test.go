@@ -218,3 +218,11 @@ func TestTicket(t *testing.T) {
 	assert.Contains(t, Ticket(&logs.Report, 1, nil, ErrUnknown),
 		"This incident cannot be rehearsed, because the simulator cannot play an unknown cause.")
 }
+
+// The headline once said that m2 took over, while the fit counted no election, because that came long after the last fault.
+func TestARehearsalHasTheElectionThatTheHeadlineNames(t *testing.T) {
+	const healed, healedEarlier = "06:43:19.809928Z", "06:43:12.809928Z"
+	logs := logsBelow(t, capturetest.Path(t, "trials/judged/cut-then-kill-again"), healed, healedEarlier)
+	require.Contains(t, logs.Report.Incidents[0].Headline, "m2 took over")
+	assert.Equal(t, 1, ofLogs(t, logs, Options{}).Recording.Elections)
+}

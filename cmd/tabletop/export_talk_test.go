@@ -105,3 +105,16 @@ func TestTheRefusalOfALargeCourseNamesTheFileAndTheLimit(t *testing.T) {
 	assert.Equal(t, exitFail, status)
 	assert.Equal(t, "tabletop: "+file+": the file has 6000000 bytes: want at most 262144\n", stderr)
 }
+
+func TestATalkPlaysTheStoryOfLogsUnlessItNumbersTheirStops(t *testing.T) {
+	const ofStory, ofNumberedStops = "Before the incident,", "The leader m3 is paused"
+	handout := func(part string) string {
+		status, page, stderr := call("export", talkWithLogs(t, "version 2\n"+part), "--to", "handout", "--out", "-")
+		require.Zero(t, status, stderr)
+		return page
+	}
+	assert.Contains(t, handout("logs last week incident=1\n"), ofStory)
+	numbered := handout("logs last week incident=1\n caption 3 : Ours.\n")
+	assert.Contains(t, numbered, ofNumberedStops)
+	assert.NotContains(t, numbered, ofStory)
+}

@@ -1,7 +1,6 @@
 package navigator
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -140,13 +139,10 @@ func TestLogsLeadFromTheirSummaryThroughAnIncidentAndBack(t *testing.T) {
 	assert.Contains(t, n.Do(protocol.Intent{Type: "screen", Screen: "incident", Step: new(99)}).Error, "no incident 99")
 
 	do(t, n, protocol.Intent{Type: "screen", Screen: "incident", Step: new(2)}, next)
-	stops := n.Place().Steps
-	number := 0
-	for _, stop := range n.Lesson().Stops[:stops] {
-		if stop.Name == "" {
-			number++
-		}
-		require.Equal(t, "#file=my%20logs&screen=watch&incident=2&at="+cmp.Or(stop.Name, fmt.Sprint(number)), n.Address().String())
+	stops := len(n.View().Path)
+	require.GreaterOrEqual(t, stops, 2)
+	for i := range stops {
+		require.Equal(t, fmt.Sprintf("#file=my%%20logs&screen=watch&incident=2&at=story-%d", i+1), n.Address().String())
 		follow(t, reloaded, n.Address().String(), logs)
 		assert.Equal(t, placeOf(n), placeOf(reloaded))
 		do(t, n, next)

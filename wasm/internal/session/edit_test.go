@@ -1,6 +1,7 @@
 package session
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -83,8 +84,9 @@ func TestEditsSurviveLeavingSavingAndOpening(t *testing.T) {
 	require.NoError(t, s.WritePostMortem(&file, nil))
 	embedded, err := postmortem.Trace(file.String())
 	require.NoError(t, err)
-	assert.Contains(t, embedded, before[3].Lines[0].Stamp)
-	for _, dropped := range []string{before[1].Caption, before[2].Caption, before[2].Lines[0].Stamp} {
+	stampOf := regexp.MustCompile(`\d\d:\d\d:\d\d\.\d+`).FindString
+	assert.Contains(t, embedded, stampOf(before[3].Lines[0].Text))
+	for _, dropped := range []string{before[1].Caption, before[2].Caption, stampOf(before[2].Lines[0].Text)} {
 		assert.NotContains(t, file.String()+embedded, dropped)
 	}
 	assert.Equal(t, len(edited), s.Lesson().Editing.Saved)

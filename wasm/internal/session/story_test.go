@@ -1,0 +1,61 @@
+package session
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/internal/shortrun"
+	"tabletop/render/draw"
+	"tabletop/render/draw/drawtest"
+	"tabletop/wasm/internal/protocol"
+)
+
+// storyOf returns the positions of the stops that Step visits, counted from 1.
+func storyOf(s *Session) (positions []int) {
+	for i, stop := range s.Run().Stops {
+		if !stop.Skipped {
+			positions = append(positions, i+1)
+		}
+	}
+	return positions
+}
+
+func seekStory(t *testing.T, s *Session, caption string) {
+	t.Helper()
+	story := storyOf(s)
+	i := slices.IndexFunc(story, func(position int) bool { return strings.Contains(s.Run().Stops[position-1].Caption, caption) })
+	require.NotEqual(t, -1, i, caption)
+	do(t, s, protocol.Intent{Type: "seek", Step: &story[i], ByPosition: true})
+}
+
+func TestEveryStopOfAStoryIsReadable(t *testing.T) {
+	recordings := []string{
+		"trials/judged/13102", "trials/judged/heartbeats-failover", "trials/judged/cut-then-kill-again", "trials/kudu/majority",
+		"trials/kudu/failover", "trials/kudu-cuts/heartbeats-cut", "captures/etcd-faults/partial-3.4", "trials/cassandra/pause",
+	}
+	for _, recording := range shortrun.Sample(recordings, 1) {
+		s := watchingRecording(t, recording)
+		for _, size := range []draw.Point{{X: 1280, Y: 440}, {X: 1024, Y: 500}, {X: 390, Y: 520}} {
+			s.Display.Arrange(size, draw.Rect{})
+			for _, position := range storyOf(s) {
+				do(t, s, protocol.Intent{Type: "seek", Step: &position, ByPosition: true})
+				assert.Empty(t, drawtest.Unreadable(frameOf(s), size), "%s, %v: %s", recording, size, s.State().Caption)
+				assert.NotContains(t, drawnWords(s), "?")
+			}
+		}
+	}
+}
+
+func TestZZ(t *testing.T) {
+	for _, r := range []string{"trials/judged/13102", "trials/judged/heartbeats-failover", "trials/judged/cut-then-kill-again", "trials/cassandra/pause"} {
+		s := watchingRecording(t, r)
+		for _, position := range storyOf(s) {
+			do(t, s, protocol.Intent{Type: "seek", Step: &position, ByPosition: true})
+			t.Log(s.State().Caption, "\n", strings.Join(slices.DeleteFunc(drawnWords(s), func(w string) bool { return w == "" }), "|"))
+		}
+	}
+}
