@@ -50,12 +50,29 @@ func TestEveryStopOfAStoryIsReadable(t *testing.T) {
 	}
 }
 
-func TestZZ(t *testing.T) {
-	for _, r := range []string{"trials/judged/13102", "trials/judged/heartbeats-failover", "trials/judged/cut-then-kill-again", "trials/cassandra/pause"} {
-		s := watchingRecording(t, r)
-		for _, position := range storyOf(s) {
-			do(t, s, protocol.Intent{Type: "seek", Step: &position, ByPosition: true})
-			t.Log(s.State().Caption, "\n", strings.Join(slices.DeleteFunc(drawnWords(s), func(w string) bool { return w == "" }), "|"))
+func TestAStopOfAStoryDrawsWhatItSays(t *testing.T) {
+	shortrun.Skip(t)
+	const frozen, failover, ring = "trials/judged/13102", "trials/judged/heartbeats-failover", "trials/cassandra/pause"
+	for _, c := range []struct {
+		recording, caption string
+		drawn, notDrawn    []string
+	}{
+		{frozen, "The cluster has no leader", []string{"2 of 3 members are away", "vote for me"}, nil},
+		{frozen, "When the logs end", []string{"does not answer"}, []string{"2 of 3 members are away"}},
+		{failover, "Before the incident", nil, []string{"crashed", "2 tables"}},
+		{failover, "t2 and t3 have sent", []string{"2 tables", "t2: full report", "t3: full report"}, []string{"t1: full report"}},
+		{failover, "t1 has sent m3 its full report", []string{"t1: full report"}, []string{"t2: full report"}},
+		{ring, "have marked C as down", []string{"marked as down"}, []string{"hints"}},
+		{ring, "dropped messages", []string{"drops messages"}, nil},
+		{ring, "has sent C hints", []string{"hints"}, []string{"marked as down"}},
+	} {
+		s := watchingRecording(t, c.recording)
+		seekStory(t, s, c.caption)
+		for _, words := range c.drawn {
+			assert.Contains(t, drawnWords(s), words, c.caption)
+		}
+		for _, words := range c.notDrawn {
+			assert.NotContains(t, drawnWords(s), words, c.caption)
 		}
 	}
 }

@@ -37,7 +37,7 @@ func TestAnIncidentsCursorIsDraggedAndItsLineOpens(t *testing.T) {
 	p.press("#logs-rows button")
 	p.until(`document.querySelectorAll("#raw-lines[open] li").length > 6`)
 	p.holds(`document.querySelector("#logs-rows button bdi").textContent.endsWith(
-		":" + document.querySelector("#raw-lines [aria-current]").value)`)
+		":" + document.querySelector("#raw-lines [aria-current] span").textContent)`)
 	p.quiet()
 }
 

@@ -165,6 +165,9 @@ func (p *Picture) paintChart() {
 	const thinnest = 3
 	l, pen := p.Layout, p.Pen
 	pen.Card(l.Chart, part.Runs)
+	x := p.xOf(p.At)
+	// The cursor is interrupted where it would strike through words.
+	cursor := [][2]float32{{l.Track.Min.Y - 3, l.Track.Max.Y - axisHeight}}
 	for i, lane := range l.lanes {
 		top := l.Track.Min.Y + float32(i)*lanePitch
 		pen.Write(draw.Box(l.Chart.Min.X+padding, top, l.Track.Min.X-l.Chart.Min.X-padding-4, laneHeight), part.Label(part.Quiet), lane.name)
@@ -176,10 +179,18 @@ func (p *Picture) paintChart() {
 			}
 			box := draw.Box(p.xOf(b.From), top, max(thinnest, p.xOf(b.To)-p.xOf(b.From)), laneHeight)
 			pen.Bar(box, b.tone, b.state)
-			pen.Write(paint.Around(paint.Centre(box), box.Dx()-2, laneHeight), part.Label(b.tone).On(b.tone, b.state).Centred(), b.words, "")
+			label := part.Label(b.tone).On(b.tone, b.state).Centred()
+			pen.Write(paint.Around(paint.Centre(box), box.Dx()-2, laneHeight), label, b.words, "")
+			width, last := label.Width(b.words), cursor[len(cursor)-1]
+			if crosses := width < box.Dx() && paint.Abs(paint.Centre(box).X-x) < width/2+2; crosses && last[0] < top {
+				cursor[len(cursor)-1][1] = top
+				cursor = append(cursor, [2]float32{top + laneHeight, last[1]})
+			}
 		}
 	}
-	x := p.xOf(p.At)
+	for _, piece := range cursor {
+		pen.Cursor(x, piece[0], piece[1])
+	}
 	axis := draw.Box(l.Track.Min.X, l.Track.Max.Y-axisHeight, l.Track.Dx(), axisHeight-2)
 	now := p.clock(p.At, len("15:04:05.0"))
 	width := part.Digits(part.Plain).Width(now) + 26
@@ -192,7 +203,6 @@ func (p *Picture) paintChart() {
 			pen.Write(axis, part.Digits(part.Quiet).Aligned(end.align), p.clock(end.at, len("15:04:05")))
 		}
 	}
-	pen.Cursor(x, l.Track.Min.Y-3, axis.Min.Y)
 	pen.Handle(handle, part.Digits(part.Plain), now, draw.Point{X: 1})
 }
 
