@@ -57,8 +57,10 @@ func (t *Painter) drawRacers() {
 	for _, r := range t.racers {
 		lines := part.Words(r.Words, min(widest, 0.45*p.Area.Dx()))
 		label := part.Message{Lines: lines, Tone: part.Accent, Travels: true, Note: RacerNote(t.Frame)}
-		box, found := t.settleRacer(r, &label)
-		if !found {
+		var box draw.Rect
+		if len(r.ways) > 0 {
+			box = t.settleRacer(r.ways[len(r.ways)/2], &label)
+		} else {
 			node, _ := t.Board.Where(query.Subject{Kind: query.NodeSubject, Node: r.Node})
 			box = subject.Beside(p, node.Box, label.Size())
 			p.Line(part.Wire, part.Accent, paint.Centre(box), paint.Nearest(node.Box, paint.Centre(box)))
@@ -68,17 +70,14 @@ func (t *Painter) drawRacers() {
 	}
 }
 
-// settleRacer finds a box for a racer's label on its middle arrow. It drops the label's note if that is the only way to
-// stay on the arrow.
-func (t *Painter) settleRacer(r racer, label *part.Message) (draw.Rect, bool) {
+// settleRacer returns a box for a racer's label on its arrow. Where room is short it drops the label's note, and at last
+// covers a corner of the sender, because anywhere else the label would seem to be another node's.
+func (t *Painter) settleRacer(way route.Way, label *part.Message) draw.Rect {
 	const nearSender = 0.4
-	if len(r.ways) == 0 {
-		return draw.Rect{}, false
+	for _, label.Note = range []string{label.Note, ""} {
+		if box, found := t.Settle(Label{Way: way, Size: label.Size()}, nearSender, false); found {
+			return box
+		}
 	}
-	way := r.ways[len(r.ways)/2]
-	if box, found := t.Settle(Label{Way: way, Size: label.Size()}, nearSender, false); found {
-		return box, true
-	}
-	label.Note = ""
-	return t.Settle(Label{Way: way, Size: label.Size()}, nearSender, true)
+	return t.Moving(Label{Way: way, Size: label.Size()}, 0)
 }
