@@ -45,6 +45,9 @@ type action struct {
 	Nodes []string
 	// These name the ends of a cut.
 	Between, Side, Others []string
+	Links                 [][]string
+	// Cut tells apart cuts that overlap.
+	Cut int
 }
 
 // endedBy gives the action that ends each kind of cause, and how long before or after it the logs may show the end. A

@@ -41,18 +41,25 @@ const (
 type truth []action
 
 func (d action) hits(name string) bool {
-	named := slices.Concat(d.Nodes, d.Between, d.Side, d.Others, []string{d.Node})
+	named := slices.Concat(d.Nodes, d.Between, d.Side, d.Others, slices.Concat(d.Links...), []string{d.Node})
 	return slices.Contains(named, name) || len(named) == 1 && d.Node == ""
 }
 
 // holds reports whether a node has a fault at an instant.
-func (all truth) holds(f fault, name string, at time.Time) (holds bool) {
+func (all truth) holds(f fault, name string, at time.Time) bool {
+	open := map[int]bool{}
 	for _, d := range all {
-		if d.hits(name) && !d.At.After(at) {
-			holds = slices.Contains(f.begins, d.Kind) || holds && !slices.Contains(f.ends, d.Kind)
+		switch {
+		case !d.hits(name) || d.At.After(at):
+		case slices.Contains(f.begins, d.Kind):
+			open[d.Cut] = true
+		case slices.Contains(f.ends, d.Kind) && d.Cut == 0:
+			clear(open)
+		case slices.Contains(f.ends, d.Kind):
+			delete(open, d.Cut)
 		}
 	}
-	return holds
+	return len(open) > 0
 }
 
 // during reports whether a node has one of some faults at any time in a span.
@@ -176,7 +183,7 @@ func TestEveryStopOfAStoryIsTrueAtItsTime(t *testing.T) {
 	}
 	t.Logf("%d stories, %d of them with fewer than five stops; %d statements", stories, short, checked)
 	assert.Greater(t, checked, 4000)
-	assert.Less(t, short, stories/5)
+	assert.Less(t, short, stories/20)
 }
 
 func TestTheCheckOfStoriesCatchesWhatIsFalse(t *testing.T) {

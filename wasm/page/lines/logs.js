@@ -10,6 +10,8 @@ import { excerptOf } from "./lines.js";
 
 /** An arrow key moves the cursor by this part of the chart. */
 const stride = 1 / 50;
+/** A longer name of a file is left out, so that the number of the line stays visible. */
+const longestName = 20;
 
 export class LogsPanel {
   track = element("logs-track");
@@ -90,9 +92,10 @@ export class LogsPanel {
    * @param {Lesson} lesson
    */
   row({ line, stamp, writer, lit }, lesson) {
-    const place = `${line.file.slice(line.file.lastIndexOf("/") + 1)}:${line.line}`;
+    const name = line.file.slice(line.file.lastIndexOf("/") + 1), key = `${line.file}:${line.line}`;
+    const place = name.length > longestName ? `line ${line.line}` : `${name}:${line.line}`;
     const onclick = () => this.lines.show(line, lesson);
-    return el("button", { type: "button", title: "Show in the log", "aria-current": lit && "true", "data-key": place, onclick },
+    return el("button", { type: "button", title: "Show in the log", "aria-current": lit && "true", "data-key": key, onclick },
       el("time", {}, stamp), el("b", {}, writer), el("code", {}, ...excerptOf(line)), el("bdi", {}, place));
   }
 }

@@ -62,22 +62,22 @@ func (p person) seesTheTerminalsAccount(t *testing.T, dir string) {
 	}
 }
 
-// readsEachLineInItsLog steps through the incident, and opens each stop's main log line with its surrounding lines.
+// readsEachLineInItsLog steps through the incident, and opens each stop's lit line with its surrounding lines.
 func (p person) readsEachLineInItsLog(t *testing.T) {
 	t.Helper()
 	require.Empty(t, p.do(`{type: "next"}`))
 	opened, captions := 0, ""
-	for position := 1; p.state().Step < p.state().Steps; position++ {
+	for position := 1; position <= p.stopsInBar(); position++ {
 		if position > 1 {
 			p.press("#step")
 		}
 		p.sees(".bar", fmt.Sprintf("Stop %d of", position))
 		p.until(`!tabletop.state().moving`)
 		captions += p.state().Caption + "\n"
-		if p.is(`tabletop.state().lines.length === 0`) {
+		if !p.is(`!!document.querySelector("` + litLine + `")`) {
 			continue
 		}
-		p.press("#lines [data-main] button")
+		p.press(litLine)
 		p.until(`document.querySelectorAll("#raw-lines[open] li").length > 6`)
 		p.holds(`document.querySelector("#raw-lines [aria-current] code").textContent ===
 			tabletop.state().lines.find((line) => line.main).text.trim()`)

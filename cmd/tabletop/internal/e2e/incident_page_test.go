@@ -67,9 +67,9 @@ func TestFromDroppedLogsToWhatWouldHaveHelped(t *testing.T) {
 	p.until(`/^## .*disk[^]*simulated, not measured[^]*--election-timeout=5000/.test(copied)`)
 
 	p.press(`[data-key="Watch it"]`)
-	p.seesStop(1)
+	p.sees(".bar", "Stop 1 of")
 	p.press("#step")
-	p.seesStop(2)
+	p.sees(".bar", "Stop 2 of")
 	p.press("#to-incident")
 
 	p.press(`[data-key="watch-longer-timeout"]`)

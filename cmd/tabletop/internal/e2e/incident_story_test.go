@@ -14,6 +14,13 @@ import (
 
 const litLine = `#logs-rows [aria-current]`
 
+// stopsInBar returns the number of stops that the progress bar counts.
+func (p person) stopsInBar() (stops int) {
+	p.until(`/Stop \d+ of/.test(document.querySelector(".bar").textContent)`)
+	p.run(chromedp.Evaluate(`+document.querySelector(".bar").textContent.match(/Stop \d+ of (\d+)/)[1]`, &stops))
+	return stops
+}
+
 func TestAnIncidentsCursorIsDraggedAndItsLineOpens(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=kudu-3266", 1280, 720)
@@ -37,7 +44,7 @@ func TestAnIncidentsCursorIsDraggedAndItsLineOpens(t *testing.T) {
 	p.press("#logs-rows button")
 	p.until(`document.querySelectorAll("#raw-lines[open] li").length > 6`)
 	p.holds(`document.querySelector("#logs-rows button bdi").textContent.endsWith(
-		":" + document.querySelector("#raw-lines [aria-current] span").textContent)`)
+		" " + document.querySelector("#raw-lines [aria-current] span").textContent)`)
 	p.quiet()
 }
 

@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
@@ -31,20 +32,24 @@ func TestEachExampleOpensInOneClickAndPlaysWithItsLines(t *testing.T) {
 		p.sees("#title", "Example · ")
 		p.sees("#incident .taught", "Lesson: ")
 		p.press(`[data-key="Watch it"]`)
-		p.seesStop(1)
-		for p.state().Step < p.state().Steps {
+		p.sees(".bar", "Stop 1 of")
+		stops, withLine := p.stopsInBar(), 0
+		for range stops - 1 {
 			require.Empty(t, p.do(`{type: "next"}`))
-			p.holds(`tabletop.state().lines.length === document.querySelectorAll("#lines code").length && ` +
-				`tabletop.state().lines.length > 0`)
+			if p.is(`!!document.querySelector("` + litLine + `")`) {
+				withLine++
+			}
 			p.holds(textFits)
 		}
-		p.seesStop(p.state().Steps)
+		assert.Greater(t, withLine, 1, name)
+		last := fmt.Sprintf("Stop %d of %[1]d", stops)
+		p.sees(".bar", last)
 		p.shot("example-" + name)
 		p.accessible()
 
 		p.run(chromedp.Reload())
 		p.ready()
-		p.seesStop(p.state().Steps)
+		p.sees(".bar", last)
 		p.run(chromedp.Evaluate(`location.hash = "#log"`, nil))
 		p.until(`document.querySelector('#opener[open] ` + link + `') !== null`)
 		p.quiet()
@@ -63,9 +68,9 @@ func TestAnExampleOpensWithoutANetwork(t *testing.T) {
 func TestARecordedLessonShowsItsLineAmongItsNeighbours(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=kudu-3266-log&at=3", 1280, 720)
-	p.sees("#lines mark", "current role is: LEADER")
+	p.sees(litLine+" mark", "current role is: LEADER")
 	p.holds(`(l => l.file === "ticket.log" && l.line === 2)(tabletop.state().lines[0])`)
-	p.press("#lines button")
+	p.press(litLine)
 	p.sees("#raw-lines [aria-current]", "3978845170a24b80a8903036a6e97382")
 	p.until(`document.querySelectorAll("#raw-lines li").length === 8`)
 	p.accessible()
@@ -76,10 +81,10 @@ func TestEditedStopsAreSavedAndOpenedAgain(t *testing.T) {
 	t.Parallel()
 	const note = "<img src=x> We were paged here."
 	dir := t.TempDir()
-	p := learner(t, "#file=example-slow-disk&screen=watch&incident=2&at=2", 1280, 720)
+	p := learner(t, "#file=example-slow-disk&screen=watch&incident=2&at=story-2", 1280, 720)
 	p.run(browser.SetDownloadBehavior(browser.SetDownloadBehaviorBehaviorAllow).WithDownloadPath(dir))
-	p.seesStop(2)
-	steps := p.state().Steps
+	p.sees(".bar", "Stop 2 of")
+	steps := p.stopsInBar()
 	p.press("#edit-stop")
 	p.accessible()
 	p.run(chromedp.SetValue("#editor label:nth-of-type(1) textarea", "The <b>SAN</b> stalls."),

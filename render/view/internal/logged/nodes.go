@@ -144,7 +144,7 @@ func (p *Picture) eventTag(n chronicle.NodeRef) (tag part.Tag, found bool) {
 	case e.Kind == chronicle.TimedOut:
 		return part.Fact("request timed out", part.Alarm), true
 	case e.Kind == chronicle.Dropped:
-		return part.Fact("dropped messages", part.Alarm), true
+		return part.Fact("drops messages", part.Alarm), true
 	}
 	return part.Fact(e.Words, part.Accent), true
 }

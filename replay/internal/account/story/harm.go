@@ -81,7 +81,11 @@ func (s *search) addOutage(chosen func(chronicle.Outage) bool) {
 		return e.Kind == chronicle.NoAnswer || isOwn && (e.Kind == chronicle.TimedOut || e.Kind == chronicle.Remark)
 	}
 	if o.Kind == chronicle.NoLeader || o.Kind == chronicle.KnowsNoLeader {
-		shows, harm.note = ofKind(chronicle.Campaign), s.costOfNoLeader()
+		// A member that is cut off campaigns whether or not the others have a leader.
+		shows = func(e chronicle.Event) bool {
+			return e.Kind == chronicle.Campaign && s.Moment(e.At).State(e.From).Condition != chronicle.CutOff
+		}
+		harm.note = s.costOfNoLeader()
 	}
 	until := min(o.To-1, s.nextChange(harm.at)-1, harm.at+3*briefOutage)
 	if harm.events = s.find(harm.at, until, 1, shows); len(harm.events) > 0 {
