@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 	"tabletop/scenes/internal/stopsubject"
 )
 
@@ -15,7 +16,9 @@ const Recorded = "recorded"
 
 // IsDrawnFromLines reports whether a recorded scene gets the same picture as an incident from logs. The scenes of other
 // systems are about ballots and log entries, which that picture does not have.
-func (s *Scene) IsDrawnFromLines() bool { return s.Kind == Recorded && s.System == "kudu" }
+func (s *Scene) IsDrawnFromLines() bool {
+	return s.Kind == Recorded && vocab.TraitsIn(trace.Header{System: s.System}).Catalog
+}
 
 // reel goes through the trace of a recorded scene from stop to stop.
 type reel struct {

@@ -20,6 +20,7 @@ import (
 	"tabletop/cmd/tabletop/internal/site"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
 	"tabletop/render/export"
 	"tabletop/render/slide"
 	"tabletop/replay"
@@ -267,7 +268,9 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 	}
 	x.logs, x.since, x.until, x.cluster, x.incident = imported, f.reading.Since, f.reading.Until, f.cluster, f.incident
 	if f.followsStops() {
-		return x, x.playIncident(f.at)
+		at := f.at
+		f.at = strings.TrimPrefix(at, chronicle.StopPrefix) // An exported story has only its own stops, with numbers.
+		return x, x.playIncident(at)
 	}
 	return x, nil
 }

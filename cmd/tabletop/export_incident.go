@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
 	"tabletop/render/postmortem"
 	"tabletop/render/slide"
 	"tabletop/replay/report"
@@ -23,7 +24,7 @@ import (
 // logs.
 func (f *exportFlags) followsStops() bool {
 	if slices.Contains([]string{"png", "svg", "html"}, f.to) {
-		_, err := strconv.Atoi(f.at)
+		_, err := strconv.Atoi(strings.TrimPrefix(f.at, chronicle.StopPrefix))
 		return f.at == "" || err == nil
 	}
 	return slices.Contains([]string{"gif", "sheet", "handout", slidesForm}, f.to)

@@ -116,10 +116,21 @@ func TestTheTraceOfAnEarlierReleaseIsStillWatched(t *testing.T) {
 }
 
 func TestAPictureShowsTheRequestsThatWait(t *testing.T) {
+	const ofStory = ">Clients<" // Only the chart of a story has this lane.
 	pictureAt := func(stop string) string {
 		_, picture, _ := call("export", "../../scenes/recorded/example-lost-tablets", "--to", "svg", "--at", stop, "--out", "-")
 		return picture
 	}
 	assert.NotContains(t, pictureAt("1"), "waiting")
 	assert.Contains(t, pictureAt("5"), "× Write waiting")
+}
+
+func TestAStopOfAStoryIsExportedByItsName(t *testing.T) {
+	pictureAt := func(at string) string {
+		status, svg, stderr := call("export", "../../scenes/recorded/kudu-3266-recorded", "--to", "svg", "--at", at, "--out", "-")
+		require.Zero(t, status, stderr)
+		return svg
+	}
+	assert.Contains(t, pictureAt("story-2"), ofStory)
+	assert.NotContains(t, pictureAt("2"), ofStory, "a number means the stop that it has always meant")
 }

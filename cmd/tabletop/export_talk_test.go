@@ -107,7 +107,7 @@ func TestTheRefusalOfALargeCourseNamesTheFileAndTheLimit(t *testing.T) {
 }
 
 func TestATalkPlaysTheStoryOfLogsUnlessItNumbersTheirStops(t *testing.T) {
-	const ofStory, ofNumberedStops = "Before the incident,", "The leader m3 is paused"
+	const ofStory, ofNumberedStops = "The incident is over: m1 leads term 7", "The leader m3 is paused"
 	handout := func(part string) string {
 		status, page, stderr := call("export", talkWithLogs(t, "version 2\n"+part), "--to", "handout", "--out", "-")
 		require.Zero(t, status, stderr)

@@ -36,11 +36,11 @@ type Chronicle struct {
 // System decides how a cluster is drawn, and what its nodes are called.
 type System string
 
-// These are the systems.
+// These are the kinds of system. Catalog is for Kudu's masters and tablet servers.
 const (
-	Kudu System = "kudu"
-	Raft System = "raft"
-	Ring System = "ring"
+	Catalog System = "catalog"
+	Raft    System = "raft"
+	Ring    System = "ring"
 )
 
 // NodeRef is a position in Chronicle.Nodes, counted from 1. It is 0 for a client, or for a node that is not known.

@@ -10,6 +10,9 @@ import (
 
 const version = 1
 
+// StopPrefix and a number make the name by which a link reaches a stop of a story.
+const StopPrefix = "story-"
+
 // Encode returns the form in which chronicles are stored in a report or in the header of a trace.
 func Encode(all ...*Chronicle) json.RawMessage {
 	for _, c := range all {

@@ -83,7 +83,7 @@ func (c *Chronicle) Sentence(clauses ...string) string {
 // MemberNoun is what the system calls a node that is no tablet server.
 func (c *Chronicle) MemberNoun() string {
 	switch c.System {
-	case Kudu:
+	case Catalog:
 		return "master"
 	case Ring:
 		return "node"
@@ -94,7 +94,7 @@ func (c *Chronicle) MemberNoun() string {
 // HarmClause says how the whole cluster fails its clients, or returns "".
 func (m Moment) HarmClause() string {
 	owner := "the cluster has"
-	if m.System == Kudu {
+	if m.System == Catalog {
 		owner = "the masters have"
 	}
 	believes := slices.ContainsFunc(m.Members(), func(n NodeRef) bool { return m.State(n).Leads })

@@ -107,7 +107,9 @@ func (r *reader) slowest(st says) {
 // transferMessages tell of hints, streams and repairs.
 var transferMessages = syntax.Table(
 	row(known, says{Reason: text.ReasonStreamingFailed, Text: "$0"}, "[Stream #*] Streaming error occurred on session with peer <peer>< through *|>"),
-	row(known, says{Text: "$0"}, "Finished hinted handoff of file * to endpoint <peer>: *", "Transferring all hints to <peer>: *",
+	row(known, says{Text: "$0"}, "Finished hinted handoff of file * to endpoint <peer>: *, partially"),
+	row(known, says{Reason: text.ReasonHintsDelivered, Text: "$0"}, "Finished hinted handoff of file * to endpoint <peer>: *"),
+	row(known, says{Text: "$0"}, "Transferring all hints to <peer>: *",
 		"<Paused|Resumed> hints dispatch", "Receiving hint(s) for token(s) *", "Discarding hint for endpoint not part of ring: <peer>"),
 	row(known, says{Reason: text.ReasonPeerBootstraps, Text: "$0"},
 		"[Stream #*] Received streaming plan for Bootstrap").Then((*reader).peerOfThread),

@@ -68,7 +68,7 @@ func (s Source) Watch(index int) Playback {
 		numbered[i].skipped = true
 	}
 	for i := range told {
-		told[i].name = fmt.Sprint(storyPrefix, i+1)
+		told[i].name = fmt.Sprint(chronicle.StopPrefix, i+1)
 	}
 	return s.playIncident(index, append(numbered, told...), c)
 }

@@ -11,9 +11,6 @@ import (
 
 // This file turns the story of an incident into stops of a lesson.
 
-// storyPrefix and a number make the name by which a link reaches a stop of the story.
-const storyPrefix = "story-"
-
 // chronicleOf returns the chronicle that has an incident's story, or nil.
 func (s Source) chronicleOf(index int) *chronicle.Chronicle {
 	n := &s.Incidents[index]

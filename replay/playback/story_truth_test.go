@@ -202,3 +202,18 @@ func TestTheCheckOfStoriesCatchesWhatIsFalse(t *testing.T) {
 	found, _ = done.falsehoods(c, last)
 	assert.Len(t, found, 1, "a frozen member is drawn as healthy")
 }
+
+// A node logs that a handoff has finished "partially" when it has failed.
+func TestNoHintsCrossACutLink(t *testing.T) {
+	const dir = "../capturetest/_recorded/trials/cassandra/link"
+	done, delivered := truth(truthOf(t, dir)), 0
+	for _, c := range storiesOf(t, dir) {
+		for _, e := range c.Events {
+			if e.Kind == chronicle.Hints {
+				delivered++
+				assert.False(t, done.holds(cut, c.Node(e.To).Name, time.UnixMicro(c.Began()+int64(e.At))), e.Line.Stamp)
+			}
+		}
+	}
+	assert.Positive(t, delivered)
+}

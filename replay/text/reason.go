@@ -200,6 +200,9 @@ const (
 
 	// ReasonAveraged marks a SlowDisk statement that sums up several syncs. The slowest took at least Length.
 	ReasonAveraged
+
+	// ReasonHintsDelivered marks a Note that the writer has delivered a whole file of hints to Peer.
+	ReasonHintsDelivered
 )
 
 // CommonReason derives a statement's Reason from its Text. It recognizes this package's text constants, such as

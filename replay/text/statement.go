@@ -116,9 +116,6 @@ const Led = "a leader is believed to be alive"
 // LeavesNot is the Phase of a node that could not leave its ring.
 const LeavesNot = "could not leave the ring"
 
-// HandedOffHints begins the note that a node of Cassandra has delivered its hints to Peer.
-const HandedOffHints = "Finished hinted handoff"
-
 // Queued is what was Stuck where a call lay from the moment in which it had arrived.
 const Queued = "call queued"
 

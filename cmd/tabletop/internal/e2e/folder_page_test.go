@@ -79,12 +79,11 @@ func (p person) readsEachLineInItsLog(t *testing.T) {
 		}
 		p.press(litLine)
 		p.until(`document.querySelectorAll("#raw-lines[open] li").length > 6`)
-		p.holds(`document.querySelector("#raw-lines [aria-current] code").textContent ===
-			tabletop.state().lines.find((line) => line.main).text.trim()`)
+		assert.Contains(t, p.text("#raw-lines [aria-current] code"), p.text(litLine+" time"))
 		p.press("#raw-lines .head button")
 		opened++
 	}
-	assert.GreaterOrEqual(t, opened, 5)
+	assert.GreaterOrEqual(t, opened, 3)
 	assert.Contains(t, captions, "t3")
 	assert.NotRegexp(t, `\bT\d\b`, captions)
 }

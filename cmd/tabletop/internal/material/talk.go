@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"tabletop/cmd/tabletop/internal/logfs"
 	"tabletop/engine/trace"
@@ -26,8 +27,19 @@ import (
 // Pack parses a course file and embeds the logs and images that the file names. Their paths are relative to dir.
 func Pack(dir, name, text string, among []*scenes.Scene) (*scenes.PackedCourse, error) {
 	incidents := map[int]string{}
+	// The logs of a part are read before the captions below it, which decide what stops it has.
+	outline := sync.OnceValue(func() []scenes.CoursePart {
+		c, err := scenes.ParseCourseWithLogs(name, []byte(text), among, nil)
+		if err != nil {
+			return nil // The mistakes are reported below.
+		}
+		return c.Parts
+	})
 	c, err := scenes.ParseCourseWithLogs(name, []byte(text), among, func(p scenes.CoursePart) (int, error) {
-		page, err := postMortemOf(dir, p)
+		isNumbered := p.Stops != nil || slices.ContainsFunc(outline(), func(whole scenes.CoursePart) bool {
+			return whole.Line == p.Line && namesStops(whole)
+		})
+		page, err := postMortemOf(dir, p, isNumbered)
 		if err != nil {
 			return 0, fmt.Errorf("%s: %w", p.Logs, err)
 		}
@@ -51,8 +63,8 @@ func Pack(dir, name, text string, among []*scenes.Scene) (*scenes.PackedCourse, 
 }
 
 // postMortemOf returns the HTML of a post-mortem for a part of a course. The part names either a saved post-mortem, or
-// logs from which this function writes one.
-func postMortemOf(dir string, p scenes.CoursePart) (string, error) {
+// logs from which this function writes one. That has the numbered stops if isNumbered is set, and otherwise the story.
+func postMortemOf(dir string, p scenes.CoursePart, isNumbered bool) (string, error) {
 	files, err := filesBelow(dir, p.Logs)
 	defer logfs.Close(files)
 	if err != nil {
@@ -78,7 +90,7 @@ func postMortemOf(dir string, p scenes.CoursePart) (string, error) {
 	}
 	worst := slices.IndexFunc(all, func(n report.Incident) bool { return n.Main && n.Rank <= 1 })
 	play := storyboard.TellIncident
-	if namesStops(p) {
+	if isNumbered {
 		play = storyboard.PlayIncident
 	}
 	var page strings.Builder
@@ -86,11 +98,11 @@ func postMortemOf(dir string, p scenes.CoursePart) (string, error) {
 	return page.String(), err
 }
 
-// namesStops reports whether a part of a talk refers to a stop by its number. It was then written for the numbered stops.
+// namesStops reports whether a caption or a note of a part refers to a stop by its number.
 func namesStops(p scenes.CoursePart) bool {
 	isNumber := func(key string) bool { return key != "" && key != "0" }
 	keys := slices.Concat(slices.Collect(maps.Keys(p.Captions)), slices.Collect(maps.Keys(p.Notes)))
-	return p.Stops != nil || slices.ContainsFunc(keys, isNumber)
+	return slices.ContainsFunc(keys, isNumber)
 }
 
 // filesBelow opens the files at the path name inside dir, and names them relative to dir. It refuses symbolic links

@@ -90,7 +90,7 @@ func (l *lane) addOutages(c *chronicle.Chronicle, chosen func(chronicle.Outage) 
 
 func leaderLane(c *chronicle.Chronicle) lane {
 	l := lane{name: "Cluster"}
-	if c.System == chronicle.Kudu {
+	if c.System == chronicle.Catalog {
 		l.name = "Masters"
 	}
 	for _, node := range c.Nodes {
@@ -115,7 +115,8 @@ func clientLane(c *chronicle.Chronicle) lane {
 func tabletLane(c *chronicle.Chronicle) lane {
 	l := lane{name: "Tablets"}
 	for i, counts := range c.Tablets {
-		b := bar{Span: chronicle.Span{From: counts.From, To: chronicle.Unended}, words: "under-replicated", tone: part.Alarm, state: part.Held}
+		b := bar{words: "under-replicated", tone: part.Alarm, state: part.Held}
+		b.From, b.To = counts.From, chronicle.Unended
 		if i+1 < len(c.Tablets) {
 			b.To = c.Tablets[i+1].From
 		}
@@ -170,7 +171,8 @@ func (p *Picture) paintChart() {
 	cursor := [][2]float32{{l.Track.Min.Y - 3, l.Track.Max.Y - axisHeight}}
 	for i, lane := range l.lanes {
 		top := l.Track.Min.Y + float32(i)*lanePitch
-		pen.Write(draw.Box(l.Chart.Min.X+padding, top, l.Track.Min.X-l.Chart.Min.X-padding-4, laneHeight), part.Label(part.Quiet), lane.name)
+		name := draw.Box(l.Chart.Min.X+padding, top, l.Track.Min.X-l.Chart.Min.X-padding-4, laneHeight)
+		pen.Write(name, part.Label(part.Quiet), lane.name)
 		for _, b := range lane.bars {
 			if p.HidesFuture && b.From > p.At {
 				continue

@@ -56,7 +56,7 @@ func NewLayout(c *chronicle.Chronicle, area draw.Rect, state query.State) *Layou
 	hasClient := slices.ContainsFunc(c.Events, func(e chronicle.Event) bool { return e.Kind.IsOfClient() })
 	l.head = draw.Box(area.Min.X, area.Min.Y, area.Dx(), headHeight-4)
 	area.Min.Y += headHeight + 4
-	if c.System == chronicle.Kudu {
+	if c.System == chronicle.Catalog {
 		l.placeKudu(c, area, members, hasClient, state)
 	} else {
 		l.placeCircle(c, area, members, hasClient)

@@ -200,12 +200,12 @@ func (p *Picture) paintHarm() {
 	if l.group.Empty() {
 		return
 	}
-	titles := map[chronicle.System]string{chronicle.Kudu: "Masters", chronicle.Ring: "Ring"}
+	titles := map[chronicle.System]string{chronicle.Catalog: "Masters", chronicle.Ring: "Ring"}
 	title := titles[p.System]
 	if title == "" {
 		title = "Members"
 	}
-	if l.LeftOut > 0 && p.System != chronicle.Kudu {
+	if l.LeftOut > 0 && p.System != chronicle.Catalog {
 		title += fmt.Sprintf(", and %d more", l.LeftOut)
 	}
 	line.Min.X += p.Pen.WriteAndTake(line, part.Label(part.Quiet), title) + paint.WordGap

@@ -89,7 +89,7 @@ func (w *writer) onlyStaleLeader(asked, answered trace.Time) chronicle.NodeRef {
 		isStale := func(p chronicle.Period) bool { return p.From <= answered && w.Moment(max(asked, p.From)).IsStale(n) }
 		return slices.ContainsFunc(w.Node(n).Periods, isStale)
 	})
-	if len(stale) != 1 || w.System != chronicle.Kudu {
+	if len(stale) != 1 || w.System != chronicle.Catalog {
 		return 0
 	}
 	return stale[0]

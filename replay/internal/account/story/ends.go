@@ -24,7 +24,8 @@ func (s *search) opening() chronicle.Stop {
 	now := s.Moment(at)
 	stop := chronicle.Stop{At: at, Phase: trace.PhaseBefore}
 	lead := "before the incident, "
-	if s.points[0].Phase != trace.PhaseBefore {
+	// Logs may begin when the incident is already under way.
+	if s.points[0].Phase != trace.PhaseBefore || s.harmOf(now) != "" {
 		lead = "at first, "
 	}
 	clauses := now.Clauses()

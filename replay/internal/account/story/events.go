@@ -2,7 +2,6 @@ package story
 
 import (
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
@@ -60,8 +59,7 @@ func ofReason(reasons ...text.Reason) *evidence.Filter {
 //
 //	Finished hinted handoff of file 7f9a….hints to endpoint /10.77.0.3:7000: 7f9a…
 var handoffs = stating(text.Note, func(f *timeline.Fact) bool {
-	said := f.Statement.Text
-	return f.Peer != roster.None && strings.HasPrefix(said, text.HandedOffHints) && !strings.HasSuffix(said, "partially")
+	return f.Peer != roster.None && f.Statement.Reason == text.ReasonHintsDelivered
 })
 
 // sources says which lines become which events.
@@ -199,7 +197,7 @@ func (w *writer) citeChange(n roster.NodeIndex, before, now chronicle.Period) {
 	case now.Condition == chronicle.Paused:
 		remark := chronicle.Event{At: now.From, Kind: chronicle.Remark, From: w.refs[n]}
 		w.cited = append(w.cited, cited{Event: remark, ref: logfile.NoLine, silent: &silence{node: n, at: at + threshold.PromptRead}})
-	case before.Condition.HasEnded() && w.System == chronicle.Kudu && own.Find(showsStart) != nil:
+	case before.Condition.HasEnded() && w.System == chronicle.Catalog && own.Find(showsStart) != nil:
 		line = own.Find(showsStart)
 	case now.Condition == chronicle.Runs, now.Condition == chronicle.Starting:
 		line = own.Find(isWritten)

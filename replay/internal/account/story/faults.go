@@ -66,7 +66,9 @@ func (s *search) changes() (all []change) {
 			if p.From < s.from || p.Condition == chronicle.Unknown || p.Condition == was {
 				continue
 			}
-			all = append(all, change{from: p.From, to: p.From, nodes: []chronicle.NodeRef{n}, was: was, is: p.Condition, inferred: p.Inferred})
+			all = append(all, change{
+				from: p.From, to: p.From, nodes: []chronicle.NodeRef{n}, was: was, is: p.Condition, inferred: p.Inferred,
+			})
 			was = p.Condition
 		}
 	}
@@ -168,7 +170,8 @@ func (s *search) returnedSince(later []chronicle.Period, before trace.Time) bool
 func (s *search) evidenceOf(c change, shows func(chronicle.Event) bool) (at trace.Time, events []int) {
 	const most = 3
 	until := min(c.to+threshold.CauseEstimate, s.nextChange(c.to)-1)
-	events = s.find(c.from-threshold.ReorderWindow, c.to+threshold.PromptRead, most, func(e chronicle.Event) bool { return e.At <= until && shows(e) })
+	showsInTime := func(e chronicle.Event) bool { return e.At <= until && shows(e) }
+	events = s.find(c.from-threshold.ReorderWindow, c.to+threshold.PromptRead, most, showsInTime)
 	if len(events) == 0 {
 		events = s.find(c.to, until, 1, shows)
 	}

@@ -72,7 +72,9 @@ func (s *search) addOutage(chosen func(chronicle.Outage) bool) {
 		return
 	}
 	o := slices.MaxFunc(all, func(a, b chronicle.Outage) int { return cmp.Compare(s.length(a.Span), s.length(b.Span)) })
-	harm := candidate{at: s.afterItsFault(o.Span), phase: trace.PhaseHarm, weight: s.weightOfHarm(minor), tellsHarm: true, nodes: o.Nodes}
+	harm := candidate{
+		at: s.afterItsFault(o.Span), phase: trace.PhaseHarm, weight: s.weightOfHarm(minor), tellsHarm: true, nodes: o.Nodes,
+	}
 	if s.length(o.Span) < briefOutage {
 		harm.weight = max(harm.weight, useful)
 	}
@@ -100,7 +102,7 @@ func (s *search) addOutage(chosen func(chronicle.Outage) bool) {
 }
 
 func (s *search) costOfNoLeader() string {
-	if s.System == chronicle.Kudu {
+	if s.System == chronicle.Catalog {
 		return "Without a leading master, no table can be opened, created or changed."
 	}
 	return "Without a leader, no write can be committed."
@@ -155,7 +157,9 @@ func (s *search) addOverlap() {
 	for _, c := range s.candidates {
 		if c.phase == trace.PhaseFault && s.Moment(c.at).SeveralAreAway() {
 			const note = "A row with replicas on two of them may have no quorum. The servers' logs do not show which rows those are."
-			s.add(candidate{at: c.at, phase: trace.PhaseHarm, weight: essential, tellsHarm: true, note: note, nodes: s.Moment(c.at).Away()})
+			s.add(candidate{
+				at: c.at, phase: trace.PhaseHarm, weight: essential, tellsHarm: true, note: note, nodes: s.Moment(c.at).Away(),
+			})
 			return
 		}
 	}
@@ -172,10 +176,13 @@ func (s *search) addWrongAnswer() {
 	}
 	for _, i := range s.find(s.from, s.to, 1, ofKind(chronicle.WrongAnswer)) {
 		e := s.Events[i]
-		wrong := candidate{at: e.At, phase: trace.PhaseHarm, weight: essential, events: []int{i}, clause: "a client gets a wrong answer"}
+		wrong := candidate{
+			at: e.At, phase: trace.PhaseHarm, weight: essential, events: []int{i}, clause: "a client gets a wrong answer",
+		}
 		if e.Inferred {
 			wrong.clause += ", presumably"
-			wrong.note = "The client's line does not say who answered. While it waited, only " + s.Node(e.From).Name + " still believed in an old term."
+			wrong.note = "The client's line does not say who answered. While it waited, only " +
+				s.Node(e.From).Name + " still believed in an old term."
 		}
 		if e.From != 0 {
 			wrong.clause += " from " + s.Node(e.From).Name
@@ -197,7 +204,9 @@ func (s *search) addFailedRequest() {
 			clause += " at " + s.Node(e.To).Name
 		}
 		if !slices.ContainsFunc(s.candidates, func(c candidate) bool { return slices.Contains(c.events, i) }) {
-			s.add(candidate{at: e.At, phase: trace.PhaseHarm, weight: s.weightOfHarm(useful), clause: clause + " has " + e.Result, events: []int{i}})
+			s.add(candidate{
+				at: e.At, phase: trace.PhaseHarm, weight: s.weightOfHarm(useful), clause: clause + " has " + e.Result, events: []int{i},
+			})
 		}
 	}
 }
@@ -205,7 +214,8 @@ func (s *search) addFailedRequest() {
 // remarkWeight says how much a turning point matters that the states do not show. It returns false for any other.
 func remarkWeight(p turning.Point) (weight, bool) {
 	switch p.Says.Kind {
-	case claim.NoSpareServer, claim.TableDropped, claim.LogCollected, claim.LedWithoutServers, claim.ConfigForced, claim.NowUndatedAnswer:
+	case claim.NoSpareServer, claim.TableDropped, claim.LogCollected, claim.LedWithoutServers,
+		claim.ConfigForced, claim.NowUndatedAnswer:
 		return important, true
 	case claim.NowTabletsElected, claim.NowLastSign, claim.NowLastSlowSync, claim.NowOver:
 		return filler, true
@@ -242,7 +252,9 @@ func (s *search) addRemarks() {
 		if !isRemark || isOfReport && has(p.Phase) {
 			continue
 		}
-		remark := candidate{at: s.time(p.At), phase: p.Phase, weight: weight, nodes: s.refsOf(p.Says.Nodes), note: s.Teller.Words.Note(p.Says)}
+		remark := candidate{
+			at: s.time(p.At), phase: p.Phase, weight: weight, nodes: s.refsOf(p.Says.Nodes), note: s.Teller.Words.Note(p.Says),
+		}
 		if isOfReport {
 			remark.weight = important
 		}

@@ -27,7 +27,7 @@ func fillsMemory(kind chronicle.EventKind) bool {
 
 // addMemories adds a memory for each master's election and start in the chronicle, if any line shows it being filled.
 func (w *writer) addMemories() {
-	if w.System != chronicle.Kudu {
+	if w.System != chronicle.Catalog {
 		return
 	}
 	for i, node := range w.Chronicle.Nodes {
@@ -53,7 +53,8 @@ func (w *writer) addMemory(master chronicle.NodeRef, earlier, later []chronicle.
 	memory := chronicle.Memory{Span: chronicle.Span{From: now.From, To: chronicle.Unended}, Master: master}
 	// Reports matter only to a leader, whereas registrations last as long as the process.
 	ends := func(p chronicle.Period) bool {
-		return p.Condition.HasEnded() || elected && p.Condition.TakesPart() && (!p.Leads || p.Term != now.Term)
+		isDeposed := p.Condition.TakesPart() && (!p.Leads || p.Term != now.Term)
+		return p.Condition.HasEnded() || elected && isDeposed
 	}
 	if i := slices.IndexFunc(later, ends); i >= 0 {
 		memory.To = later[i].From

@@ -207,7 +207,9 @@ func (s *search) addFillers() {
 	for i, e := range s.Events {
 		if clause := s.noticing(e); clause != "" && !told[clause] && e.At > s.from && e.At <= s.to {
 			told[clause] = true
-			s.add(candidate{at: e.At, phase: trace.PhaseNoticed, weight: filler, clause: clause, nodes: []chronicle.NodeRef{e.From}, events: []int{i}})
+			s.add(candidate{
+				at: e.At, phase: trace.PhaseNoticed, weight: filler, clause: clause, nodes: []chronicle.NodeRef{e.From}, events: []int{i},
+			})
 		}
 	}
 }

@@ -55,7 +55,7 @@ func (w *writer) systemOf(members claim.Nodes) chronicle.System {
 	isOfKudu := func(n roster.NodeIndex) bool { return w.Evidence.Node(n).OfKudu() }
 	switch {
 	case slices.ContainsFunc(members, isOfKudu):
-		return chronicle.Kudu
+		return chronicle.Catalog
 	case slices.ContainsFunc(members, w.Evidence.InRing):
 		return chronicle.Ring
 	}

@@ -54,7 +54,9 @@ func (t *Teller) newWriter(cluster int, covered corrected.Span) *writer {
 	if cluster >= len(t.States) || len(t.States[cluster].Nodes) == 0 || covered.To <= covered.From {
 		return nil
 	}
-	w := &writer{Teller: t, number: cluster, cluster: &t.States[cluster], covered: covered, refs: map[roster.NodeIndex]chronicle.NodeRef{}}
+	w := &writer{
+		Teller: t, number: cluster, cluster: &t.States[cluster], covered: covered, refs: map[roster.NodeIndex]chronicle.NodeRef{},
+	}
 	w.Chronicle = &chronicle.Chronicle{
 		Origin: report.Stamp(logfile.Shown(int64(covered.From))),
 		End:    w.time(covered.To),
