@@ -116,7 +116,6 @@ func TestTheTraceOfAnEarlierReleaseIsStillWatched(t *testing.T) {
 }
 
 func TestAPictureShowsTheRequestsThatWait(t *testing.T) {
-	const ofStory = ">Clients<" // Only the chart of a story has this lane.
 	pictureAt := func(stop string) string {
 		_, picture, _ := call("export", "../../scenes/recorded/example-lost-tablets", "--to", "svg", "--at", stop, "--out", "-")
 		return picture
@@ -126,6 +125,7 @@ func TestAPictureShowsTheRequestsThatWait(t *testing.T) {
 }
 
 func TestAStopOfAStoryIsExportedByItsName(t *testing.T) {
+	const ofStory = ">Clients<" // Only the chart of a story has this lane.
 	pictureAt := func(at string) string {
 		status, svg, stderr := call("export", "../../scenes/recorded/kudu-3266-recorded", "--to", "svg", "--at", at, "--out", "-")
 		require.Zero(t, status, stderr)

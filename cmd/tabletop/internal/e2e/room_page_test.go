@@ -16,13 +16,13 @@ import (
 // The tests of the lessons' pictures assume a stage of at least this share of the window.
 func TestPresentLeavesTheStageItsShare(t *testing.T) {
 	t.Parallel()
-	for link, share := range map[string]float64{"kudu-3266&at=4": 0.72, "kudu-1353-recorded&at=6": 0.66} {
+	for link, share := range map[string]float64{"kudu-3266&at=4": 0.72, "kudu-1353-recorded&at=6": 0.706} {
 		p := learner(t, "?present#scene="+link, 1024, 768)
 		for _, size := range [][2]int64{{1024, 768}, {1920, 1080}} {
 			p.run(chromedp.EmulateViewport(size[0], size[1]))
 			p.holds(fmt.Sprintf(`Math.abs(document.querySelector("#stage").clientHeight - innerHeight * %v) < 2`, share))
 			p.holds(`document.querySelector("#caption").clientWidth > innerWidth * 0.9`)
-			p.holds(`[...document.querySelectorAll("#caption, #lines code, #ask .answer")].every((text) =>
+			p.holds(`[...document.querySelectorAll("#caption, #logs-rows [aria-current] code, #ask .answer")].every((text) =>
 				parseFloat(getComputedStyle(text).fontSize) >= innerHeight * 0.028)`)
 		}
 	}

@@ -28,7 +28,8 @@ func TestAnOutageOfTablesOnThePage(t *testing.T) {
 	p.sees("#incident h1", "12 of 24 tablets were unavailable")
 	p.sees("#incident .time", "6 of 12 unavailable")
 	p.press(`#incident [data-key="Watch it"]`)
-	p.until(`tabletop.state().diagram === "tablets"`)
+	p.sees("#caption", "all 24 tablets are healthy")
+	p.inSight("#logs-track")
 	p.shot("tablets-outage")
 }
 
