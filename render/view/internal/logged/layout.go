@@ -33,6 +33,7 @@ type Layout struct {
 	Track draw.Rect
 
 	narrow      bool
+	inColumns   bool      // inColumns is true for masters with tablet servers or memories. Other members stand in a circle.
 	head        draw.Rect // head is the line above the members, which names the harm.
 	group       draw.Rect // group surrounds the members.
 	serversHead draw.Rect
@@ -56,7 +57,7 @@ func NewLayout(c *chronicle.Chronicle, area draw.Rect, state query.State) *Layou
 	hasClient := slices.ContainsFunc(c.Events, func(e chronicle.Event) bool { return e.Kind.IsOfClient() })
 	l.head = draw.Box(area.Min.X, area.Min.Y, area.Dx(), headHeight-4)
 	area.Min.Y += headHeight + 4
-	if c.System == chronicle.Catalog {
+	if l.inColumns = len(c.TabletServers()) > 0 || len(c.Memories) > 0; l.inColumns {
 		l.placeKudu(c, area, members, hasClient, state)
 	} else {
 		l.placeCircle(c, area, members, hasClient)

@@ -49,7 +49,7 @@ func (p *Picture) way(from, to chronicle.NodeRef, aside float32) (curve, bool) {
 		return curve{}, false
 	}
 	start, finish := paint.Centre(a), paint.Centre(b)
-	if p.System != chronicle.Catalog {
+	if !p.Layout.inColumns {
 		d := paint.Direction(start, finish)
 		start, finish = start.Add(-d.Y*aside, d.X*aside), finish.Add(-d.Y*aside, d.X*aside)
 		start, finish = edge(a.Grow(3), start, d), edge(b.Grow(3), finish, draw.Point{X: -d.X, Y: -d.Y})
@@ -93,7 +93,7 @@ func (p *Picture) end(n chronicle.NodeRef) draw.Rect {
 // paintLinks draws the network. Idle links are drawn only around a circle, where they show the nodes to be one cluster.
 func (p *Picture) paintLinks() {
 	spots := p.Layout.Spots
-	for i := 0; i < len(spots) && p.System != chronicle.Catalog; i++ {
+	for i := 0; i < len(spots) && !p.Layout.inColumns; i++ {
 		a, b := spots[i].Node, spots[(i+1)%len(spots)].Node
 		bothTakePart := p.State(a).Condition.TakesPart() && p.State(b).Condition.TakesPart()
 		if way, ok := p.way(a, b, 0); ok && bothTakePart && !p.Separates(a, b) {

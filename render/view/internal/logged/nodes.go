@@ -205,7 +205,7 @@ func (p *Picture) paintHarm() {
 	if title == "" {
 		title = "Members"
 	}
-	if l.LeftOut > 0 && p.System != chronicle.Catalog {
+	if l.LeftOut > 0 && !l.inColumns {
 		title += fmt.Sprintf(", and %d more", l.LeftOut)
 	}
 	line.Min.X += p.Pen.WriteAndTake(line, part.Label(part.Quiet), title) + paint.WordGap
