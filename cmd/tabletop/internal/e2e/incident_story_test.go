@@ -49,19 +49,19 @@ func TestAnIncidentsCursorIsDraggedAndItsLineOpens(t *testing.T) {
 }
 
 // BenchmarkStory drops 102,000 lines of three masters on the page, and presses "Watch it" at once. It measures the least
-// time until the story's picture is drawn, and the longest time from a move of the hand to the frame that shows the
-// cursor there. At most 3 s and 50 ms are wanted.
+// time until the story's picture is drawn, and the median and longest times from a move of the hand to the frame that
+// shows the cursor there. At most 3 s and 50 ms are wanted.
 //
 //	go test -tags e2e ./cmd/tabletop/internal/e2e -run '^$' -bench Story -benchtime 3x
 func BenchmarkStory(b *testing.B) {
 	browser := context.WithValue(startBrowser(b), newcomer{}, true)
 	base, paths := sharedServer(b), mastersLogs(b, 35<<20)
-	picture, cursor := math.Inf(1), math.Inf(1)
+	picture, median, longest := math.Inf(1), math.Inf(1), math.Inf(1)
 	for b.Loop() {
 		p := openTab(b, browser, base, "#scene=kudu-3266", 1280, 720)
 		p.ready()
 		p.hold(paths...)
-		var took struct{ Picture, Cursor float64 }
+		var took struct{ Picture, Median, Longest float64 }
 		p.run(chromedp.Evaluate(fmt.Sprintf(`(async () => {
 			await new Promise((done) => setTimeout(done, 1000)); // the page's own first frames are over
 			const frame = () => new Promise(requestAnimationFrame), find = (selector) => document.querySelector(selector);
@@ -74,18 +74,20 @@ func BenchmarkStory(b *testing.B) {
 			const picture = performance.now() - began, track = find("#logs-track"), box = track.getBoundingClientRect();
 			await new Promise((done) => setTimeout(done, 1000));
 			track.hasPointerCapture = () => true; // A scripted pointer cannot be captured.
-			let cursor = 0;
+			const delays = [];
 			for (let percent = 10; percent <= 90; percent += 2) {
 				const moved = performance.now();
 				track.dispatchEvent(new PointerEvent("pointermove", {clientX: box.left + box.width * percent / 100}));
 				do await frame(); while (track.ariaValueNow !== String(percent) && performance.now() < moved + 1000);
 				await new Promise((done) => setTimeout(done)); // The frame is drawn by now.
-				cursor = Math.max(cursor, performance.now() - moved);
+				delays.push(performance.now() - moved);
 			}
-			return {picture, cursor};
+			delays.sort((a, b) => a - b);
+			return {picture, median: delays[delays.length >> 1], longest: delays.at(-1)};
 		})()`, letFall), &took, awaited))
-		picture, cursor = min(picture, took.Picture), min(cursor, took.Cursor)
+		picture, median, longest = min(picture, took.Picture), min(median, took.Median), min(longest, took.Longest)
 	}
 	b.ReportMetric(picture/1000, "picture:s")
-	b.ReportMetric(cursor, "cursor:ms")
+	b.ReportMetric(median, "cursor-median:ms")
+	b.ReportMetric(longest, "cursor-longest:ms")
 }
