@@ -3,6 +3,7 @@ package navigator
 import (
 	"cmp"
 
+	"tabletop/engine/trace"
 	"tabletop/scenes/compare"
 	"tabletop/scenes/drag"
 	"tabletop/wasm/internal/protocol"
@@ -78,6 +79,10 @@ func (n *Navigator) describeCure() *protocol.Pair {
 	before, after := n.countsOf(sc.DefaultVariant), n.countsOf(n.shown.Variant)
 	side := func(of compare.Side, counts, other compare.Counts) protocol.Side {
 		badName, share := compare.Heading(sc, of.Run.Variant.ID, counts, other)
+		// The lesson's own run may have a rare failure, which the count below it must not seem to deny.
+		if isUncounted := of.Run.Seed > compare.PairRuns; isUncounted && of.Run.Bad && counts.Bad() == 0 {
+			share = "this one, and none in " + trace.Counted(len(counts), "other run")
+		}
 		return protocol.Side{
 			Variant:  of.Run.Variant.ID,
 			Title:    of.Title(),

@@ -85,3 +85,11 @@ func TestOnlyASimulatedLessonHasAKnobOrACure(t *testing.T) {
 	assert.Contains(t, learning(t, "sandbox").Do(protocol.Intent{Type: "knob"}).Error, "only a simulated lesson")
 	assert.Contains(t, learning(t, "raft-partition").Do(protocol.Intent{Type: "knob"}).Error, "this lesson has none")
 }
+
+func TestACountDoesNotDenyTheRareFailureAboveIt(t *testing.T) {
+	n := learning(t, "kudu-3266-test")
+	do(t, n, protocol.Intent{Type: "cure", Variant: "retry", On: true})
+	cure := n.Place().Cure
+	assert.Equal(t, "this one, and none in 0 other runs", cure.Original.Share)
+	assert.NotContains(t, cure.Changed.Share, "this one")
+}

@@ -108,14 +108,23 @@ func (p *Pen) CrownOn(replica draw.Rect, stale bool) {
 	p.crown(draw.Point{X: replica.Max.X - radius/4, Y: replica.Min.Y + radius/4}, radius, stale)
 }
 
+// RowsFit reports whether a replica is high enough to have a line for each of its rows.
+func RowsFit(replica draw.Rect, rows int) bool {
+	const leastPitch = 2 // Ten lines fit into a replica beside a close-up.
+	return rowPitch(replica, rows) >= leastPitch
+}
+
+func rowPitch(replica draw.Rect, rows int) float32 {
+	return min(7, (replica.Dy()-6)/float32(max(1, rows)))
+}
+
 // Rows draws a line for each row that a replica stores, dashed until the row is committed. It reports false if the lines
 // do not fit.
 func (p *Pen) Rows(replica draw.Rect, r Replica, committed, waiting int) bool {
-	const leastPitch = 2.5 // Four lines fit into a replica on a small phone.
-	pitch := min(7, (replica.Dy()-6)/float32(max(1, committed+waiting)))
-	if pitch < leastPitch {
+	if !RowsFit(replica, committed+waiting) {
 		return false
 	}
+	pitch := rowPitch(replica, committed+waiting)
 	length := replica.Dx() - 2*min(8, replica.Dx()/5)
 	for i := range committed + waiting {
 		line := draw.Style{Stroke: draw.Solid(r.Ink().palette().ink), Width: pitch * 0.38}

@@ -58,7 +58,7 @@ func (t *Painter) Settle(l Label, done float32, needed bool) (box draw.Rect, fou
 	if box, found = t.bestOnWay(l, done, hidesNothing); found {
 		return box, true
 	}
-	at := l.along(done)
+	at := l.along(0) // Near the middle of its path, the label could stand beside a third node and seem to be its words.
 	box = subject.Beside(p, draw.Rect{Min: at, Max: at}, l.Size)
 	if !p.Free(box) && p.Hides(box) {
 		return draw.Rect{}, false

@@ -263,6 +263,8 @@ func peerRoom(r Request, upright bool) float32 {
 	switch {
 	case len(r.Masters) < 2:
 		return 0
+	case upright && r.Servers == 0: // The space below the masters is free, and has more room for labels.
+		return 0
 	case upright && r.Area.Dy() < low:
 		return above / 3
 	case upright && r.Servers > 0 && len(r.CloseUp) > 0:

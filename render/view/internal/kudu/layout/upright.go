@@ -18,6 +18,7 @@ func (l *Layout) upright(r Request) {
 	const labelledRow = 30
 	area := r.Area
 	area.Min.Y += peerRoom(r, true)
+	l.peersInside = peerRoom(r, true) == 0
 	clients := float32(len(r.Clients)) * (clientRowHeight(r) + padding)
 	height := min(highestAlone, max(area.Dy()-160, min(roomy, area.Dy()-150)))
 	switch {

@@ -33,7 +33,7 @@ type Instant struct {
 	// Writing is true if a workload keeps adding rows. Replicas then show their tablet's number, because their rows
 	// would flicker.
 	Writing bool
-	// Numbers makes the replicas show their tablet's number in a picture that is not about their rows.
+	// Numbers makes the replicas show their tablet's number, and their rows only where there is room beside it.
 	Numbers bool
 	// View is the view of the tablets that the stop asks for. If it is set, replicas are drawn as large as possible.
 	View   query.TabletsView

@@ -127,12 +127,19 @@ func (m *Matrix) drawStored(p *part.Pen, in Instant, c *column, server trace.Nod
 	if state == legend.ReplicaStopped && in.life(server) == part.Paused {
 		mark.State = part.OnPausedServer
 	}
-	mark.Blank = !hasContents || !showsNumber
+	const numberWidth, roomForBoth = 14, 34
+	hasRoom := box.Dx() >= roomForBoth && part.RowsFit(box, data.Rows)
+	addsRows := showsNumber && !in.Writing && data.Rows > 0 && hasRoom
+	mark.Blank = !hasContents || !showsNumber || addsRows
 	mark = drawReplica(p, state, box, mark)
-	if !hasContents || showsNumber {
+	if !hasContents || showsNumber && !addsRows {
 		return
 	}
 	text := part.Strong(mark.Ink()).Centred()
+	if addsRows {
+		p.Write(draw.Box(box.Min.X+2, box.Min.Y, numberWidth, box.Dy()), text, strconv.Itoa(mark.Number), "")
+		box.Min.X += numberWidth - 2
+	}
 	if showsVersion {
 		if isAltered { // On a phone, a version is a little wider than its replica.
 			box = paint.Around(paint.Centre(box), m.pitch, box.Dy())
@@ -152,7 +159,8 @@ func (m *Matrix) drawStored(p *part.Pen, in Instant, c *column, server trace.Nod
 			waiting += rows
 		}
 	}
-	if !p.Rows(box, mark, committed, waiting) {
+	// A count beside the tablet's number would be read as a part of that number.
+	if !p.Rows(box, mark, committed, waiting) && !addsRows {
 		count := strconv.Itoa(committed)
 		if waiting > 0 {
 			count += "+" + strconv.Itoa(waiting)
