@@ -82,7 +82,8 @@ func unfocusedLayout(size draw.Point, t *trace.Trace, c choices) Layout {
 
 // suited fills in what a layout could not know without a model.
 func (m *Model) suited(l Layout) Layout {
-	if l.Pictured() && !l.unfocused {
+	isOfSamePicture := (l.logged != nil) == (m.chronicle() != nil)
+	if l.Pictured() && !l.unfocused && isOfSamePicture {
 		return l
 	}
 	return m.layOut(l.Size, l.choices)

@@ -43,16 +43,14 @@ func (m *Model) chronicle() *chronicle.Chronicle {
 func (m *Model) moment() chronicle.Moment { return m.chronicle().Moment(m.At - m.kept.logs.offset) }
 
 func (m *Model) scaleOfLogs(stage draw.Point) float32 {
-	const leastWidth = 600
+	const leastWidth = 580
 	return m.enlargeForAudience(scaleFor(stage, logged.Width, logged.Height), stage, leastWidth)
 }
 
 func (m *Model) layOutLogs(l *Layout) {
 	k, t := &m.kept.logs, m.Cursor.Trace()
 	if k.layout == nil || k.size != l.Size {
-		area := withinMargin(l.Size)
-		area.Min.Y, area.Max.Y = min(area.Min.Y, paint.Edge), max(area.Max.Y, l.Size.Y-paint.Edge)
-		k.layout, k.size = logged.NewLayout(k.read, area, m.State()), l.Size
+		k.layout, k.size = logged.NewLayout(k.read, withinMargin(l.Size), m.State()), l.Size
 	}
 	l.logged = k.layout
 	for _, spot := range l.logged.Spots {
@@ -68,7 +66,7 @@ func (m *Model) frameOfLogs() logged.Frame {
 		return *m.played
 	}
 	now, t, since := m.moment(), m.Cursor.Trace(), trace.Time(-1)
-	isAtOwnStop := len(now.Stops) == 0 && orNone(m.About) == m.Cursor.Event() && len(m.Focus.Nodes) > 0
+	isAtOwnStop := m.isAtLessonsStop() && len(m.Focus.Nodes) > 0
 	if isAtOwnStop && m.Since != nil {
 		since = t.TimeOf(*m.Since) - m.kept.logs.offset
 	}
@@ -77,6 +75,11 @@ func (m *Model) frameOfLogs() logged.Frame {
 		f.Subjects = now.Where(func(n chronicle.NodeRef) bool { return now.Node(n).ID == t.Node(m.Focus.Nodes[0]).ID })
 	}
 	return f
+}
+
+// isAtLessonsStop reports whether the picture of logs rests at a stop of a recorded lesson. Its chronicle has no stops.
+func (m *Model) isAtLessonsStop() bool {
+	return m.played == nil && len(m.chronicle().Stops) == 0 && orNone(m.About) == m.Cursor.Event()
 }
 
 func (m *Model) paintLogs(l *draw.List, layout Layout) *logged.Picture {
@@ -93,6 +96,13 @@ func (m *Model) paintLogs(l *draw.List, layout Layout) *logged.Picture {
 	for _, n := range p.Frame.Subjects {
 		if id := t.Lookup(p.Node(n).ID); id != 0 && !p.Cards[n].Box.Empty() {
 			k.marks = append(k.marks, highlight.Mark{Subject: query.Subject{Kind: query.NodeSubject, Node: id}, Shape: p.Cards[n]})
+		}
+	}
+	for _, s := range m.Focus.Subjects {
+		isMarked := slices.ContainsFunc(k.marks, func(mark highlight.Mark) bool { return mark.Subject.Includes(s) })
+		if shape, drawn := p.ShapeOf(s); drawn && !isMarked && m.isAtLessonsStop() {
+			k.pen.Emphasize(shape)
+			k.marks = append(k.marks, highlight.Mark{Subject: s, Shape: shape})
 		}
 	}
 	for _, spot := range layout.logged.Spots {

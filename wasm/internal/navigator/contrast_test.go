@@ -120,6 +120,9 @@ func TestACureHasFewLabelsThatARoomCanRead(t *testing.T) {
 			if n.Place().Diagram == string(query.CoordinatorDiagram) {
 				leastSize, most = 15, 22
 			}
+			if n.Place().Diagram == string(query.ThreadsDiagram) { // Its three columns fill half a stage unenlarged.
+				leastSize, most = 13, 32
+			}
 			var labels [2][]string
 			for _, op := range list.Ops {
 				if op.Kind != draw.TextOp || number.MatchString(strings.TrimPrefix(op.String, "term ")) {

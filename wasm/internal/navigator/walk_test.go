@@ -106,7 +106,7 @@ func TestWhereStepLeadsInAnEnding(t *testing.T) {
 		choice  string
 		want    string
 	}{
-		{"no choice", desktop, "kudu-3266&at=10", "", "knob 10ms, changes, cure read-index, cure clock-lease"},
+		{"no choice", desktop, "kudu-3266&at=10", "", "stop, knob 10ms, changes, cure read-index, cure clock-lease"},
 		{"a choice that works", desktop, "kudu-3266", "clock-lease", ""},
 		{"a choice that fails", desktop, "kudu-3266", "retry", "cure read-index, cure clock-lease"},
 		{"luck", desktop, "cassandra-17461", "v2", "cure v2-wait, cure v2-retry"},

@@ -59,8 +59,8 @@ func TestAStopOfAStoryDrawsWhatItSays(t *testing.T) {
 	}{
 		{frozen, "The cluster has no leader", []string{"2 of 3 members are away", "vote for me"}, nil},
 		{frozen, "When the logs end", []string{"does not answer"}, []string{"2 of 3 members are away"}},
-		{failover, "Before the incident", nil, []string{"crashed", "2 tables"}},
-		{failover, "t2 and t3 have sent", []string{"2 tables", "t2: full report", "t3: full report"}, []string{"t1: full report"}},
+		{failover, "Before the incident", nil, []string{"crashed", "orders, users"}},
+		{failover, "t2 and t3 have sent", []string{"orders, users", "t2: full report", "t3: full report"}, []string{"t1: full report"}},
 		{failover, "t1 has sent m3 its full report", []string{"t1: full report"}, []string{"t2: full report"}},
 		{ring, "have marked C as down", []string{"marked as down"}, []string{"hints"}},
 		{ring, "dropped messages", []string{"drops messages"}, nil},

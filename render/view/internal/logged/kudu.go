@@ -4,8 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
+	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/internal/chronicle"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
@@ -37,7 +40,7 @@ func (p *Picture) paintMemory(master chronicle.NodeRef) {
 	if memory == nil || box.Dx() < leastWidth {
 		return
 	}
-	titles, phrases := []string{"registered"}, []string{"registered"}
+	titles, phrases := []string{"registered", ""}, []string{"registered"}
 	if memory.Awaits == chronicle.Report {
 		titles, phrases = []string{"full reports sent", "reports sent", "sent"}, []string{"full reports", "full report"}
 	}
@@ -46,21 +49,22 @@ func (p *Picture) paintMemory(master chronicle.NodeRef) {
 		titles = []string{"memory"}
 	}
 	title := part.TitleAbove
-	if box.Dy() < 2*slotHeight+4 {
+	if box.Dy() < 2*slotHeight+4 || len(slots) == 0 && p.Layout.narrow {
 		title = part.IconAtLeft
 	}
 	shape := p.Pen.Shelf(box, part.Shelf{Kind: part.Memory, Titles: titles}, title)
+	p.memories[master] = shape
 	p.refer(shape, phrases...)
-	if i := p.Loaded(memory); i >= 0 && title == part.TitleAbove {
-		e := &p.Events[i]
-		line := draw.Box(box.Min.X, box.Min.Y+3, box.Dx()-6, slotHeight)
+	line := draw.Box(box.Min.X+24, paint.Centre(box).Y-slotHeight/2, box.Dx()-28, slotHeight)
+	if title == part.TitleAbove {
+		line = draw.Box(box.Min.X, box.Min.Y+3, box.Dx()-6, slotHeight)
 		line.Min.X += part.Label(part.Soft).Width(titles[0]) + 34
-		wordings := []string{e.Catalog(), (&chronicle.Event{Tables: e.Tables}).Catalog(), ""}
-		if e.Tables == 0 {
-			wordings = []string{"catalog loaded", ""}
-		}
-		p.Pen.Write(line, part.Strong(part.Soft).Aligned(draw.Right), wordings...)
-		p.refer(shape, e.Catalog())
+	}
+	if title == part.TitleAbove || len(slots) == 0 {
+		p.Pen.Write(line, part.Strong(part.Soft).Aligned(draw.Right), append(p.catalogIn(memory), "")...)
+	}
+	if i := p.Loaded(memory); i >= 0 {
+		p.refer(shape, p.Events[i].Catalog())
 	}
 	filled := slices.DeleteFunc(slices.Clone(slots), func(n chronicle.NodeRef) bool { return !p.isFilled(memory, n) })
 	for _, server := range slots {
@@ -71,10 +75,32 @@ func (p *Picture) paintMemory(master chronicle.NodeRef) {
 		if value.Tight = true; p.countsSlots(memory) {
 			value = filledSlot(memory, fmt.Sprintf("%d of %d", len(filled), len(slots)))
 		}
-		if p.Pen.Value(p.slot(memory, server), value); p.countsSlots(memory) {
-			break
+		if server == slots[0] || !p.countsSlots(memory) {
+			shape = p.Pen.Value(p.slot(memory, server), value)
+		}
+		p.slots[slotKey{master: master, server: server}] = shape
+	}
+}
+
+// catalogIn returns wordings for the tables in a memory, the longest first. There are none until it has loaded them.
+func (p *Picture) catalogIn(memory *chronicle.Memory) (wordings []string) {
+	loaded, t := p.Loaded(memory), p.Trace.Trace()
+	if loaded < 0 {
+		return nil
+	}
+	var names []string
+	if id := t.Lookup(p.Node(memory.Master).ID); id != 0 {
+		for cell := range query.Cells(t, p.Trace.Node(id), trace.Memory, vocab.Table) {
+			names = append(names, cell.Name)
 		}
 	}
+	switch e := &p.Events[loaded]; {
+	case len(names) > 0 && len(names) >= e.Tables:
+		return []string{strings.Join(names, ", "), trace.Counted(len(names), "table")}
+	case e.Tables > 0:
+		return []string{e.Catalog(), trace.Counted(e.Tables, "table")}
+	}
+	return []string{"catalog loaded"}
 }
 
 // filledSlot is solid only if the master's own log shows that the message was received.

@@ -131,6 +131,8 @@ func (l *Layout) placeKudu(c *chronicle.Chronicle, area draw.Rect, masters []chr
 	between := min(leastBetween, 0.2*area.Dx())
 	if hasClient && !l.narrow {
 		between = clientWidth + 2*gap
+	} else if hasClient && len(servers) == 0 {
+		between = 0.32 * area.Dx()
 	}
 	spare := area.Dx() - masterWidth - serverWidth - between
 	if len(c.Memories) > 0 {

@@ -42,6 +42,9 @@ func (p *Picture) paintNode(spot Spot) {
 		shape.Tone = part.Alarm
 	}
 	p.Cards[n] = shape
+	if state.Condition == chronicle.Unknown {
+		p.Pen.Shade(p.card(n).Grow(-2), part.Quiet)
+	}
 	inside := draw.Rect{Min: spot.Box.Min.Add(padding, 2), Max: spot.Box.Max.Add(-4, -2)}
 	if p.Node(n).TabletServer {
 		inside.Min.X += widthOf(p.Layout.columns)
@@ -49,9 +52,6 @@ func (p *Picture) paintNode(spot Spot) {
 	} else {
 		inside = p.paintDisc(n, inside)
 		p.paintMemory(n)
-	}
-	if state.Condition == chronicle.Unknown {
-		p.Pen.Veil(p.card(n).Grow(-3))
 	}
 	p.paintTags(p.tagsOf(n), inside)
 }
@@ -264,8 +264,11 @@ func (p *Picture) paintClient() {
 		client.Told = append(client.Told, told)
 	}
 	_, answers := p.Pen.Client(box, draw.Box(box.Min.X, box.Min.Y, box.Dx(), tallest), client)
-	if e != nil && e.Kind != chronicle.Answer {
-		answers[0].Tone = part.Alarm
-		p.refer(answers[0], "a wrong answer", "has timed out", "has failed")
+	if e == nil {
+		return
+	}
+	if p.answer = answers[0]; e.Kind != chronicle.Answer {
+		p.answer.Tone = part.Alarm
+		p.refer(p.answer, "a wrong answer", "has timed out", "has failed")
 	}
 }

@@ -62,11 +62,18 @@ type Picture struct {
 	// Cards and References are set by Paint. References has the words that a caption may use for what was drawn.
 	Cards      map[chronicle.NodeRef]part.Shape
 	References []reference.Reference
+
+	answer   part.Shape
+	memories map[chronicle.NodeRef]part.Shape
+	slots    map[slotKey]part.Shape
 }
+
+type slotKey struct{ master, server chronicle.NodeRef }
 
 // Paint draws the frame.
 func (p *Picture) Paint() {
 	p.Cards = map[chronicle.NodeRef]part.Shape{}
+	p.memories, p.slots = map[chronicle.NodeRef]part.Shape{}, map[slotKey]part.Shape{}
 	p.paintHarm()
 	p.paintLinks()
 	for _, spot := range p.Layout.Spots {
@@ -81,6 +88,28 @@ func (p *Picture) Paint() {
 	}
 	p.paintMessages()
 	p.paintChart()
+}
+
+// ShapeOf returns what Paint has drawn for a subject of a lesson's stop. For a server's message that is the slot it fills.
+func (p *Picture) ShapeOf(s query.Subject) (shape part.Shape, drawn bool) {
+	t := p.Trace.Trace()
+	refOf := func(id trace.NodeID) chronicle.NodeRef {
+		return chronicle.NodeRef(1 + slices.IndexFunc(p.Nodes, func(n chronicle.Node) bool { return id != 0 && n.ID == t.Node(id).ID }))
+	}
+	switch s.Kind {
+	case query.NodeSubject:
+		shape = p.Cards[refOf(s.Node)]
+	case query.AnswerSubject:
+		shape = p.answer
+	case query.CellSubject, query.ShelfSubject:
+		if s.Shelf == trace.Memory {
+			shape = p.memories[refOf(s.Node)]
+		}
+	case query.MessageSubject:
+		sent := &t.Events[s.Event]
+		shape = p.slots[slotKey{master: refOf(sent.Peer), server: refOf(sent.Node)}]
+	}
+	return shape, !shape.Box.Empty()
 }
 
 func (p *Picture) refer(shape part.Shape, phrases ...string) {

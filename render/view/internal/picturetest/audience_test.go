@@ -33,7 +33,7 @@ func listedLessons(t *testing.T) []*lesson {
 // present.css.
 func (l *lesson) presented(screen draw.Point) draw.Point {
 	if l.Story.Trace.Header.Origin.Known {
-		return draw.Point{X: screen.X, Y: screen.Y * 0.66}
+		return draw.Point{X: screen.X, Y: screen.Y * 0.706}
 	}
 	return draw.Point{X: screen.X, Y: screen.Y * 0.72}
 }
@@ -143,7 +143,9 @@ func TestDetailsHasTheSamePlacesAndSubjects(t *testing.T) {
 				learn := pictureOf(l.toStop(m, stop), stage)
 				m.AllMessages = true
 				details := pictureOf(m, stage)
-				assert.Equal(t, learn.Places, details.Places)
+				if !l.Run.Scene.IsDrawnFromLines() { // The picture of logs lacks most messages, so Details draws the events.
+					assert.Equal(t, learn.Places, details.Places)
+				}
 				l.assertNone(t, stop, stage, details.covered(), details.unmarked(m))
 			}
 		}

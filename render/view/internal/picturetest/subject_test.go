@@ -178,7 +178,7 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"kudu-422-masters 5":      {`1.vote,.2.needed`},
 		"kudu-3266 4":             {`stale`, `B is elected`},
 		"kudu-3266 7": {`no table-1`, `Is there a.table-1`,
-			`A has not read it.*the.term.is.2|(unread|not read yet).*the.term.is.2|the term is 2: A has not read it`, `Wrong answer`},
+			`A has not read it.*the.term.is.2|(unread|not read yet).*the.term.is.2|the term is 2:.A has not read it`, `Wrong answer`},
 		"failover 5":                {`ts-1: full report`, `ts-3: full report`},
 		"soft-state 3":              {`0 of 3`},
 		"kudu-1353-stuck-alter 8":   {`heartbeat`, `unknown`, `to do\|nothing`},

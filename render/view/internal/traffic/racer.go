@@ -70,14 +70,17 @@ func (t *Painter) drawRacers() {
 	}
 }
 
-// settleRacer returns a box for a racer's label on its arrow. Where room is short it drops the label's note, and at last
-// covers a corner of the sender, because anywhere else the label would seem to be another node's.
+// settleRacer returns a box for a racer's label on its arrow. Where room is short it drops the label's note, and then
+// puts the label beside the sender.
 func (t *Painter) settleRacer(way route.Way, label *part.Message) draw.Rect {
 	const nearSender = 0.4
 	for _, label.Note = range []string{label.Note, ""} {
 		if box, found := t.Settle(Label{Way: way, Size: label.Size()}, nearSender, false); found {
 			return box
 		}
+	}
+	if box, found := t.Settle(Label{Way: way, Size: label.Size()}, nearSender, true); found {
+		return box
 	}
 	return t.Moving(Label{Way: way, Size: label.Size()}, 0)
 }

@@ -267,7 +267,7 @@ func peerRoom(r Request, upright bool) float32 {
 		return 0
 	case upright && r.Area.Dy() < low:
 		return above / 3
-	case upright && r.Servers > 0 && len(r.CloseUp) > 0:
+	case upright && len(r.CloseUp) > 0 && len(r.Clients) > 1: // The servers need the height for a row each.
 		return above * 2 / 3
 	case upright:
 		return above

@@ -89,6 +89,11 @@ func widths(r Request, whole float32) (masters, space, right float32) {
 			right = min(right, 190)
 		}
 	}
+	// Several clients have a low card each. A wide one has room for what a client remembers beside its answer.
+	const wideStage, wideClient, besideWideClient = 780, 310, 150
+	if r.DisksOnly && len(r.Clients) > 1 && r.Servers > 0 && whole >= wideStage {
+		right, space = max(right, wideClient), besideWideClient
+	}
 	masters = min(masters, whole-space-right)
 	return masters, min(widestSpace, whole-masters-right), right
 }

@@ -20,7 +20,7 @@ func (l *Layout) upright(r Request) {
 	area.Min.Y += peerRoom(r, true)
 	l.peersInside = peerRoom(r, true) == 0
 	clients := float32(len(r.Clients)) * (clientRowHeight(r) + padding)
-	height := min(highestAlone, max(area.Dy()-160, min(roomy, area.Dy()-150)))
+	height := min(highestAlone, max(area.Dy()-200, min(roomy, area.Dy()-160)))
 	switch {
 	case len(r.Masters) == 0:
 		height = 0

@@ -123,6 +123,9 @@ func (l *Layout) Paths() *route.Router {
 	if l.Writing {
 		r.Reach = l.Space.Max.X - l.Clients[0].Box.Max.X
 	}
+	if l.Upright && l.peersInside { // The masters' paths keep to the upper part, above those of the clients.
+		r.Reach = min(r.Reach, 0.4*l.Space.Dy())
+	}
 	if l.Upright {
 		slices.Reverse(clients)
 		r.Ends = slices.Concat(masters, servers, clients)
