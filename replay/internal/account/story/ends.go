@@ -17,6 +17,12 @@ func (s *search) opening() chronicle.Stop {
 	for _, c := range s.changes() {
 		at = max(0, min(at, c.from-1))
 	}
+	// A harm may be dated just before its fault, whose time is an estimate.
+	for _, o := range s.Outages {
+		if 0 < o.From && o.From <= at && at-o.From < threshold.CauseEstimate {
+			at = o.From - 1
+		}
+	}
 	// The last evidence of the leader may be a moment earlier.
 	if earlier := max(0, at-threshold.ReorderWindow); s.Moment(at).Leader() == 0 && s.Moment(earlier).Leader() != 0 {
 		at = earlier

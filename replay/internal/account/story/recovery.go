@@ -147,7 +147,7 @@ func (s *search) addRepairs() {
 			if s.Tablets[i].AtLeast {
 				clause = "no tablet is known to be unavailable any more"
 			}
-			s.add(candidate{at: s.Tablets[i].From, phase: trace.PhaseRebuilt, weight: important, clause: clause})
+			s.add(candidate{at: s.afterReturn(s.Tablets[i].From), phase: trace.PhaseRebuilt, weight: important, clause: clause})
 			break
 		}
 	}
@@ -168,6 +168,17 @@ func (s *search) addRepairs() {
 			return s.Say(senders, "has", "have") + " sent " + s.Names(targets) + " hints, which are writes that it had missed"
 		})
 	}
+}
+
+// afterReturn delays the time of a recovery until that of a node's return just after it. The return is the cause, and seems
+// to come later only because its time is an estimate.
+func (s *search) afterReturn(at trace.Time) trace.Time {
+	for _, c := range s.candidates {
+		if c.phase == trace.PhaseReturn && at < c.at && c.at-at < threshold.CauseEstimate {
+			return c.at
+		}
+	}
+	return at
 }
 
 // addMessages adds one stop for an event and those of its kind that follow at once. Except for copies, they all have the

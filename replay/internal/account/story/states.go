@@ -78,6 +78,11 @@ func (w *writer) periodsOf(n roster.NodeIndex) (all []chronicle.Period) {
 		if i.To.At < w.covered.From && !i.Open {
 			continue
 		}
+		// After a cut has healed, the members do not hear from each other at the same instant. That is no new fault.
+		endsCut := k > 0 && track[k-1].State == report.StateCutOff && i.State == report.StateSilent
+		if endsCut && !i.Open && i.To.At.Sub(i.From.At) < threshold.CauseEstimate {
+			continue
+		}
 		add(i.From.At, w.periodOf(n, i))
 		if k+1 < len(track) {
 			if since, ok := w.unprovenSince(n, i, track[k+1]); ok {
