@@ -13,6 +13,7 @@ const (
 	HandshakeLabel = "negotiate"
 	IdentityLabel  = "who are you?" // The answer to this request is a uuid.
 	DiscoveryLabel = "who leads?"
+	LeaderLabel    = "LEADER" // a master's answer to a client that asks who leads, if it believes that it does
 )
 
 // NotYetLabel is the label of the answer that tells a polling client that its change is not done.

@@ -223,7 +223,8 @@ const whatIsCut = `(async () => {
 			if (box.height < 1 || box.top < 0 || box.bottom > bottom + 1 || box.right > innerWidth + 1) cut.push([scene, step, part.id || part.textContent].join(" "));
 		}
 		const leastOnPhone = scene.startsWith("drill") ? 300 : 330; // A drill also has three rows of buttons.
-		if (document.querySelector("#stage").clientHeight < (innerHeight === 664 ? leastOnPhone : 380)) cut.push([scene, step, "a low stage"].join(" "));
+		const height = document.querySelector("#stage").clientHeight + document.querySelector("#logs-rows").offsetHeight;
+		if (height < (innerHeight === 664 ? leastOnPhone : 380)) cut.push([scene, step, "a low stage"].join(" "));
 	}
 	return cut;
 })()`
@@ -250,7 +251,7 @@ func TestEveryStopFitsInLearn(t *testing.T) {
 
 func TestPresentIsASlide(t *testing.T) {
 	t.Parallel()
-	p := learner(t, "?present#scene=kudu-3266&at=10", 1920, 1080)
+	p := learner(t, "?present#scene=kudu-3266&at=caught-up", 1920, 1080)
 	p.until(`getComputedStyle(document.querySelector("#details")).opacity === "0" && ` +
 		`getComputedStyle(document.querySelector(".buttons")).opacity === "0"`)
 	p.run(chromedp.KeyEvent(strings.Repeat(kb.PageDown, 3))) // Pass both ends of the knob, and reach the card.

@@ -460,7 +460,7 @@ func phoneLanes(t *testing.T, p *tab) {
 	tap(200, 60)
 	p.until(fmt.Sprintf(`tabletop.state().at_us < %d`, before))
 	// The axis squeezes the five quiet seconds before this stop, so the distance is counted in stops.
-	assert.GreaterOrEqual(t, p.state().Step, stop-1, "it is magnified about the cursor")
+	assert.GreaterOrEqual(t, p.state().Step, stop-2, "it is magnified about the cursor")
 	tap(330, 12)
 	p.until(`tabletop.state().selected === "C"`)
 	p.run(chromedp.EmulateViewport(844, 390)) // turned

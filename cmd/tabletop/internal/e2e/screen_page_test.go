@@ -97,7 +97,7 @@ func TestAFinishedCourseLeadsToItsResults(t *testing.T) {
 	p.press("#start")
 	p.sees("#closing", "You have finished the course")
 	p.press("#go-on a")
-	p.shows("lease-clock")
+	p.shows("kudu-3266-test")
 	p.quiet()
 }
 

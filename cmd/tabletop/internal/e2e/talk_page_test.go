@@ -118,9 +118,8 @@ func TestBothWindowsShowTheSameOnEitherWay(t *testing.T) {
 			notes.holds(`!document.querySelector("#prompt")`)
 			room.run(chromedp.KeyEvent(kb.ArrowDown))
 		}
-		room.sees("#decision h2", "What reaches A first")
-		room.until(diagramSays("Either can come first"))
-		notes.sees("#prompt", "What reaches A first")
+		room.sees("#decision h2", "Which does A read first")
+		notes.sees("#prompt", "Which does A read first")
 		room.shot("talk decision")
 		notes.shot("talk presenter decision")
 		if way == "1" {

@@ -44,7 +44,7 @@ func TestAKnobIsDragged(t *testing.T) {
 		t.Run(device, func(t *testing.T) {
 			oneWalk(t, device == "touch")
 			size := map[bool][2]int64{true: {390, 844}, false: {1280, 720}}[device == "touch"]
-			p := learner(t, "#scene=kudu-3266&at=10", size[0], size[1])
+			p := learner(t, "#scene=kudu-3266&at=caught-up", size[0], size[1])
 			p.device = device
 			lesson := p.state().TraceHash
 			p.holds(`!("knob" in tabletop.state()) && !document.querySelector("#race [role=slider]")`)
@@ -166,6 +166,8 @@ func TestARoomIsGivenNoInstructions(t *testing.T) {
 	p.seesState("#turn", "turn.text")
 	p.holds(noInstructions)
 	require.Empty(t, p.do(`{type: "seek", step: 10}`))
+	p.run(chromedp.KeyEvent(kb.PageDown))
+	p.sees("#caption", "Nothing was lost")
 	slides := []string{`tabletop.state().knob?.value === "10ms"`, `tabletop.state().knob?.value === "60ms"`,
 		`document.querySelector("#closing").checkVisibility()`}
 	for _, v := range sc.Changes() {

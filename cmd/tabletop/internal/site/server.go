@@ -44,7 +44,8 @@ func (p *Page) Handler(scenesDir string) (h http.Handler, problems []string, err
 func (p *Page) server() (*server, error) {
 	list := p.lessonList()
 	files, err := p.withFrontPage(list, "", articleFolder)
-	return &server{files: files, articles: newArticles(list.Scenes(), "", true), viewed: map[string]source.File{}, job: p.job}, err
+	articles := newArticles(withArticles(list), "", true)
+	return &server{files: files, articles: articles, viewed: map[string]source.File{}, job: p.job}, err
 }
 
 // ServeHTTP serves the page's files and the viewed files, and answers 404 for any other path.

@@ -28,7 +28,7 @@ func (p *Page) WriteDir(dir string, address Address) error {
 		return err
 	}
 	// The offline copy leaves out the articles, because its simulator can show every lesson.
-	made, err := newArticles(p.lessonList().Scenes(), address, false).all()
+	made, err := newArticles(withArticles(p.lessonList()), address, false).all()
 	if err != nil {
 		return err
 	}
@@ -66,7 +66,7 @@ func (p *Page) static(address Address) (map[string][]byte, error) {
 		digests = append(digests, "sha256-"+base64.StdEncoding.EncodeToString(sum[:]))
 	}
 	articles := map[string]string{}
-	for _, sc := range p.lessonList().Scenes() {
+	for _, sc := range withArticles(p.lessonList()) {
 		articles[articleFolder(sc.ID)] = material.PlayerLink(sc)
 	}
 	site, err := json.Marshal(map[string]any{

@@ -35,7 +35,7 @@ func (m *Master) connect(in *netsim.Message, at trace.EventID) {
 	r := wire.Reply{Leader: m.Serves(), Masters: m.memory.raft.Config().Voters}
 	name := "FOLLOWER"
 	if r.Leader {
-		name = "LEADER"
+		name = vocab.LeaderLabel
 	}
 	m.RPC.Reply(in, trace.Answer, name, 0, r, at)
 	m.record.explainRole()

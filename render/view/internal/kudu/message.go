@@ -94,7 +94,7 @@ func (k *Picture) wordsOf(m *viewmodel.Message) string {
 		words = "the term is " + strconv.FormatUint(refusal.Term, 10)
 	case t.Text(m.Event.Text) == vocab.DeniedLeaderAlive && ledWhenSending(k.Frame, m):
 		words = "No, I lead"
-	case t.Text(m.Event.Text) == leaderAnswer:
+	case t.Text(m.Event.Text) == vocab.LeaderLabel:
 		words = "I lead"
 	case t.Text(m.Event.Text) == vocab.DeniedLeaderAlive: // This is only the voter's belief. The leader may have crashed.
 		words = "I trust the leader"
@@ -105,9 +105,6 @@ func (k *Picture) wordsOf(m *viewmodel.Message) string {
 	}
 	return words
 }
-
-// leaderAnswer is how a master answers a client that asks who leads, if it believes that it does.
-const leaderAnswer = "LEADER"
 
 // ledWhenSending reports whether the sender of a message leads, and has done so since before it sent the message.
 func ledWhenSending(f *viewmodel.Frame, m *viewmodel.Message) bool {

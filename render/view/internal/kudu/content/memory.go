@@ -67,7 +67,8 @@ func (r masterReader) readMemory() Memory {
 	showsVersions := r.versions && !r.known.MapsLeaders
 	// Two masters in close-up are there to be compared, and only what reports have told them may differ.
 	isCompared := r.isCloseUp() && len(r.CloseUp) > 1 && !r.known.MapsLeaders
-	withReports := showsVersions && (hasLed || reported) || aboutReports(f, r.ID) || isCompared
+	hasVersions := showsVersions && (hasLed || reported)
+	withReports := hasVersions || aboutReports(f, r.ID) || isCompared
 	for _, t := range tablets {
 		tablet := Tablet{TabletName: t.TabletName, Pending: t.State != vocab.Running, Leader: t.Leader, Version: t.Reported}
 		if r.known.MapsLeaders {
