@@ -52,18 +52,20 @@ func (h handout) captions(t *testing.T) (all []string) {
 func TestExportsFollowTheStopsOfAnIncident(t *testing.T) {
 	shortrun.Skip(t)
 	captions := slowDiskHandout().captions(t)
-	require.Len(t, captions, 7)
+	require.Len(t, captions, 5)
 	assert.Equal(t, "m1 is elected leader in term 3.", captions[3])
-	assert.Contains(t, handoutCaptions(t, slowDisk, "--incident", "1")[1], "its heartbeats are late")
+	assert.Contains(t, handoutCaptions(t, slowDisk, "--incident", "1")[1], "slow disk")
 
 	_, picture, _ := call("export", slowDisk, "--to", "svg", "--at", "4", "--out", "-")
 	assert.Contains(t, picture, captions[3])
 	assert.Contains(t, picture, "became leader at term 3")
+	_, picture, _ = call("export", slowDisk, "--to", "svg", "--at", "story-2", "--out", "-")
+	assert.Contains(t, picture, captions[1])
 
 	_, file, _ := call("export", slowDisk, "--to", "sheet", "--out", "-")
 	sheet, err := png.DecodeConfig(strings.NewReader(file))
 	require.NoError(t, err)
-	assert.Equal(t, 4, sheet.Height/slide.Height, "two stops a row")
+	assert.Equal(t, 3, sheet.Height/slide.Height, "two stops a row")
 
 	_, file, _ = call("export", slowDisk, "--to", "gif", "--out", "-")
 	film, err := gif.DecodeAll(strings.NewReader(file))

@@ -60,4 +60,7 @@ func classify(st *text.Statement) {
 	if st.Kind == text.Note && strings.Contains(st.Text, "Streaming error occurred") {
 		st.Reason = text.ReasonStreamingFailed
 	}
+	if strings.HasPrefix(st.Text, "Finished hinted handoff") && !strings.HasSuffix(st.Text, ", partially") {
+		st.Reason = text.ReasonHintsDelivered
+	}
 }
