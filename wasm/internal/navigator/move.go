@@ -230,8 +230,8 @@ func (n *Navigator) stageLesson(to screen.Kind) error {
 		if err := n.stageDrill(drill.Revealed); err != nil {
 			return err
 		}
-	case to == screen.Stop && n.shown.Kind.EndsLesson() && n.session.Status().Stop > n.pathEnd():
-		// Back from the ending must go to the end of the learner's path, which comes before the run's last stop.
+	case to == screen.Stop && n.shown.Kind.EndsLesson() && n.session.Status().Stop != n.pathEnd():
+		// Back from the ending must go to the end of the learner's path, which may not be the last numbered stop.
 	default:
 		return n.stop(false)
 	}
@@ -240,11 +240,22 @@ func (n *Navigator) stageLesson(to screen.Kind) error {
 	case to == screen.Check || to.AsksDrill():
 		stop = n.lastCheck()
 	case to.EndsLesson():
-		stop = n.session.Status().Stops
+		stop = n.lastNumberedStop()
 	case to == screen.Solution && !n.shown.Kind.EndsLesson():
 		stop = 1
 	}
 	return n.session.Apply(false, func() error { return n.session.Seek(intent.StopPosition(stop)) })
+}
+
+// lastNumberedStop returns the position at which a run rests during the lesson's ending. It does not change when the lesson
+// gains a named stop, so that a link to the ending keeps its meaning.
+func (n *Navigator) lastNumberedStop() int {
+	for i, stop := range slices.Backward(n.session.Run().Stops) {
+		if stop.Name == "" {
+			return i + 1
+		}
+	}
+	return n.session.Status().Stops
 }
 
 func (n *Navigator) stageIncident(to screen.Screen) error {

@@ -94,6 +94,8 @@ func TestAnEmbeddedLessonHandsTheClickerBackToItsDeck(t *testing.T) {
 	reaches("9")
 	press(`Reveal.getIndices().h === 1`)
 	reaches("10")
+	press(`Reveal.getIndices().h === 1`)
+	reaches("caught-up")
 	press(`Reveal.getIndices().h === 2 && document.activeElement.tagName !== "IFRAME"`)
 	press(`Reveal.getIndices().h === 3`)
 }

@@ -131,7 +131,8 @@ func TestBothWindowsShowTheSameOnEitherWay(t *testing.T) {
 		notes.sees("#now h1", ending)
 		for room.is(`tabletop.state().screen === "stop"`) {
 			room.until(`!tabletop.state().moving`)
-			notes.sees("#now h1", strings.TrimSpace(strings.TrimSuffix(room.text("#caption"), "This is the other order.")))
+			caption := strings.TrimSuffix(room.text("#caption"), "Now try the other order.")
+			notes.sees("#now h1", strings.TrimSpace(strings.TrimSuffix(caption, "This is the other order.")))
 			notes.run(chromedp.KeyEvent(kb.PageDown))
 		}
 		for range 2 { // Step through the race in both orders.
