@@ -192,7 +192,7 @@ type Event struct {
 	// Words is the label of a FailedCall or a Remark, or a client's request. Result is the answer to that request.
 	Words  string `json:"words,omitempty"`
 	Result string `json:"result,omitempty"`
-	// Tables and Tablets count what a master has Loaded.
+	// In an event of the kind Loaded, Tables and Tablets say how many of each the master has read from its disk.
 	Tables  int `json:"tables,omitempty"`
 	Tablets int `json:"tablets,omitempty"`
 	// Inferred is true for a WrongAnswer whose line does not say that From gave it.

@@ -46,7 +46,7 @@ type action struct {
 	// These name the ends of a cut.
 	Between, Side, Others []string
 	Links                 [][]string
-	// Cut tells apart cuts that overlap.
+	// Cut numbers the network cuts, so that a heal can name the one that it ends.
 	Cut int
 }
 

@@ -31,8 +31,8 @@ func PlaceRacers(subjects []query.Subject, racers []query.Racer, t *trace.Trace,
 	return all
 }
 
-// sendersOf returns the nodes whose messages bring a racer about, and have not been read by the event drawn. If there
-// are none, the result is a single 0.
+// sendersOf returns the senders of the messages that a racer's node has yet to read at the event that is drawn. A racer
+// that waits for no message gets the single sender 0, so that it is still drawn.
 func sendersOf(racer query.Racer, t *trace.Trace, drawn trace.EventID) (senders []trace.NodeID) {
 	for _, id := range racer.Evidence {
 		for id > drawn && t.Events[id].Kind != trace.Receive {

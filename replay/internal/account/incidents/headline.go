@@ -30,7 +30,8 @@ func title(n *Incident, harms claim.Claims, k chain) claim.Claim {
 		return n.marked(claim.New(claim.Dated).With("what", firstFew(k.faults)))
 	}
 	beginsLater := harms[0].From() > n.From+tail && !wordingHasTime(harms[0]) && harms[0].Kind != claim.TabletsSuffered
-	return n.harmBecause(harms[:1], shortenAndMerge(notAfter(k.beforeHarm(), harms[:1])), k).With("when", claim.If(beginsLater, harms[0].Span().From))
+	causes := shortenAndMerge(notAfter(k.beforeHarm(), harms[:1]))
+	return n.harmBecause(harms[:1], causes, k).With("when", claim.If(beginsLater, harms[0].Span().From))
 }
 
 // marked marks a sentence about the cause as unconfirmed, if it is a guess.

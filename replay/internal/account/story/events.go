@@ -17,7 +17,7 @@ import (
 
 // This file chooses the servers' lines that a chronicle keeps.
 
-// cited is an event whose line has not been read again yet.
+// cited is an event with the position of its log line. The line's text is read from the file later.
 type cited struct {
 	chronicle.Event
 	ref logfile.Ref

@@ -114,8 +114,8 @@ func (w *writer) firstOfEachServer(during corrected.Span, linesOf func(roster.No
 	return all
 }
 
-// citeLoading cites the line by which a master has loaded the catalog. The line of its last table says more than the one
-// that ends the loading, which is "Initializing in-progress tserver states...".
+// citeLoading adds the event that a master has loaded the catalog. It quotes the line about the last table, because the
+// line that ends the loading ("Initializing in-progress tserver states...") would tell a reader nothing.
 func (w *writer) citeLoading(master roster.NodeIndex, during corrected.Span) {
 	done := w.Evidence.Stated(master, catalogLoads).Within(during.From, during.To).First()
 	if done == nil {

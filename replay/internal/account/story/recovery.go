@@ -170,8 +170,8 @@ func (s *search) addRepairs() {
 	}
 }
 
-// afterReturn delays the time of a recovery until that of a node's return just after it. The return is the cause, and seems
-// to come later only because its time is an estimate.
+// afterReturn returns the time at which to tell of a recovery. If a node returns just afterwards, it is the time of that
+// return. The return has caused the recovery, and seems to come later only because its time is an estimate.
 func (s *search) afterReturn(at trace.Time) trace.Time {
 	for _, c := range s.candidates {
 		if c.phase == trace.PhaseReturn && at < c.at && c.at-at < threshold.CauseEstimate {
