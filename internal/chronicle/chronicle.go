@@ -66,6 +66,8 @@ type Period struct {
 	Leads     bool       `json:"leads,omitempty"` // Leads is true if the node believes that it leads the cluster.
 	Term      uint64     `json:"term,omitempty"`  // Term is the term that it leads, if that is known.
 	Inferred  bool       `json:"inferred,omitempty"`
+	// Side is the same for nodes that are cut off together, and so can still reach each other. It is 0 for any other.
+	Side int `json:"side,omitempty"`
 }
 
 // Condition says whether a node takes part in its cluster, and what hinders it.
@@ -192,6 +194,8 @@ type Event struct {
 	// Words is the label of a FailedCall or a Remark, or a client's request. Result is the answer to that request.
 	Words  string `json:"words,omitempty"`
 	Result string `json:"result,omitempty"`
+	// Term is the term that a VoteRequest or a HigherTerm names, if its line has it.
+	Term uint64 `json:"term,omitempty"`
 	// In an event of the kind Loaded, Tables and Tablets say how many of each the master has read from its disk.
 	Tables  int `json:"tables,omitempty"`
 	Tablets int `json:"tablets,omitempty"`
@@ -207,8 +211,11 @@ type EventKind string
 // These events are messages between two nodes.
 const (
 	FailedCall   EventKind = "failed-call"
-	Campaign     EventKind = "campaign" // It goes to all other voters, so it has no To.
+	Campaign     EventKind = "campaign"     // It goes to all other voters, so it has no To.
+	VoteRequest  EventKind = "vote-request" // The voter's log shows that it was received.
 	Vote         EventKind = "vote"
+	Refusal      EventKind = "refusal"      // The sender's log shows that it has refused a leader of an old term.
+	HigherTerm   EventKind = "higher-term"  // A leader's log shows that it has heard of a higher term.
 	Report       EventKind = "report"       // The server's log shows that it was sent.
 	Registration EventKind = "registration" // The master's log shows that it was received.
 	Copy         EventKind = "copy"
@@ -241,7 +248,7 @@ func (e *Event) IsMessage() bool {
 	switch e.Kind {
 	case Campaign:
 		return true
-	case FailedCall, Vote, Report, Registration, Copy, Hints:
+	case FailedCall, VoteRequest, Vote, Refusal, HigherTerm, Report, Registration, Copy, Hints:
 		return e.From != 0 && e.To != 0
 	}
 	return e.Kind.IsOfClient() && e.From+e.To != 0

@@ -112,6 +112,19 @@ func (m Moment) Separates(from, to NodeRef) bool {
 	return isAcrossCut || isDeaf || slices.ContainsFunc(m.Cuts, joins)
 }
 
+// Sides returns the nodes that are cut off. Those that are cut off together share a list.
+func (m Moment) Sides() (all [][]NodeRef) {
+	for _, n := range m.Where(func(n NodeRef) bool { return m.State(n).Condition == CutOff }) {
+		side := m.State(n).Side
+		i := slices.IndexFunc(all, func(nodes []NodeRef) bool { return side != 0 && m.State(nodes[0]).Side == side })
+		if i < 0 {
+			i, all = len(all), append(all, nil)
+		}
+		all[i] = append(all[i], n)
+	}
+	return all
+}
+
 // TabletCounts returns the health of the tablets. Its Total is 0 if the logs name none.
 func (m Moment) TabletCounts() TabletCounts {
 	i := sort.Search(len(m.Tablets), func(i int) bool { return m.Tablets[i].From > m.At })

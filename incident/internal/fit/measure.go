@@ -100,9 +100,8 @@ func (in comparer) measures(c scenefile.Choice) (all []measure) {
 	return all
 }
 
-// timeWithoutLeader returns the comparison of the time without a leader, and whether the logs allow that comparison. It
-// uses the report's figure if there is one and the incident has no network cut. Otherwise it uses the time that was
-// measured in the trace.
+// timeWithoutLeader returns the comparison of the time without a leader, and whether the logs allow that comparison. A
+// single outage without a network cut is decisive. A cut makes the simulated outages vary more.
 func (in comparer) timeWithoutLeader() (measure, bool) {
 	const what, percent = "time without a leader", 50
 	// Logs date the start of a fault only to within about an election timeout, and etcd 3.4 logs elections in whole
@@ -119,7 +118,7 @@ func (in comparer) timeWithoutLeader() (measure, bool) {
 	if slices.ContainsFunc(in.Causes, mayHaveBegunSooner) && was.Leaderless > 0 && !was.EndsLeaderless {
 		logged = "at least " + format.Seconds(was.Leaderless)
 	}
-	return measure{what: what, recorded: logged,
+	return measure{what: what, recorded: cmp.Or(was.Lasted, logged),
 		close:    func(o sample.Run) bool { return sample.Near(o.Leaderless, was.Leaderless, percent, slack) },
 		describe: func(runs []sample.Run) string { return sample.TypicalWithoutLeader(in.Incident, runs).String() },
 	}, was.Leader && was.Uncut

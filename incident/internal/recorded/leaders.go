@@ -69,3 +69,23 @@ func (c *reportReader) steppedDown(l report.Leader) trace.Time {
 	}
 	return since(c.origin, *l.To)
 }
+
+// adoptOutages takes the recording's time without a leader from the outages that the report's chart and story show. If
+// they show none, as when the only master was paused, the time that follows from the faults is kept.
+func (c *reportReader) adoptOutages() {
+	states := c.report.StatesOf(c.cluster)
+	if states == nil {
+		return
+	}
+	var sum trace.Time
+	for _, o := range states.Outages {
+		if o.Kind == report.OutageNoLeader || o.Kind == report.OutageNoMajority {
+			sum += max(0, min(c.at(o.To), c.recorded.to)-max(c.at(o.From), c.recorded.from))
+		}
+	}
+	c.Recording.Leaderless = cmp.Or(sum, c.Recording.Leaderless)
+	loss, isSingle := Recording{Losses: c.report.Incidents[c.Number-1].Losses}.LossOfLeader()
+	if isSingle && !loss.Open && loss.LeastUS == sum {
+		c.Recording.Lasted = loss.Lasted
+	}
+}

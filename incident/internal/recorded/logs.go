@@ -148,6 +148,7 @@ func ofCluster(logs *replay.Import, cluster int, o Options) (*Incident, error) {
 	}
 	in, err := r.read(all, o)
 	if err == nil {
+		fromReport.adoptOutages()
 		in.addAddresses(logs, cluster)
 		in.ComparedFrom = fromReport.origin + int64(r.recorded.from)
 		in.ComparedTo = fromReport.origin + int64(r.recorded.to)

@@ -45,7 +45,9 @@ type Recording struct {
 	// clients' answers were recorded. Uncut is set if the scene shortens none of the recording's waits.
 	Leader, Votes, History, Uncut bool
 	Losses                        []report.Loss // the outages as the report states them
-	Repaired                      bool          // The recording ends where an operator forced a repair.
+	// Lasted is the report's wording of Leaderless, if that is a single outage of the incident.
+	Lasted   string
+	Repaired bool // The recording ends where an operator forced a repair.
 }
 
 // Failures counts the failed requests of all clients.

@@ -36,6 +36,7 @@ func TestEveryStopOfAStoryIsReadable(t *testing.T) {
 	recordings := []string{
 		"trials/judged/13102", "trials/judged/heartbeats-failover", "trials/judged/cut-then-kill-again", "trials/kudu/majority",
 		"trials/kudu/failover", "trials/kudu-cuts/heartbeats-cut", "captures/etcd-faults/partial-3.4", "trials/cassandra/pause",
+		"trials/judged/pair-cut", "trials/kudu-cuts/rack-cut",
 	}
 	for _, recording := range shortrun.Sample(recordings, 1) {
 		s := watchingRecording(t, recording)
@@ -53,6 +54,7 @@ func TestEveryStopOfAStoryIsReadable(t *testing.T) {
 func TestAStopOfAStoryDrawsWhatItSays(t *testing.T) {
 	shortrun.Skip(t)
 	const frozen, failover, ring = "trials/judged/13102", "trials/judged/heartbeats-failover", "trials/cassandra/pause"
+	const pair = "trials/judged/pair-cut"
 	for _, c := range []struct {
 		recording, caption string
 		drawn, notDrawn    []string
@@ -62,6 +64,8 @@ func TestAStopOfAStoryDrawsWhatItSays(t *testing.T) {
 		{failover, "Before the incident", nil, []string{"crashed", "orders, users"}},
 		{failover, "t2 and t3 have sent", []string{"orders, users", "t2: full report", "t3: full report"}, []string{"t1: full report"}},
 		{failover, "t1 has sent m3 its full report", []string{"t1: full report"}, []string{"t2: full report"}},
+		{pair, "m3 and the leader m2 are cut off", []string{"cut off"}, []string{"stale leader"}},
+		{pair, "m4 hears of m3's higher term 13", []string{"higher term 13"}, nil},
 		{ring, "have marked C as down", []string{"marked as down"}, []string{"hints"}},
 		{ring, "dropped messages", []string{"drops messages"}, nil},
 		{ring, "has sent C hints", []string{"hints"}, []string{"marked as down"}},

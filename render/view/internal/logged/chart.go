@@ -173,7 +173,7 @@ func (p *Picture) paintChart() {
 		top := l.Track.Min.Y + float32(i)*lanePitch
 		name := draw.Box(l.Chart.Min.X+padding, top, l.Track.Min.X-l.Chart.Min.X-padding-4, laneHeight)
 		pen.Write(name, part.Label(part.Quiet), lane.name)
-		for _, b := range lane.bars {
+		for k, b := range lane.bars {
 			if p.HidesFuture && b.From > p.At {
 				continue
 			} else if p.HidesFuture {
@@ -182,6 +182,14 @@ func (p *Picture) paintChart() {
 			box := draw.Box(p.xOf(b.From), top, max(thinnest, p.xOf(b.To)-p.xOf(b.From)), laneHeight)
 			pen.Bar(box, b.tone, b.state)
 			label := part.Label(b.tone).On(b.tone, b.state).Centred()
+			written := paint.Around(paint.Centre(box), label.Width(b.words), laneHeight)
+			covers := func(later bar) bool {
+				isDrawn := !p.HidesFuture || later.From <= p.At
+				return isDrawn && p.xOf(later.From) < written.Max.X && p.xOf(later.To) > written.Min.X
+			}
+			if slices.ContainsFunc(lane.bars[k+1:], covers) {
+				continue
+			}
 			pen.Write(paint.Around(paint.Centre(box), box.Dx()-2, laneHeight), label, b.words, "")
 			width, last := label.Width(b.words), cursor[len(cursor)-1]
 			if crosses := width < box.Dx() && paint.Abs(paint.Centre(box).X-x) < width/2+2; crosses && last[0] < top {

@@ -271,10 +271,26 @@ func (p *Picture) paintColumn(c column) {
 		box := paint.Around(draw.Point{X: left + c.width/2, Y: paint.Centre(card).Y}, c.width, min(max(c.width, 20), card.Dy()-6))
 		replica := part.Replica{Number: c.number, Hue: c.hue, State: stateOf(r), Blank: c.width < part.ReplicaSize}
 		p.Pen.Replica(box, replica)
-		if r.Leads && status.Health != query.Unavailable {
+		leads := r.Leads || status.Leader() == 0 && p.stillLeads(c.tablet, r.Server, server)
+		if leads && status.Health != query.Unavailable {
 			p.Pen.CrownOn(box, false)
 		}
 	}
+}
+
+// stillLeads reports whether a server led a tablet until the trace inferred its fault, while the chronicle has yet to show
+// that fault. The trace dates a crash at the server's last line, and the chronicle when the others missed the server.
+func (p *Picture) stillLeads(tablet *query.TabletHistory, id trace.NodeID, server chronicle.NodeRef) bool {
+	t, state := p.Trace.Trace(), p.State(server)
+	for i := len(tablet.Statuses) - 1; i > 0; i-- {
+		since, before := tablet.Statuses[i].Since, tablet.Statuses[i-1].Leader()
+		if since <= p.Event && before != 0 {
+			e := &t.Events[since]
+			runsOn := state.Condition == chronicle.Runs && p.Offset(t)+state.From <= e.At
+			return before == id && e.Node == id && e.Prov == trace.Inferred && runsOn
+		}
+	}
+	return false
 }
 
 func stateOf(r query.TabletReplica) part.ReplicaState {

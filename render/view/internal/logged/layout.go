@@ -60,7 +60,7 @@ func NewLayout(c *chronicle.Chronicle, area draw.Rect, state query.State) *Layou
 	if l.inColumns = len(c.TabletServers()) > 0 || len(c.Memories) > 0; l.inColumns {
 		l.placeKudu(c, area, members, hasClient, state)
 	} else {
-		l.placeCircle(c, area, members, hasClient)
+		l.placeCircle(c, area, sideBySide(c, members), hasClient)
 	}
 	return l
 }
@@ -84,6 +84,20 @@ func (l *Layout) fitting(c *chronicle.Chronicle, nodes []chronicle.NodeRef, most
 	slices.SortStableFunc(nodes, func(a, b chronicle.NodeRef) int { return rank(a) - rank(b) })
 	l.LeftOut += len(nodes) - most
 	return slices.Sorted(slices.Values(nodes[:most]))
+}
+
+// sideBySide makes neighbours of the members that are first cut off together, so that one wall can surround them.
+func sideBySide(c *chronicle.Chronicle, members []chronicle.NodeRef) []chronicle.NodeRef {
+	sideOf := func(n chronicle.NodeRef) int {
+		periods := c.Node(n).Periods
+		return periods[max(0, slices.IndexFunc(periods, func(p chronicle.Period) bool { return p.Side != 0 }))].Side
+	}
+	place := func(n chronicle.NodeRef) int {
+		return slices.IndexFunc(members, func(other chronicle.NodeRef) bool {
+			return other == n || sideOf(n) != 0 && sideOf(other) == sideOf(n)
+		})
+	}
+	return slices.SortedStableFunc(slices.Values(members), func(a, b chronicle.NodeRef) int { return place(a) - place(b) })
 }
 
 func hasFault(n *chronicle.Node) bool {

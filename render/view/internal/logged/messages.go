@@ -100,10 +100,8 @@ func (p *Picture) paintLinks() {
 			p.Pen.Line(part.Link, part.Quiet, way[0], way[3])
 		}
 	}
-	for _, spot := range spots {
-		if box := p.card(spot.Node).Grow(4); p.State(spot.Node).Condition == chronicle.CutOff {
-			p.Pen.Wall(box.Min, draw.Point{X: box.Max.X, Y: box.Min.Y}, box.Max, draw.Point{X: box.Min.X, Y: box.Max.Y}, box.Min)
-		}
+	for _, side := range p.Sides() {
+		p.paintSide(side)
 	}
 	for _, cut := range p.Present(p.Cuts) {
 		if way, ok := p.way(cut.A, cut.B, 0); ok {
@@ -111,6 +109,28 @@ func (p *Picture) paintLinks() {
 			p.Pen.Wall(paint.Turned(way.at(0.5), way.toward(0.5), []draw.Point{{Y: -16}, {Y: 16}})...)
 			p.Pen.Take(paint.Around(way.at(0.5), 24, 24))
 		}
+	}
+}
+
+// paintSide draws one wall around the nodes that are cut off together. If that would enclose another node, each gets a
+// wall of its own. Either way a link shows that they still reach each other.
+func (p *Picture) paintSide(side []chronicle.NodeRef) {
+	var boxes []draw.Rect
+	var all draw.Rect
+	for i, n := range side {
+		if card := p.card(n); !card.Empty() {
+			boxes, all = append(boxes, card.Grow(4)), paint.Union(all, card.Grow(4))
+		}
+		if way, ok := p.way(side[max(0, i-1)], n, 0); ok {
+			p.Pen.Line(part.Link, part.Quiet, way.points(0, 1)...)
+		}
+	}
+	isEnclosed := func(s Spot) bool { return !slices.Contains(side, s.Node) && !p.card(s.Node).Intersect(all).Empty() }
+	if len(boxes) > 1 && !slices.ContainsFunc(p.Layout.Spots, isEnclosed) {
+		boxes = []draw.Rect{all}
+	}
+	for _, box := range boxes {
+		p.Pen.Wall(box.Min, draw.Point{X: box.Max.X, Y: box.Min.Y}, box.Max, draw.Point{X: box.Min.X, Y: box.Max.Y}, box.Min)
 	}
 }
 
@@ -169,7 +189,10 @@ func (p *Picture) suspicions() (all []trip) {
 
 var labels = map[chronicle.EventKind]string{
 	chronicle.Campaign:     "vote for me",
+	chronicle.VoteRequest:  "vote for me",
 	chronicle.Vote:         "vote",
+	chronicle.Refusal:      "refuses: old term",
+	chronicle.HigherTerm:   "higher term",
 	chronicle.Report:       "full report",
 	chronicle.Registration: "registers",
 	chronicle.Copy:         "copy",
@@ -192,6 +215,12 @@ func (p *Picture) tripsOf(e *chronicle.Event, done float32) (all []trip) {
 		}
 	case chronicle.Campaign:
 		targets, t.reach = p.Members(), sentUntil
+	case chronicle.VoteRequest:
+		t.words += chronicle.TermSuffix(" in term ", e.Term)
+	case chronicle.HigherTerm:
+		t.words, t.tone = t.words+chronicle.TermSuffix(" ", e.Term), part.Alarm
+	case chronicle.Refusal:
+		t.reach = sentUntil
 	case chronicle.Report:
 		t.words, t.tone, t.reach = p.Node(e.From).Name+": "+t.words, part.Soft, sentUntil
 	case chronicle.Registration:

@@ -55,9 +55,14 @@ func (c *cluster) add(n roster.NodeIndex, i Interval) {
 
 // flatten resolves each node's overlapping marks into one sequence of states.
 func (c *cluster) flatten() {
-	c.Nodes = map[roster.NodeIndex]Track{}
+	c.Nodes, c.Leading = map[roster.NodeIndex]Track{}, map[roster.NodeIndex][]Interval{}
 	for _, n := range c.Members {
 		c.Nodes[n] = trackOf(c.marks[n], c.Extent)
+		for _, m := range c.marks[n] {
+			if m.State == report.StateLeading {
+				c.Leading[n] = append(c.Leading[n], m.Interval)
+			}
+		}
 	}
 }
 

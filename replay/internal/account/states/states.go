@@ -27,6 +27,8 @@ type Cluster struct {
 	Extent  corrected.Span
 	Members claim.Nodes
 	Nodes   map[roster.NodeIndex]Track
+	// Leading has the times in which each node believed that it led. Nodes lacks those in which it was cut off.
+	Leading map[roster.NodeIndex][]Interval
 	Outages []Outage // Outages is ordered by start time.
 	// Overlaps has the times in which several nodes of a ring were away, ordered by start time.
 	Overlaps []Overlap

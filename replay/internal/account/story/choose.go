@@ -76,6 +76,7 @@ func ofKind(kinds ...chronicle.EventKind) func(chronicle.Event) bool {
 func (s *search) stops() []chronicle.Stop {
 	s.addChanges()
 	s.addLinks()
+	s.addDeposals()
 	s.addHarms()
 	s.addElections()
 	s.addRebuilding()
@@ -112,6 +113,14 @@ func (s *search) choose(all []candidate) (chosen, untold []candidate) {
 		}
 	}
 	slices.SortStableFunc(chosen, func(a, b candidate) int { return cmp.Compare(a.at, b.at) })
+	share := func(i int) {
+		chosen[i].earlier, chosen[i].weight = new(chosen[i-1]), min(chosen[i].weight, chosen[i-1].weight)
+		chosen = slices.Delete(chosen, i-1, i)
+	}
+	// Two stops at one instant would have the same picture.
+	for i := s.closestPair(chosen); i > 0 && len(chosen) > least && chosen[i].at == chosen[i-1].at; i = s.closestPair(chosen) {
+		share(i)
+	}
 	for len(chosen) > room {
 		// Among equals, the middle of a long incident matters least.
 		lightest, middle := 0, len(chosen)/2
@@ -121,8 +130,7 @@ func (s *search) choose(all []candidate) (chosen, untold []candidate) {
 			}
 		}
 		if i := s.closestPair(chosen); i > 0 && chosen[lightest].weight < minor {
-			chosen[i].earlier, chosen[i].weight = new(chosen[i-1]), min(chosen[i].weight, chosen[i-1].weight)
-			chosen = slices.Delete(chosen, i-1, i)
+			share(i)
 			continue
 		}
 		if dropped := chosen[lightest]; dropped.earlier != nil {

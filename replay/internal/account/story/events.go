@@ -153,6 +153,8 @@ func (w *writer) cite(kind chronicle.EventKind, f *timeline.Fact) {
 	switch kind {
 	case chronicle.Vote, chronicle.Registration: // The receiver logs these.
 		e.From, e.To = e.To, e.From
+	case chronicle.VoteRequest, chronicle.HigherTerm:
+		e.From, e.To, e.Term = e.To, e.From, f.Statement.Term
 	case chronicle.Campaign, chronicle.Elected, chronicle.Remark, chronicle.TimedOut, chronicle.Dropped:
 		e.To = 0
 	case chronicle.FailedCall:

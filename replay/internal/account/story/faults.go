@@ -3,6 +3,7 @@ package story
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
@@ -113,8 +114,11 @@ func (s *search) addChanges() {
 func (s *search) addFault(c change, isAgain bool) {
 	words := cmp.Or(onsets[c.is], verb{c.is.Wording().One, c.is.Wording().Many})
 	fault := candidate{phase: trace.PhaseFault, weight: important, nodes: c.nodes, clause: s.Say(c.nodes, words.one, words.many)}
-	if len(c.nodes) == 1 && s.lastLeader(c.from) == c.nodes[0] {
-		fault.clause = "the leader " + fault.clause
+	if leader := s.lastLeader(c.from); slices.Contains(c.nodes, leader) {
+		fault.clause = "the leader " + s.Node(leader).Name + " " + words.one
+		if others := slices.DeleteFunc(slices.Clone(c.nodes), func(n chronicle.NodeRef) bool { return n == leader }); len(others) > 0 {
+			fault.clause = strings.Replace(s.Names(others), " and ", ", ", 1) + " and the leader " + s.Node(leader).Name + " " + words.many
+		}
 	}
 	if c.inferred {
 		fault.clause += " (inferred)"

@@ -89,6 +89,9 @@ func (s *search) addOutage(chosen func(chronicle.Outage) bool) {
 		}
 		harm.note = s.costOfNoLeader()
 	}
+	if o.Kind == chronicle.NoMajority {
+		harm.note = s.costOfNoMajority()
+	}
 	until := min(o.To-1, s.nextChange(harm.at)-1, harm.at+3*briefOutage)
 	if harm.events = s.find(harm.at, until, 1, shows); len(harm.events) > 0 {
 		e := s.Events[harm.events[0]]
@@ -106,6 +109,13 @@ func (s *search) costOfNoLeader() string {
 		return "Without a leading master, no table can be opened, created or changed."
 	}
 	return "Without a leader, no write can be committed."
+}
+
+func (s *search) costOfNoMajority() string {
+	if s.System == chronicle.Catalog {
+		return "Without a majority of the masters, no table can be created or changed."
+	}
+	return "Without a majority, no write can be committed."
 }
 
 // addWorstOfTablets adds the time at which the most tablets were unavailable or, if none were, under-replicated.
@@ -217,7 +227,9 @@ func remarkWeight(p turning.Point) (weight, bool) {
 	case claim.NoSpareServer, claim.TableDropped, claim.LogCollected, claim.LedWithoutServers,
 		claim.ConfigForced, claim.NowUndatedAnswer:
 		return important, true
-	case claim.NowTabletsElected, claim.NowLastSign, claim.NowLastSlowSync, claim.NowOver:
+	case claim.NowTabletsElected:
+		return useful, true
+	case claim.NowLastSign, claim.NowLastSlowSync, claim.NowOver:
 		return filler, true
 	case claim.NowLeaderless, claim.NowAsks, claim.NowAcknowledged:
 		return filler, false

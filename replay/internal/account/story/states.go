@@ -83,7 +83,19 @@ func (w *writer) periodsOf(n roster.NodeIndex) (all []chronicle.Period) {
 		if endsCut && !i.Open && i.To.At.Sub(i.From.At) < threshold.CauseEstimate {
 			continue
 		}
-		add(i.From.At, w.periodOf(n, i))
+		period := w.periodOf(n, i)
+		add(i.From.At, period)
+		// A leader that is cut off believes that it leads until it steps down.
+		for _, led := range w.cluster.Leading[n] {
+			if i.State == report.StateCutOff && led.From.At < i.To.At && led.To.At > i.From.At {
+				leading := period
+				leading.Leads, leading.Term = true, led.Term
+				add(max(led.From.At, i.From.At), leading)
+				if led.To.At < i.To.At {
+					add(led.To.At, period)
+				}
+			}
+		}
 		if k+1 < len(track) {
 			if since, ok := w.unprovenSince(n, i, track[k+1]); ok {
 				add(since, chronicle.Period{Condition: chronicle.Unknown})
@@ -201,6 +213,12 @@ func (w *writer) periodOf(n roster.NodeIndex, i states.Interval) chronicle.Perio
 	}
 	if i.State == report.StateDown {
 		p.Condition = w.howEnded(n, i)
+	}
+	if i.State == report.StateCutOff {
+		p.Side = 1 + slices.IndexFunc(w.faults, func(f cause.Fault) bool {
+			isShared := f.Cause == report.CausePartition && len(f.Nodes) > 1 && slices.Contains(f.Nodes, n)
+			return isShared && f.Span().Overlaps(i.From.At, i.To.At)
+		})
 	}
 	return p
 }

@@ -93,6 +93,7 @@ func (t *Teller) Whole(cluster int) *chronicle.Chronicle {
 	w.addPrelude()
 	w.alignWithTrace()
 	w.citeLines()
+	w.citeCalls()
 	w.citeAnswers(func(trace.EventID) bool { return true })
 	w.addEvents()
 	w.quote(len(w.Events))
@@ -114,6 +115,7 @@ func (t *Teller) Of(n *incidents.Incident, points []turning.Point, moreLines int
 		return nil
 	}
 	w.citeLines()
+	w.citeHigherTerms(n)
 	w.citeClients(points)
 	w.citeRemarks(points)
 	w.addEvents()

@@ -24,9 +24,14 @@ import (
 func (j *pass) deposedLeaders(g *leadership.Group) {
 	// This maps each node to the term in which its own log says that it leads, or to 0 if it does not lead.
 	terms := map[roster.NodeIndex]uint64{}
+	// This maps each node to the last term in which it gave up leading, for example because no majority answered.
+	resigned := map[roster.NodeIndex]uint64{}
 	lastReported := evidence.Dawn
 	for _, f := range g.Raft {
 		if f.Says(text.RoleIs) {
+			if led := terms[f.Node]; led > 0 && f.Statement.Role != trace.Leader {
+				resigned[f.Node] = led
+			}
 			terms[f.Node] = f.Statement.Term * uint64(numeric.Bit(f.Statement.Role == trace.Leader))
 		}
 		if !f.Says(text.HearsTerm) || f.Peer == roster.None {
@@ -41,7 +46,8 @@ func (j *pass) deposedLeaders(g *leadership.Group) {
 		w, won := g.WinAbove(evidence.Dawn, own)
 		winExplainsIt := w.Term <= higher || w.At < f.At
 		replaced := won && winExplainsIt
-		if own > 0 && higher > own && !replaced && j.Pauses.Woke(f.Node, f.At) == nil {
+		stillLed := own > 0 && own != resigned[f.Node]
+		if stillLed && higher > own && !replaced && j.Pauses.Woke(f.Node, f.At) == nil {
 			j.reportDeposed(g, f, own)
 			lastReported = f.At
 		}

@@ -1,0 +1,76 @@
+package story
+
+import (
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
+	"tabletop/replay/internal/account/incidents"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/text"
+)
+
+// This file has the lines in which a leader meets a higher term, and the stops at which that deposes it.
+
+var (
+	voteRequests = stating(text.WasAsked, isOfMainGroup)
+	refusals     = stating(text.RefusesOld, isOfMainGroup)
+)
+
+// citeCalls cites the calls between members that an incident's story would have no room for.
+func (w *writer) citeCalls() {
+	first := len(w.cited)
+	for _, f := range w.Evidence.InCluster(w.members[0], voteRequests) {
+		w.cite(chronicle.VoteRequest, f)
+	}
+	for _, f := range w.Evidence.InCluster(w.members[0], refusals) {
+		w.cite(chronicle.Refusal, f)
+	}
+	// The end of a pause is dated just before the line that shows it. A stop at that time must have the line too.
+	const justBefore = 1000
+	for i := first; i < len(w.cited); i++ {
+		if e := &w.cited[i].Event; e.To != 0 {
+			if since := w.Moment(e.At).State(e.To).From; e.At-since <= justBefore {
+				e.At = since
+			}
+		}
+	}
+}
+
+// citeHigherTerms cites each line in which a running leader hears of the higher term that deposes it.
+func (w *writer) citeHigherTerms(n *incidents.Incident) {
+	for _, i := range n.Findings {
+		found := &w.Findings[i]
+		if found.Kind != check.LeaderDeposed || incidents.OfOneTablet(found) {
+			continue
+		}
+		heard := w.factOf(found.Claim.Lines[:1], found.Claim.From())
+		if heard != nil && heard.Says(text.HearsTerm) && w.refs[heard.Peer] != 0 {
+			w.cite(chronicle.HigherTerm, heard)
+		}
+	}
+}
+
+// addDeposals adds a stop for each leader that a higher term deposes, because that explains the outage which follows.
+func (s *search) addDeposals() {
+	const most = 3
+	for k, i := range s.find(s.from, s.to, most, ofKind(chronicle.HigherTerm)) {
+		e := s.Events[i]
+		deposal := candidate{
+			at: e.At, phase: trace.PhaseFault, weight: essential, events: []int{i},
+			nodes: slices.Sorted(slices.Values([]chronicle.NodeRef{e.From, e.To})),
+			note:  "A leader must step down when it hears of a higher term, even if nobody has won that term.",
+		}
+		deposal.clause = "the leader " + s.Node(e.To).Name + " hears of " + s.Node(e.From).Name + "'s higher term" +
+			chronicle.TermSuffix(" ", e.Term) + ", and steps down"
+		// The leader logs its new role in a later line, and the picture must have that too.
+		if next := s.nextChange(e.At); s.Moment(e.At).State(e.To).Leads && next-e.At < threshold.TooLate {
+			deposal.at = next
+		}
+		if k > 0 {
+			deposal.weight = minor
+		}
+		s.add(deposal)
+	}
+}
