@@ -3,6 +3,8 @@ package scenes
 import (
 	"slices"
 	"strings"
+
+	"tabletop/scenes/internal/course"
 )
 
 func (s *stop) skippedIn(variant string) bool {
@@ -93,4 +95,23 @@ func (s *stop) texts(variant string) []string {
 		}
 	}
 	return texts
+}
+
+// ShortPath returns the ids of the lessons that teach Raft in five minutes, in order. Only their first stops are shown.
+func ShortPath() (ids []string) {
+	for _, lesson := range course.ShortPath() {
+		ids = append(ids, lesson.Scene)
+	}
+	return ids
+}
+
+// ShortPath returns the part of Path that is shown on the way through Raft in five minutes. It returns nil if that way does
+// not lead through the run.
+func (r *Run) ShortPath() []int {
+	for _, lesson := range course.ShortPath() {
+		if lesson.Scene == r.Scene.ID && r.Variant.ID == r.Scene.DefaultVariant {
+			return slices.DeleteFunc(r.Path(), func(position int) bool { return position > r.StopPosition(lesson.Last) })
+		}
+	}
+	return nil
 }

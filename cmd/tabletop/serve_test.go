@@ -42,7 +42,7 @@ func TestServeAnswersAtTheAddressThatItPrints(t *testing.T) {
 	page, err := io.ReadAll(response.Body)
 	require.NoError(t, err)
 	assert.Equal(t, http.StatusOK, response.StatusCode)
-	assert.True(t, strings.Contains(string(page), "Start the course"))
+	assert.True(t, strings.Contains(string(page), "Raft in five minutes"))
 }
 
 func TestTakenPort(t *testing.T) {

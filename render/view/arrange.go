@@ -162,7 +162,9 @@ func (m *Model) planRequest(r grouplayout.Request, c choices) grouplayout.Reques
 		r.Kind, r.Values = grouplayout.Rows, grouplayout.ValuesAlone
 	case f.Diagram == query.LogDiagram && state.HasValues():
 		r.Kind, r.Values, r.WideState = grouplayout.Rows, grouplayout.ValuesBeside, true
-	case f.Diagram == query.LogDiagram, f.Diagram == query.ElectionDiagram, f.Diagram == query.ClocksDiagram:
+	case f.Diagram == query.ElectionDiagram:
+		r.LargeNodes = true
+	case f.Diagram == query.LogDiagram, f.Diagram == query.ClocksDiagram:
 		r.Kind, r.WideState = grouplayout.Rows, true
 	case f.Diagram == query.MembersDiagram, f.Diagram == query.BeliefsDiagram, c.unfocused:
 		r.Kind, r.TallState = grouplayout.Rows, f.Inbox || m.lens()

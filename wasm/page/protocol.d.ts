@@ -954,6 +954,17 @@ export interface Share {
   bad: number;
 }
 
+export interface ShortLesson {
+  id: string;
+  title: string;
+  point: string;
+}
+
+export interface ShortPath {
+  number: number;
+  lessons: ShortLesson[];
+}
+
 export interface Shortcut {
   label: string;
   verb: string;
@@ -1163,6 +1174,7 @@ export interface View {
   decision: Decision | null;
   talk: Talk | null;
   closing: Closing | null;
+  short: ShortPath | null;
   guesses: Record<string, number>;
   incident: number;
   onward: Onward;

@@ -31,8 +31,10 @@ type Address struct {
 
 // Choice is what a speaker has chosen to show of a run, and how.
 type Choice struct {
-	Part  int    // the number of a course's part, from 1; 0 for none
-	Stops []int  // the stops to show; nil for all
+	Part  int   // the number of a course's part, from 1; 0 for none
+	Stops []int // the stops to show; nil for all
+	// Short asks for the way through Raft in five minutes, which shows only the first stops of a few lessons.
+	Short bool
 	Theme string // empty to use the viewer's own theme
 }
 
@@ -98,6 +100,9 @@ func (w *writer) choice(c Choice) {
 		}
 	}
 	w.add("stops", strings.Join(ranges, ","))
+	if c.Short {
+		w.add("path", "short")
+	}
 	w.add("theme", c.Theme)
 }
 

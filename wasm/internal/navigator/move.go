@@ -34,6 +34,10 @@ func (n *Navigator) ending(status session.Status) (e screen.Ending) {
 			e.Races = append(e.Races, v.ID)
 		}
 	}
+	if n.isOnShortPath() {
+		e.Remember = !n.shortPart().HasNext
+		return e
+	}
 	if n.chosenStops() != nil {
 		e.Changes = cures
 		showsRace := n.shown.Kind == screen.Knob || n.shown.Kind == screen.Race
@@ -121,6 +125,9 @@ func (n *Navigator) press(b button, unit string, animate bool) error {
 	case screen.Show:
 		return n.show(move.To, animate)
 	case screen.CrossToPart:
+		if n.isOnShortPath() {
+			return n.crossOnShortPath(by)
+		}
 		return n.enter(n.partNumber()+by, by < 0)
 	case screen.GoToCheck:
 		return n.goToCheck(move.Stop)
@@ -239,7 +246,7 @@ func (n *Navigator) stageLesson(to screen.Kind) error {
 	switch {
 	case to == screen.Check || to.AsksDrill():
 		stop = n.lastCheck()
-	case to.EndsLesson():
+	case to.EndsLesson() && !n.isOnShortPath():
 		stop = n.lastNumberedStop()
 	case to == screen.Solution && !n.shown.Kind.EndsLesson():
 		stop = 1

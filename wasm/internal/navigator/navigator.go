@@ -104,7 +104,7 @@ func (n *Navigator) followRun(before runIdentity) {
 // noteOpened forgets what was chosen and answered in the scene that was open before.
 func (n *Navigator) noteOpened() {
 	n.readCourse()
-	n.choice.Part, n.choice.Stops = 0, nil
+	n.choice.Part, n.choice.Stops, n.choice.Short = 0, nil, false
 	n.answers = screen.Answers{}
 }
 

@@ -57,6 +57,7 @@ func (n *Navigator) View() protocol.View {
 		Prompt:     n.describePrompt(),
 		Unasked:    n.unaskedStops(),
 		Closing:    n.describeClosing(),
+		Short:      n.describeShortPath(),
 		Guesses:    map[int]int{},
 		Incident:   cmp.Or(n.shown.Incident, o.Run.MainIncident),
 		Onward:     n.course.After(n.scene().ID),
@@ -112,6 +113,9 @@ func (n *Navigator) lessonStops() int {
 
 // lessonPath returns the stops of the progress bar. A drill's stops are its checks.
 func (n *Navigator) lessonPath() []int {
+	if n.isOnShortPath() {
+		return n.lessonRun().ShortPath()
+	}
 	if stops := n.chosenStops(); stops != nil {
 		return stops
 	}

@@ -25,6 +25,7 @@ type View struct {
 	Decision   *Decision       `json:"decision"`
 	Talk       *Talk           `json:"talk"`
 	Closing    *Closing        `json:"closing"`
+	Short      *ShortPath      `json:"short"`    // nil unless the learner is on the way through Raft in five minutes
 	Guesses    map[int]int     `json:"guesses"`  // the index of the guessed option, by the stop that asks
 	Incident   int             `json:"incident"` // the incident's number in the report; 0 for none
 	Onward     Onward          `json:"onward"`
@@ -88,6 +89,19 @@ type Way struct {
 	Text    string `json:"text"`
 	Chosen  bool   `json:"chosen"`
 	Racer   int    `json:"racer"` // the number of the racer that comes first this way; 0 if the decision is not about a race
+}
+
+// ShortPath is the way through Raft in five minutes.
+type ShortPath struct {
+	Number  int           `json:"number"` // the position of the open lesson in Lessons, from 1
+	Lessons []ShortLesson `json:"lessons"`
+}
+
+// ShortLesson is a lesson whose first stops are on the short path.
+type ShortLesson struct {
+	ID    string `json:"id"`
+	Title string `json:"title"`
+	Point string `json:"point"` // what to remember of those stops
 }
 
 // Closing holds the picture and the links of a lesson's closing card.

@@ -140,6 +140,9 @@ export class Front {
     if (element("lesson-list").dataset.own === "talk") {
       start.href = "#part=1";
       start.textContent = "Start";
+    } else if (!begun && !element("lesson-list").dataset.own) {
+      start.href = "#scene=keeping-copies&path=short";
+      start.textContent = "Raft in five minutes";
     } else if (next) {
       start.href = this.linkToContinue(next);
       start.textContent = begun ? `Continue: ${next.querySelector("h3")?.textContent}` : "Start the course";
@@ -175,7 +178,7 @@ export class Front {
     const guesses = Object.entries(view.guesses).map(([position, option]) => [stopNumber(lesson, Number(position)), option]);
     if (lesson.original) this.guesses.set(state.scene, Object.fromEntries(guesses));
     const stop = state.challenge ? 0 : stopNumber(lesson, state.step);
-    const done = state.challenge ? state.challenge.solved : state.step >= (view.path.at(-1) ?? 0);
+    const done = state.challenge ? state.challenge.solved : !view.short && state.step >= (view.path.at(-1) ?? 0);
     const noted = `${state.scene} ${stop} ${done}`;
     // Record a challenge as solved only if this page showed it unsolved just before. A link may open somebody else's
     // solution.

@@ -104,7 +104,8 @@ export class LearnBar {
     setText(element("title"), this.title(state, lesson));
     const { number, lessons } = view.onward;
     const isInCourse = number > 0 && !view.talk?.part && !["results", "course-end", "card"].includes(state.screen);
-    setText(element("in-course"), isInCourse ? `Lesson ${number} of ${lessons}` : "");
+    const inCourse = isInCourse ? `Lesson ${number} of ${lessons}` : "";
+    setText(element("in-course"), view.short ? `Part ${view.short.number} of ${view.short.lessons.length}` : inCourse);
   }
 
   /**

@@ -8,6 +8,7 @@ import { variantName } from "../lib/format.js";
 import { currentLayout } from "../lib/look.js";
 import { variantOf } from "./changes.js";
 import { drillOutcome } from "./drill.js";
+import { shortCard, shortEnding } from "./shortpath.js";
 
 /** @import { Words } from "../learn/text.js" */
 /** @import { Context, Row } from "./table.js" */
@@ -23,8 +24,10 @@ export const remember = {
     const { state, lesson, view } = context;
     const points = lesson.remember.length ? lesson.remember : [lesson.title];
     const stop = lesson.stops[(view.closing?.stop ?? 0) - 1];
+    const recalled = stop && el("p", { class: "recalled" }, stop.occurred ? stop.caption : stop.instead);
+    if (view.short) return el("div", { class: "summary" }, recalled, ...shortCard(view.short));
     return el("div", { class: !state.drill && "summary" },
-      stop && el("p", { class: "recalled" }, stop.occurred ? stop.caption : stop.instead),
+      recalled,
       el("h2", {}, lesson.remember.length ? title : "The end"),
       ...points.map((text) => el("p", { class: "point" }, text)),
       ...(state.drill ? drillOutcome(context) : realSystem(context)));
@@ -58,7 +61,8 @@ function realSystem({ state, lesson, view, act, simulator: { catalogue } }) {
  * @param {Context} context
  * @returns {Words}
  */
-function whatComesNext({ state, lesson, view: { coming, onward, talk } }) {
+function whatComesNext({ state, lesson, view: { coming, onward, short, talk } }) {
+  if (short) return shortEnding;
   /** @type {string[]} */
   const note = [];
   const { next } = onward;

@@ -5,6 +5,7 @@ import { courseLink, onwardLink } from "../lesson/ending.js";
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 import { nextIncident } from "./drill.js";
+import { deeperLink } from "./shortpath.js";
 import { showsRun } from "./table.js";
 
 /** @import { Lesson, State, View } from "../protocol.js" */
@@ -25,7 +26,8 @@ export class Onward {
    * @param {View} view
    */
   render(state, lesson, view) {
-    const shown = JSON.stringify([state.screen, state.version, state.challenge?.solved, view.step, view.trying, view.decision]);
+    const shown = JSON.stringify([state.screen, state.version, state.challenge?.solved, view.step, view.trying, view.decision,
+      view.short, view.short && state.step === view.path.at(-1)]);
     if (shown === this.shown) return;
     this.shown = shown;
     const hadFocus = this.box.contains(document.activeElement);
@@ -55,6 +57,11 @@ function buttons(context) {
       return [link("#course", "All lessons", true)];
   }
   const onLastCard = !showsRun(state) && !view.step && !view.question;
+  const goDeeper = () => (location.hash = deeperLink(state.scene));
+  if (view.short && !state.attempt && state.step === view.path.at(-1)) {
+    const title = "Go on through the whole lesson";
+    return [button("Go deeper", goDeeper, { class: onLastCard ? "big main" : "big", id: "go-deeper", title })];
+  }
   if (onLastCard && state.drill?.revealed?.left) return [link(nextIncident(state), "Next incident", true)];
   if (onLastCard) return finds.has(state) ? finds.onward(state) : nextLesson(view);
   if (state.challenge?.solved) return nextLesson(view);

@@ -12,12 +12,12 @@ import { unpacked } from "../runtime/program.js";
 /**
  * The Go package material writes these types, and explains their fields.
  * @typedef {{at: string, caption: string, marked: string, note: string, picture: string, skipped: boolean,
- *   preview: boolean}} Still
+ *   deeper: boolean, preview: boolean}} Still
  * @typedef {{variant: string, seed: string, stops: Still[]}} Lesson
  */
 
 /** Any other field of an address asks for something that the pictures do not show. */
-const plainFields = ["scene", "variant", "seed", "at", "theme", "guess"];
+const plainFields = ["scene", "variant", "seed", "at", "theme", "guess", "path"];
 
 /** @type {Record<string, string | undefined>} */
 const buttonOfKey = { ArrowRight: "step", PageDown: "step", ArrowLeft: "back", PageUp: "back" };
@@ -99,7 +99,8 @@ export class Stills {
 
   render() {
     const fields = fieldsOf(), lesson = this.lessons.get(stillsAddress(fields));
-    const all = lesson && namesRunOf(fields, lesson) ? lesson.stops : [];
+    const isOnPath = (/** @type {Still} */ still) => !still.deeper || fields.get("path") !== "short";
+    const all = lesson && namesRunOf(fields, lesson) ? lesson.stops.filter(isOnPath) : [];
     const position = all.findIndex((still) => still.at === (fields.get("at") ?? "0"));
     const stops = position < 0 ? [] : all;
     showStill(stops[position]);

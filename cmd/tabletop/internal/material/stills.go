@@ -27,6 +27,7 @@ type Still struct {
 	Note    string `json:"note"`
 	Picture string `json:"picture"` // HTML
 	Skipped bool   `json:"skipped"` // Step passes over it.
+	Deeper  bool   `json:"deeper"`  // The short path through Raft leaves it out.
 	Preview bool   `json:"preview"` // The picture is that of a later stop.
 }
 
@@ -44,6 +45,7 @@ func (a *Article) Stills() Stills {
 		}
 		still.Marked = reference.HTML(still.Caption, a.lesson.Story.References(i+1))
 		still.Skipped = !slices.Contains(run.Path(), i+1)
+		still.Deeper = run.ShortPath() != nil && !slices.Contains(run.ShortPath(), i+1)
 		still.Picture = inlinepicture.Stop(&a.lesson.Story, i+1, still.Caption)
 		stops = append(stops, still)
 	}

@@ -1,7 +1,6 @@
 package group
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 
@@ -30,7 +29,7 @@ func valueAnnotation(value string) annotation.Annotation {
 }
 
 // raftAnnotations returns the labels beside a member of a raft group, the most important first.
-func raftAnnotations(n *viewmodel.Node) []annotation.Annotation {
+func (g *Picture) raftAnnotations(n *viewmodel.Node) []annotation.Annotation {
 	all := processAnnotation(n)
 	if !n.Started || n.Process == trace.Crashed {
 		return all
@@ -45,8 +44,9 @@ func raftAnnotations(n *viewmodel.Node) []annotation.Annotation {
 	}
 	all = slices.Concat(all, roleAnnotations(n), leaseAnnotation(n), clockAnnotation(n))
 	if !n.Disk.Syncing {
-		all = slices.Concat(all, diskAnnotation(n), tallyAnnotation(n))
+		all = slices.Concat(all, diskAnnotation(n), g.tallyAnnotation(n))
 	}
+	all = slices.Concat(all, g.voteAnnotation(n), g.timeoutAnnotation(n))
 	if n.HasBacklog() && !n.Frame.Focus.Inbox {
 		all = append(all, muted(traffic.UnreadWords(n)))
 	}
@@ -108,7 +108,9 @@ func roleAnnotations(n *viewmodel.Node) (all []annotation.Annotation) {
 		term.Words = "leads " + term.Words
 		return []annotation.Annotation{annotation.Of(term)}
 	}
-	if n.TermKnown && !n.IsBallot {
+	// Before the first election, a term would be one more word that nothing explains.
+	hasTerm := n.Term > 0 || n.Frame.Focus.Diagram != query.ElectionDiagram
+	if n.TermKnown && !n.IsBallot && hasTerm {
 		all = append(all, annotation.Of(term))
 	}
 	switch leader, follows := n.BelievedLeader(); {
@@ -123,20 +125,15 @@ func roleAnnotations(n *viewmodel.Node) (all []annotation.Annotation) {
 	return all
 }
 
-// leaseAnnotation returns a bar that shows how much of a leader's lease is left. The bar also shrinks while the leader
-// is paused.
+// leaseAnnotation names the ring of a leader's lease. The diagram of clocks has the lease's figure instead.
 func leaseAnnotation(n *viewmodel.Node) []annotation.Annotation {
-	lease, ok := n.Frame.State.Lease(n.ID, n.Frame.Group, n.Frame.Now())
-	drawnLarge := n.Frame.Focus.Diagram == query.ClocksDiagram
-	if !ok || !n.Leads() || lease.Term != uint64(n.Term) || drawnLarge {
+	switch lease, held := leaseOf(n); {
+	case !held || n.Frame.Focus.Diagram == query.ClocksDiagram:
 		return nil
-	}
-	if lease.Left <= 0 {
+	case lease.Left <= 0:
 		return []annotation.Annotation{strong("Lease over")}
 	}
-	r := strong("Lease") // Show a bar instead of a number, which would change too fast to read.
-	r.Meter, r.Done = true, float32(lease.Left)/float32(lease.Length)
-	return []annotation.Annotation{r}
+	return []annotation.Annotation{annotation.Of(part.Says("Lease", part.Data(n.Term)))}
 }
 
 func clockAnnotation(n *viewmodel.Node) []annotation.Annotation {
@@ -158,42 +155,4 @@ func withIcon(icon part.Icon, wordings []string) []annotation.Annotation {
 		return nil
 	}
 	return []annotation.Annotation{annotation.Of(part.Tag{Words: wordings[0], Icon: icon}, wordings[1:]...)}
-}
-
-// tallyAnnotation counts the votes that a candidate has, or the acknowledgements of the entry that a leader is waiting
-// to commit.
-func tallyAnnotation(n *viewmodel.Node) []annotation.Annotation {
-	f := n.Frame
-	if n.Raft == nil || n.Role < trace.PreCandidate || len(f.Trace().Annotations()) == 0 {
-		return nil
-	}
-	if n.Role == trace.Leader && f.Focus.Diagram != query.ElectionDiagram {
-		t, ok := f.State.Acknowledgements(n.ID, f.Group)
-		if !ok || f.Focus.Diagram != query.LogDiagram || !entryWaits(f.State.Log(n.ID, f.Group), t) {
-			return nil
-		}
-		return []annotation.Annotation{strong(fmt.Sprintf("%d of %d confirm entry %d", len(t.Have), t.Voters, t.Index))}
-	}
-	t, ok := f.State.Votes(n.ID, f.Group)
-	if !ok {
-		return nil
-	}
-	what := "votes"
-	if t.Kind == query.PreVotes {
-		what = "pre-votes"
-	}
-	return []annotation.Annotation{strong(fmt.Sprintf("%d of %d %s", len(t.Have), t.Voters, what))}
-}
-
-// entryWaits reports whether a leader still cannot commit the log entry whose acknowledgements t counts. That is so
-// while the entry lacks a majority. An entry from an earlier term must wait even if it has one.
-func entryWaits(log query.Log, t query.Tally) bool {
-	if t.Index <= log.Commit {
-		return false
-	}
-	if !t.Reached() {
-		return true
-	}
-	entries := log.Entries(t.Index)
-	return len(entries) > 0 && entries[0].Term < t.Term
 }

@@ -1,10 +1,10 @@
 package group
 
 import (
+	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/view/internal/clientcard"
 	"tabletop/render/view/internal/depict"
-	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/viewmodel"
 )
@@ -12,10 +12,30 @@ import (
 // drawNode draws a node's disc, without its annotations or its state.
 func (g *Picture) drawNode(n *viewmodel.Node) {
 	spot, disc := g.Plan.Spot(n.ID), depict.Node(n)
-	timerHasBar := g.Frame.Focus.Diagram == query.ElectionDiagram && g.Plan.Kind == grouplayout.Rows && !g.Plan.Compact
-	isHidden := g.Plan.Brief || g.Frame.Finding() || n.Stranger()
-	disc.HasTimer, disc.TimeLeft = n.Timeout >= 0 && !n.Leads() && !timerHasBar && !isHidden, n.Timeout
-	g.Board.Drew(query.Subject{Kind: query.NodeSubject, Node: n.ID}, g.pen.Node(spot.At, spot.Radius, disc))
+	timed := query.Subject{Kind: query.TimeoutSubject, Node: n.ID}
+	switch lease, holdsLease := leaseOf(n); {
+	case g.Plan.Brief || g.Frame.Finding() || n.Stranger():
+	case holdsLease:
+		// A lease is safe only if it ends before any follower's timeout, so both rings have the same scale.
+		scale := max(lease.Length, g.Frame.State.LongestTimeout(g.Frame.Group))
+		disc.HasTimer, disc.TimeLeft, disc.Lease = true, float32(lease.Left)/float32(scale), part.Data(lease.Term)
+		timed.Kind = query.LeaseSubject
+	default:
+		disc.HasTimer, disc.TimeLeft = n.Timeout >= 0 && !n.Leads(), n.Timeout
+		disc.TimerIsSubject = g.Board.About(timed) && n.Role != trace.Candidate
+	}
+	shape := g.pen.Node(spot.At, spot.Radius, disc)
+	g.Board.Drew(query.Subject{Kind: query.NodeSubject, Node: n.ID}, shape)
+	if disc.HasTimer {
+		shape.Loud = disc.TimerIsSubject
+		g.Board.Drew(timed, shape)
+	}
+}
+
+// leaseOf returns the lease that a leader has been granted in its present term. It may be over.
+func leaseOf(n *viewmodel.Node) (query.Lease, bool) {
+	lease, held := n.Frame.State.Lease(n.ID, n.Frame.Group, n.Frame.Now())
+	return lease, held && n.Leads() && lease.Term == uint64(n.Term)
 }
 
 func (g *Picture) drawClient(c *viewmodel.Client) {

@@ -31,7 +31,7 @@ func (g *Picture) writeStatuses() {
 	}
 	for i := range f.Nodes {
 		n, spot := &f.Nodes[i], *g.Plan.Spot(f.Nodes[i].ID)
-		all := raftAnnotations(n)
+		all := g.raftAnnotations(n)
 		if g.Plan.Kind == grouplayout.Ring {
 			all, spot.Status = g.ringAnnotations(n, ring, g.hintAnnotations(n, hints)), g.ringStatus(spot)
 			g.Board.DrewIn(g.states.Seen(ring, n.ID), paint.Inset(spot.Status, 1))

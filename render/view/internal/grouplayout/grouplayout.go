@@ -60,7 +60,9 @@ type Request struct {
 	TallState bool
 	// WideState moves the nodes in Rows closer together, to leave more width for their state.
 	WideState bool
-	Values    Values
+	// LargeNodes gives three members of the Bare arrangement the whole stage, if there are no clients.
+	LargeNodes bool
+	Values     Values
 	// Rings reserves space for two pictures of the token ring above the cards of the Replicas arrangement. Each shows
 	// the ring as one node sees it.
 	Rings bool
@@ -173,6 +175,8 @@ func (p *Plan) arrange() bool {
 		return p.brief()
 	case p.Kind == Ring:
 		return p.ring()
+	case p.LargeNodes && p.triangle():
+		return true
 	}
 	return p.rows()
 }

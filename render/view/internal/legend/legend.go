@@ -16,6 +16,8 @@ const (
 	Candidate
 	Term
 	Timer
+	Lease
+	Token
 	Paused
 	Crashed
 	PowerCut
@@ -77,6 +79,8 @@ func (m Mark) Entry() Entry {
 		Candidate:    {"Gold ring", "a candidate"},
 		Term:         {"Colour of a term's tag or of an entry", "a term; each has at most one leader"},
 		Timer:        {"Grey ring", "what is left of the election timeout"},
+		Lease:        {"Coloured ring", "what is left of a leader's lease"},
+		Token:        {"Small disc beside a node", "a vote or a confirmation that it has; a dashed one is still needed"},
 		Paused:       {"Hatching", "paused: it keeps its memory and hears nothing"},
 		Crashed:      {"Dashed outline", "not running: its memory is gone, its disk is kept"},
 		PowerCut:     {"Power sign", "its power was cut: what its disk had not synced is gone too"},
@@ -104,7 +108,7 @@ func (m Mark) Entry() Entry {
 		ReplicaStale:   {"Red crown on a replica", "a stale leader: it has not heard that another was elected"},
 		ReplicaEvicted: {"Square with a slash", "an evicted replica: its server has the data, but it is no longer a member"},
 		Tombstone:      {"Headstone", "a tombstone: the replica's data is deleted, but its term and its vote are kept"},
-		Committed:      {"Tinted entry", "committed"},
+		Committed:      {"Bar under a log", "the entries that the node knows to be committed"},
 		Uncommitted:    {"Dashed entry", "not committed"},
 		Unsynced:       {"Disk on an entry", "not yet on disk"},
 		Conflict:       {"Red cross on an entry", "conflicts"},

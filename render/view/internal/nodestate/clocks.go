@@ -11,8 +11,8 @@ import (
 	"tabletop/render/view/internal/part"
 )
 
-// drawClocks draws each member's clock, with a bar beside it for a leader's remaining lease or a follower's election
-// timeout. All bars have the same scale, because the lease is safe only if it ends before any follower's timeout.
+// drawClocks draws each member's clock, and beside it the figure for the ring on its node: a leader's remaining lease, or a
+// follower's election timeout.
 func (p *Painter) drawClocks() {
 	const gap, tablesWide, roomyFrom = 14, 84, 340
 	for _, s := range p.members() {
@@ -31,10 +31,12 @@ func (p *Painter) drawClocks() {
 			rest.Max.Y -= rowHigh
 			p.drawTables(s.Node, draw.Box(rest.Min.X, rest.Max.Y, rest.Dx(), rowHigh), "")
 		}
+		rest = paint.Around(paint.Centre(rest), rest.Dx(), part.LineHeight)
 		if p.leadsIn(s.Node, p.Main) {
-			p.drawLease(s.Node, rest)
-		} else {
-			p.drawTimeout(s.Node, rest)
+			p.writeLease(s.Node, rest)
+		} else if left, _, runs := p.TimeoutOf(s.Node, p.Main, p.Now); runs {
+			figure := paint.Elapsed(left) + " left"
+			p.write(rest, part.Label(part.Plain), "election timeout: "+figure, "timeout: "+figure, figure)
 		}
 	}
 }
@@ -52,19 +54,16 @@ func (p *Painter) drawClock(n trace.NodeID, at draw.Point, radius float32) {
 	p.Drew(query.Subject{Kind: query.ClockSubject, Node: n}, dial)
 }
 
-// drawLease draws what is left of a leader's lease by its own clock.
-func (p *Painter) drawLease(n trace.NodeID, area draw.Rect) {
-	subject := query.Subject{Kind: query.LeaseSubject, Node: n}
+// writeLease writes what is left of a leader's lease by its own clock.
+func (p *Painter) writeLease(n trace.NodeID, line draw.Rect) {
 	lease, held := p.Lease(n, p.Main, p.Now)
 	_, term, _ := p.Role(n, p.Main)
-	switch {
+	switch figure := paint.Elapsed(lease.Left) + " left"; {
 	case !held || lease.Term != term:
-		p.writeInstead(area, "It holds no lease.", "no lease")
+		p.write(line, part.Label(part.Quiet), "It holds no lease.", "no lease")
 	case lease.Left <= 0:
-		p.drawCountdown(subject, area, 0, part.Quiet, "lease: over for "+paint.Elapsed(-lease.Left), "lease: over")
+		p.write(line, part.Label(part.Plain), "lease: over for "+paint.Elapsed(-lease.Left), "lease: over")
 	default:
-		scale, figure := max(lease.Length, p.LongestTimeout(p.Main)), paint.Elapsed(lease.Left)+" left"
-		p.drawCountdown(subject, area, float32(lease.Left)/float32(scale), part.Data(term),
-			"lease: "+figure+" by its clock", "lease: "+figure)
+		p.write(line, part.Strong(part.Data(term)), "lease: "+figure+" by its clock", "lease: "+figure, figure)
 	}
 }

@@ -27,14 +27,10 @@ func (p *Painter) keys() []key {
 	if slices.ContainsFunc(p.ring.Quorums, func(q query.Quorum) bool { return q.Needed == 0 }) {
 		short = "answered so far"
 	}
-	uncommitted := "commit not known"
-	if p.Plan.Legend.Dx() > 300 {
-		uncommitted = "not committed, as far as it knows"
-	}
 	all := []key{
 		{mark: legend.Unsynced, words: "not yet on disk"}, {mark: legend.OutdatedValue, words: "outdated"},
 		{mark: legend.WaitingValue, words: "received, not yet in effect"},
-		{mark: legend.Committed, words: "committed"}, {mark: legend.Uncommitted, words: uncommitted},
+		{mark: legend.Committed, words: "known to be committed"},
 		{mark: legend.Conflict, words: "conflicts"}, {mark: legend.Truncated, words: "dropped"},
 		{mark: legend.Quorum, words: "a quorum"}, {mark: legend.Quorum, words: short, dashed: true},
 		{mark: legend.Timer, words: "election timeout"},
@@ -89,7 +85,8 @@ func (p *Painter) drawSample(k key, box draw.Rect) {
 		p.Pen.Icon(part.Disk, paint.Centre(box), sampleHigh, part.Quiet)
 		return
 	case legend.Committed:
-		sample.State = part.Held
+		p.Pen.CommitBar(draw.Box(box.Min.X, box.Min.Y, box.Dx(), (box.Dy()-part.CommitBarHeight)/2))
+		return
 	case legend.OutdatedValue:
 		sample.Tone, sample.State = part.Alarm, part.Held
 	case legend.Truncated:

@@ -97,6 +97,7 @@ func (p *Painter) drawLog(s grouplayout.Spot, log query.Log, columns []column) {
 		return
 	}
 	entries, dropped := log.Entries(columns[0].index), p.dropped(s.Node, log, columns[0].index)
+	p.drawCommitBar(s, log, columns)
 	for _, c := range columns {
 		box := slotOf(s, c, columns)
 		if !c.earlier && !c.later {
@@ -139,6 +140,32 @@ func (p *Painter) drawLog(s grouplayout.Spot, log query.Log, columns []column) {
 	}
 }
 
+// drawCommitBar underlines the entries that a member knows to be committed, with one bar for each line of its log.
+func (p *Painter) drawCommitBar(s grouplayout.Spot, log query.Log, columns []column) {
+	var bar draw.Rect
+	for _, c := range columns {
+		last := c.index
+		if c.earlier {
+			last = min(log.Last, c.index-1)
+		} else if c.later {
+			last = log.Last
+		}
+		if last == 0 || last > min(log.Commit, log.Last) || c.later && last < c.index {
+			break
+		}
+		slot := slotOf(s, c, columns)
+		slot.Max.Y = min(slot.Max.Y, s.Band.Max.Y-part.CommitBarHeight) // In a low row the bar touches its entries.
+		if !bar.Empty() && slot.Min.Y != bar.Min.Y {
+			p.Pen.CommitBar(bar)
+			bar = draw.Rect{}
+		}
+		bar = paint.Union(bar, slot)
+	}
+	if !bar.Empty() {
+		p.Pen.CommitBar(bar)
+	}
+}
+
 // unseen returns the place of entries that are not drawn one by one.
 func unseen(words string) part.Value {
 	return part.Value{Words: words, Short: "…", Tone: part.Quiet, State: part.Held, Tight: true}
@@ -162,9 +189,7 @@ func (p *Painter) drawEntry(n trace.NodeID, box draw.Rect, e query.Entry, c colu
 	case p.Disk(n).Pending(e.Index):
 		p.Pen.Marks.Add(legend.Unsynced)
 		v.Icon, v.State = part.Disk, part.Absent
-	case e.Committed:
-		p.Pen.Marks.Add(legend.Committed)
-	default:
+	case !e.Committed:
 		p.Pen.Marks.Add(legend.Uncommitted)
 	}
 	if v.Wrong = c.committed != nil && c.committed.Term != e.Term; v.Wrong {

@@ -108,11 +108,13 @@ func (p *Painter) flow(columns []column, room draw.Point) bool {
 		columns[i].box = draw.Box(x, line, wide, 0)
 		x += wide + entryGap
 	}
-	const lineGap = 2
-	high := min(tallEntry, float32(int((room.Y-line*lineGap)/(line+1))))
+	const lineGap = part.CommitBarHeight + 1
+	high := min(tallEntry, float32(int((room.Y-line*lineGap-part.CommitBarHeight)/(line+1))))
 	fits := line == 0 || high >= twoLineEntry
 	if p.termsInside {
 		high = lowEntry
+	} else if line == 0 {
+		high = max(high, twoLineEntry)
 	}
 	for i, c := range columns {
 		columns[i].box = draw.Box(c.box.Min.X, c.box.Min.Y*(high+lineGap), c.box.Dx(), high)
@@ -122,15 +124,15 @@ func (p *Painter) flow(columns []column, room draw.Point) bool {
 
 // slotOf returns the box of a column within a member's panel.
 func slotOf(s grouplayout.Spot, c column, columns []column) draw.Rect {
-	corner := middle(s.Panel, columns[len(columns)-1].box.Max.Y).Min
+	corner := middle(s.Panel, columns[len(columns)-1].box.Max.Y+part.CommitBarHeight).Min
 	return draw.Box(corner.X+c.box.Min.X, corner.Y+c.box.Min.Y, c.box.Dx(), c.box.Dy())
 }
 
 // splitSlot divides a slot into an upper and a lower half for two entries. If the log has only one line, the halves may
-// extend a little above and below the slot.
+// extend a little above the slot.
 func splitSlot(slot, panel draw.Rect, columns []column) (upper, lower draw.Rect) {
 	if onOneLine(columns) {
-		slot.Min.Y, slot.Max.Y = max(slot.Min.Y-5, panel.Min.Y), min(slot.Max.Y+5, panel.Max.Y)
+		slot.Min.Y = max(slot.Min.Y-10, panel.Min.Y)
 	}
 	upper, lower = slot, slot
 	upper.Max.Y, lower.Min.Y = paint.Centre(slot).Y-1, paint.Centre(slot).Y+1

@@ -38,8 +38,6 @@ func (p *Painter) Draw() {
 	case p.Plan.Kind == grouplayout.Bare || p.Plan.Values == grouplayout.ValuesAlone:
 	case p.Diagram == query.LogDiagram:
 		p.drawLogs()
-	case p.Diagram == query.ElectionDiagram:
-		p.drawElection()
 	case p.Diagram == query.ClocksDiagram:
 		p.drawClocks()
 	case p.Diagram == query.BeliefsDiagram || p.Diagram == query.NoDiagram && p.Plan.Kind == grouplayout.Rows:

@@ -23,6 +23,10 @@ type Node struct {
 	// HasTimer draws the election timeout as a ring. TimeLeft is the part of it that remains, from 0 to 1.
 	HasTimer bool
 	TimeLeft float32
+	// Lease is the tone of a leader's term if the ring is its lease instead.
+	Lease Tone
+	// TimerIsSubject draws a follower's timeout in the accent's colour. A halo would look like a second ring.
+	TimerIsSubject bool
 }
 
 // Node draws a node around a point. The radius includes the room for its timer.
@@ -42,7 +46,6 @@ func (p *Pen) Node(at draw.Point, radius float32, n Node) Shape {
 	}
 	p.list.Circle(at, body, style)
 	if timed {
-		p.Marks.Add(legend.Timer)
 		p.timer(at, radius, n)
 		shape = Shape{Box: draw.Ring(at, radius+2), corner: radius + 2}
 	}
@@ -130,13 +133,23 @@ func (p *Pen) writeName(at draw.Point, body float32, name string, ink draw.Token
 	p.Put(at.Add(0, 0.36*text.size), text, name)
 }
 
-// timer draws a node's election timeout. That of a candidate is gold, on a pale gold track.
+// timer draws a node's election timeout or its lease. A candidate's timeout is gold, on a pale gold track.
 func (p *Pen) timer(at draw.Point, radius float32, n Node) {
+	if n.Lease.IsData() {
+		p.Marks.Add(legend.Lease)
+		p.Ring(at, radius, n.TimeLeft, n.Lease)
+		return
+	}
+	p.Marks.Add(legend.Timer)
 	if n.Role == trace.Candidate {
 		p.ring(at, radius, n.TimeLeft, goldColor, draw.Fade(goldColor, 0.4))
 		return
 	}
-	p.Ring(at, radius, n.TimeLeft, Quiet)
+	tone := Quiet
+	if n.TimerIsSubject {
+		tone = Accent
+	}
+	p.Ring(at, radius, n.TimeLeft, tone)
 }
 
 // Ring draws a time that runs out, as an arc on a track. Left is the part that remains, and radius the outer one.
@@ -145,7 +158,7 @@ func (p *Pen) Ring(at draw.Point, radius, left float32, tone Tone) {
 }
 
 func (p *Pen) ring(at draw.Point, radius, left float32, color draw.Token, track draw.Color) {
-	width := max(bold, min(0.13*radius, 6))
+	width := max(bold, min(0.15*radius, 7))
 	radius -= width / 2
 	p.list.Circle(at, radius, draw.Style{Stroke: track, Width: width})
 	if left > 0 {

@@ -22,9 +22,9 @@ func TestThePaxosLessonsTellTheirPointsWithoutCaptions(t *testing.T) {
 		has, lacks string
 	}{
 		{"paxos-promises", 4, `(buyer\|alice.*){3}written.*written`, `promised|quorum`},
-		{"paxos-promises", 12, `node2\|promised\|ballot 3\|accepted\|–.*refuse.*ballot 2: propose bob`, `ring`},
+		{"paxos-promises", 12, `node2\|promised\|(ballot )?3\|accepted\|–.*refuse.*ballot 2: propose bob`, `ring`},
 		{"paxos-promises", 15,
-			`node2\|promised\|ballot 4\|accepted\|(alice\|ballot 3|ballot 3\|alice).*I.accepted.alice`, `buyer\|alice`},
+			`node2\|promised\|(ballot )?4\|accepted\|3\|alice.*I.accepted.alice`, `buyer\|alice`},
 		{"cassandra-two-rings", 1, `node1's ring.*node3's ring`, `node4|key 0`},
 		{"cassandra-two-rings", 3, `node4's ring.*node4`, `node1's ring.*node4.*node4's ring`},
 		{"cassandra-two-rings", 7, `accepted\|alice.*accepted\|bob`, `empty`},

@@ -2,6 +2,7 @@ package picturetest
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -20,11 +21,12 @@ func TestTheRaftLessonsDrawTheirPoint(t *testing.T) {
 		words []string
 	}{
 		{"keeping-copies", 11, []string{"2 servers: a majority is 2", "0 may fail", "5 servers: a majority is 3", "2 may fail"}},
-		{"raft-leader-election", 4, []string{"✓ vote (term 1)", "2 of 3 votes"}},
-		{"raft-leader-election", 7, []string{"vote? (term 2)", "vote in term 1", "for A", "vote in term 2", "for B"}},
-		{"raft-leader-election", 13, []string{"election timeout: 2 s left", "election timeout: 2.8 s left"}},
+		{"raft-leader-election", 4, []string{"✓ vote (term 1)", "a majority"}},
+		{"raft-leader-election", 7, []string{"vote? (term 2)", "term 1", "term 2", "needs 2 votes"}},
+		{"raft-leader-election", 8, []string{"voted for B"}},
+		{"raft-leader-election", 11, []string{"1.2 s left"}},
 		{"raft-replication", 4, []string{"its tables:", "orders"}},
-		{"raft-commit-rule", 5, []string{"3 of 5 confirm entry 2"}},
+		{"raft-commit-rule", 5, []string{"have entry 2"}},
 		{"lease-clock", 5, []string{"2.2 s", "7.2 s", "lease: 1.1 s left by its clock"}},
 	} {
 		l := lessonNamed(t, c.scene)
@@ -35,7 +37,7 @@ func TestTheRaftLessonsDrawTheirPoint(t *testing.T) {
 func TestNoRunningTimeoutIsDrawnAsOverInTheElectionLesson(t *testing.T) {
 	l := lessonNamed(t, "raft-leader-election")
 	for i := range l.Story.Stops {
-		assert.NotContains(t, l.frame(i+1, desktop).words(), "election timeout: 0 ms left", "stop %d", i+1)
+		assert.NotContains(t, l.frame(i+1, desktop).words(), "0 ms left", "stop %d", i+1)
 	}
 }
 
@@ -74,4 +76,21 @@ func TestTheTwoMajoritiesShareExactlyOneNode(t *testing.T) {
 		assert.Equal(t, "AB", within(query.HoldersSubject), stage)
 		assert.Equal(t, "BC", within(query.VotersSubject), stage)
 	}
+}
+
+func TestTheRaftChapterIsToldInFewWords(t *testing.T) {
+	first := lessonNamed(t, "raft-leader-election").frame(1, desktop).words()
+	assert.LessOrEqual(t, len(strings.Fields(strings.Join(first, " "))), 20, "the first picture of an election")
+
+	var counts []int
+	for _, id := range scenes.CoreChapters()[0].Scenes {
+		run := lessonNamed(t, id).Run
+		for _, position := range run.Path() {
+			stop := run.Stops[position-1]
+			counts = append(counts, len(strings.Fields(stop.Caption+" "+stop.Note)))
+		}
+	}
+	slices.Sort(counts)
+	t.Logf("words below the stage: median %d, most %d", counts[len(counts)/2], slices.Max(counts))
+	assert.LessOrEqual(t, counts[len(counts)/2], 25)
 }

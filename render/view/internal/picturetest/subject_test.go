@@ -40,7 +40,8 @@ func (p *picture) outlines(box draw.Rect) bool {
 		isData := fill.Token >= draw.Term(0) && fill.Token <= draw.Term(5)
 		isSolid := fill.Opacity > 0 && (isData || slices.Contains([]draw.Token{colors.Accent, colors.Soft, draw.Alarm}, fill.Token))
 		isLabel := op.Kind == draw.RectOp && op.Radius == 13 && fill.Opacity == 255
-		isLoud := op.Kind != draw.TextOp && (isHalo(op) || isSolid || isLabel)
+		isBlueRing := op.Kind == draw.ArcOp && op.Style.Stroke.Token == colors.Accent
+		isLoud := op.Kind != draw.TextOp && (isHalo(op) || isSolid || isLabel || isBlueRing)
 		// A subject that is several values in a solid colour, or an index in every log, has one of them in its corner.
 		return isLoud && distance(around.Min, box.Min) < near && box.Grow(near).Contains(around.Max)
 	})
@@ -163,9 +164,9 @@ func TestEveryPointOfABuiltInSceneFindsItsSubject(t *testing.T) {
 func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 	decides := map[string][]string{
 		"keeping-copies 6":        {`x = 3\|x = 4`, `leader`},
-		"raft-leader-election 3":  {`✓ vote`, `2 of 3 votes`, `leads term`},
+		"raft-leader-election 3":  {`✓ vote`, `a majority\|A\|B`, `leads term`},
 		"raft-leader-election 9":  {`vote\? \(term 2\)`, `follows B`},
-		"raft-leader-election 12": {`vote denied.*vote denied`, `1 of 3 votes`},
+		"raft-leader-election 12": {`vote denied.*vote denied`, `needs 2 votes.*needs 2 votes`},
 		"raft-replication 2":      {`create orders.*create orders`, `lacks orders`, `is.created`},
 		"raft-replication 6":      {`lacks invoices`, `vote denied`},
 		"raft-partition 2":        {`only here`, `No.answer`},

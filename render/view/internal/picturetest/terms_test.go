@@ -82,7 +82,7 @@ var explainedAt = map[string][2]string{
 	"Raft":                     {"raft-leader-election 0", "Raft is a set of rules"},
 	"election timeout":         {"raft-leader-election 1", "how much longer it will wait"},
 	"follower":                 {"raft-leader-election 1", "waits for a leader"},
-	"term":                     {"raft-leader-election 1", "Elections are numbered"},
+	"term":                     {"raft-leader-election 2", "Elections are numbered"},
 	"campaign":                 {"raft-leader-election 2", "A candidate campaigns"},
 	"candidate":                {"raft-leader-election 2", "A candidate campaigns"},
 	"heartbeat":                {"raft-leader-election 5", "A heartbeat is a message"},

@@ -11,7 +11,6 @@ import (
 	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/clientcard"
 	"tabletop/render/view/internal/depict"
-	"tabletop/render/view/internal/nodestate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/viewmodel"
@@ -34,14 +33,14 @@ func (r *Picture) drawCard(replica query.RingNode) {
 		r.drawRow(n, paint.Around(paint.Centre(fields), fields.Dx(), min(fields.Dy(), 64)))
 		return
 	}
-	field := func(from, to float32) draw.Rect {
-		top, bottom := paint.Round(from*fields.Dy()), paint.Round(to*fields.Dy())
-		return draw.Box(fields.Min.X, fields.Min.Y+top, fields.Dx(), bottom-top)
-	}
-	promised, accepted, row := field(0, 0.27), field(0.27, 0.68), field(0.68, 1)
-	r.drawPaxosField(n, promised, vocab.Promised, replica.Promised)
-	r.drawPaxosField(n, accepted, vocab.Accepted, replica.Accepted)
-	r.pen.Line(part.Rule, part.Quiet, row.Min.Add(6, 0), accepted.Max.Add(-6, 0))
+	paxos, row := fields, fields
+	paxos.Max.Y = fields.Min.Y + paint.Round(0.72*fields.Dy())
+	row.Min.Y = paxos.Max.Y
+	promised, accepted := paxos, paxos
+	promised.Max.X, accepted.Min.X = paint.Centre(paxos).X, paint.Centre(paxos).X
+	r.drawBallot(n, promised, vocab.Promised, replica.Promised)
+	r.drawBallot(n, accepted, vocab.Accepted, replica.Accepted)
+	r.pen.Line(part.Rule, part.Quiet, row.Min.Add(6, 0), paxos.Max.Add(-6, 0))
 	r.drawRow(n, row)
 }
 
@@ -63,9 +62,6 @@ func (r *Picture) labelField(field draw.Rect, name string) (value draw.Rect) {
 	style, inner := part.Label(part.Quiet), paint.Inset(field, 2)
 	inner.Min.X += 4
 	width := style.Width(name) + 8
-	if !r.Plan.Rings {
-		width = max(width, style.Width("promised")+8)
-	}
 	switch {
 	case inner.Dx() >= width+forValue:
 		r.pen.Write(inner, style, name)
@@ -75,22 +71,6 @@ func (r *Picture) labelField(field draw.Rect, name string) (value draw.Rect) {
 		inner.Min.Y += stackedLine - 1
 	}
 	return inner
-}
-
-func (r *Picture) drawPaxosField(n *viewmodel.Node, field draw.Rect, family vocab.Family, cell query.PaxosCell) {
-	room := r.labelField(field, string(family[:len(family)-1]))
-	line := paint.Around(paint.Centre(room), room.Dx(), min(room.Dy(), part.ValueHeight+2))
-	ballot, style := vocab.Promise{Ballot: cell.Ballot}.String(), part.Label(part.Quiet)
-	fitsOnOneLine := depict.Proposed(cell.Value).Width()+4+style.Width(ballot) <= room.Dx()
-	if cell.Value != "" && !fitsOnOneLine && room.Dy() >= 2*part.LineHeight {
-		line = draw.Box(line.Min.X, line.Min.Y-8, line.Dx(), line.Dy())
-		r.pen.Write(draw.Box(line.Min.X, line.Max.Y-1, line.Dx(), part.LineHeight-2), style, ballot)
-	}
-	nodestate.PaxosCell(r.pen, line, cell)
-	r.drewCell(n, family, field)
-	if family == vocab.Accepted {
-		r.Board.AddSlot(canvas.Slot{Node: n.ID, Kind: canvas.AcceptedSlot}, paint.Centre(room))
-	}
 }
 
 func (r *Picture) drawRow(n *viewmodel.Node, field draw.Rect) {

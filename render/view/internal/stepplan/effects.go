@@ -115,6 +115,12 @@ func (p *planner) setter(s span, item query.Subject) trace.EventID {
 	for id := s.last; id >= s.first; id-- {
 		e := &p.trace.Events[id]
 		setsEntry := item.Kind == query.EntrySubject && e.Kind == trace.Append && e.Index == item.Index
+		// A token stands for what one node has sent to another, such as its vote.
+		if send := query.MessageOf(p.trace, id); item.Kind == query.FlowSubject && send != trace.NoEvent {
+			if e.Node == item.Peer && p.trace.Events[send].Node == item.Node {
+				return id
+			}
+		}
 		if e.Node == item.Node && (setsEntry || slices.ContainsFunc(p.trace.Changes(id), setsCell)) {
 			return id
 		}

@@ -86,7 +86,11 @@ func (t *Transition) remove(first, end int) {
 	for i := first; i < end; i++ {
 		s := t.before.shape(i)
 		isItsLabel := func(x Transfer) bool {
-			return x.From.Kind == query.MessageSubject && s.isWithin(t.before.Where(x.From))
+			label := t.before.Where(x.From)
+			if s.op.Kind == draw.RectOp { // The label's shadow reaches below it.
+				label.Max.Y += label.Dy() / 4
+			}
+			return x.From.Kind == query.MessageSubject && s.isWithin(label)
 		}
 		switch {
 		case s.isClip(), slices.ContainsFunc(t.Lost, s.equal):

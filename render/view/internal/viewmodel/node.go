@@ -102,7 +102,8 @@ func (n *Node) readRole() {
 		}
 		n.Term, n.TermKnown = uint32(n.Raft.Term.V), n.Raft.Term.Known()
 		isSubject := slices.ContainsFunc(f.Focus.Subjects, query.Subject{Kind: query.TimeoutSubject, Node: n.ID}.Includes)
-		if f.Focus.Omit&query.OmitTimeouts == 0 || isSubject {
+		isOfDiagram := f.Focus.Diagram == query.ElectionDiagram || f.Focus.Diagram == query.ClocksDiagram
+		if f.Focus.Omit&query.OmitTimeouts == 0 || isSubject || isOfDiagram {
 			n.Timeout = n.timeoutLeft()
 		}
 	case query.MayRunPaxos(f.Trace(), n.ID):

@@ -1,0 +1,88 @@
+package navigator
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/screen"
+)
+
+const shortAddress = "#scene=keeping-copies&path=short"
+
+// wordsOnScreen returns what a learner reads at rest, with the question or the task.
+func wordsOnScreen(n *Navigator) []string {
+	position := n.session.Status().Stop
+	if position == 0 {
+		return []string{n.scene().Question, n.scene().Story}
+	}
+	stop := n.session.Run().Stops[position-1]
+	texts := []string{stop.Caption, stop.Note}
+	if stop.Turn != nil {
+		texts = append(texts, stop.Turn.Text)
+	}
+	if prompt := n.View().Prompt; prompt != nil {
+		texts = append(append(texts, prompt.Text, stop.Question.Because), stop.Question.Options...)
+	}
+	return texts
+}
+
+// The time is that of the page's own clock, so it does not depend on the machine.
+func TestTheShortPathReachesAFailoverAndACommitWithinFiveMinutes(t *testing.T) {
+	const tick, microsPerWord, fiveMinutes = 50_000, 250_000, 300_000_000
+	n := newPage(t, desktop)
+	follow(t, n, shortAddress, nil)
+	var read []string
+	var motion int64
+	for n.shown.Kind == screen.Stop {
+		read = append(read, wordsOnScreen(n)...)
+		require.True(t, n.View().Step)
+		for do(t, n, protocol.Intent{Type: "next", Animate: true}); n.session.Moving(); motion += tick {
+			n.session.Tick(motion + tick)
+		}
+	}
+	text := strings.Join(read, " ")
+	reading := microsPerWord * int64(len(strings.Fields(text)))
+	t.Logf("%d s of motion and %d s of reading", motion/1e6, reading/1e6)
+	assert.Positive(t, motion)
+	assert.Less(t, motion+reading, int64(fiveMinutes))
+	assert.Contains(t, text, "B wins term 2")
+	assert.Contains(t, text, "A commits it and tells the client OK")
+
+	assert.Equal(t, screen.Remember, n.shown.Kind)
+	assert.False(t, n.View().Step)
+	assert.Len(t, n.View().Short.Lessons, len(scenes.ShortPath()))
+}
+
+func TestBackRetracesTheShortPathAndEveryPlaceHasALink(t *testing.T) {
+	n := newPage(t, desktop)
+	follow(t, n, shortAddress, nil)
+	var way []string
+	for n.View().Step {
+		way = append(way, n.Address().String())
+		do(t, n, next)
+	}
+	for i := len(way) - 1; i >= 0; i-- {
+		do(t, n, previous)
+		require.Equal(t, way[i], n.Address().String())
+		assert.Contains(t, way[i], "path=short")
+	}
+	assert.False(t, n.View().Back)
+}
+
+func TestWithoutTheShortPathALessonGoesOn(t *testing.T) {
+	for address, scene := range map[string]string{
+		"#scene=keeping-copies&path=short&at=5": "raft-leader-election",
+		"#scene=keeping-copies&at=5":            "keeping-copies",
+		"#scene=raft-partition&path=short&at=5": "raft-partition",
+	} {
+		n := newPage(t, desktop)
+		follow(t, n, address, nil)
+		do(t, n, next)
+		assert.Equal(t, scene, n.scene().ID, address)
+	}
+}

@@ -1,0 +1,35 @@
+// The closing card of the way through Raft in five minutes, and the links from that way to the whole lessons.
+
+import { sceneLink } from "../lesson/ending.js";
+import { el } from "../lib/dom.js";
+
+/** @import { Words } from "../learn/text.js" */
+/** @import { ShortPath } from "../protocol.js" */
+
+/** @type {Words} */
+export const shortEnding = {
+  caption: "That was the core of Raft.",
+  note: ["The whole lessons add tied votes, old answers, and why a crash cannot lose a committed entry."],
+};
+
+/** @param {ShortPath} short */
+export function shortCard({ lessons }) {
+  return [
+    el("h2", {}, "What to remember"),
+    ...lessons.map(({ point }) => el("p", { class: "point" }, point)),
+    el("h3", {}, "Go deeper"),
+    el("ul", { class: "leads" }, ...lessons.map(({ id, title }) => el("li", {}, el("a", { href: sceneLink(id) }, title)))),
+  ];
+}
+
+/**
+ * Returns the address that stays at the present stop, but leads on through the whole lesson.
+ * @param {string} scene
+ */
+export function deeperLink(scene) {
+  const fields = new URLSearchParams(location.hash.slice(1));
+  fields.delete("path");
+  fields.delete("screen");
+  fields.set("scene", scene);
+  return `#${fields}`;
+}
