@@ -72,33 +72,41 @@ func (s *Scene) AttemptMoves(o Options, task *Turn, moves []engine.Command) (Att
 	if err != nil {
 		return Attempt{}, err
 	}
-	lines := s.linesOf(r.variant.ID)
-	taskLine := slices.IndexFunc(lines, func(l *line) bool { return l.at == task.line })
-	if taskLine < 0 || !task.HasGoal {
-		return Attempt{}, usage("%s has no goal for this task", s.ID)
-	}
-	if err := r.playLines(lines[:taskLine]); err != nil {
-		return Attempt{}, err
-	}
-	r.closeNamedStops(trace.EventID(r.cluster.Record().Len() - 1))
-	for _, move := range moves {
-		if err := r.give(move); err != nil {
-			return Attempt{}, &UsageError{WithNearestVerb(err).Error()}
-		}
-	}
-
-	// Drop the later stops that have a name instead of a number. Their captions describe the script's own command,
-	// which the learner has replaced.
-	rest := slices.DeleteFunc(lines[taskLine+1:], func(l *line) bool { return l.named != nil })
-	next := slices.IndexFunc(rest, func(l *line) bool { return l.stop != nil })
-	if err := r.playAfterMoves(rest[:next], moves); err != nil {
-		return Attempt{}, err
-	}
-	solved, err := r.judgeMoves(rest[next].stop, moves)
+	solved, _, err := r.playToVerdict(task, moves)
 	if err != nil {
 		return Attempt{}, err
 	}
 	return Attempt{Run: r.finishRun(seed), Solved: solved}, nil
+}
+
+// playToVerdict plays the script with the learner's moves at a task, until they are judged. It also returns the lines
+// that are left.
+func (r *runner) playToVerdict(task *Turn, moves []engine.Command) (solved bool, left []*line, err error) {
+	lines := r.scene.linesOf(r.variant.ID)
+	taskLine := slices.IndexFunc(lines, func(l *line) bool { return l.at == task.line })
+	if taskLine < 0 || !task.HasGoal {
+		return false, nil, usage("%s has no goal for this task", r.scene.ID)
+	}
+	if err := r.playLines(lines[:taskLine]); err != nil {
+		return false, nil, err
+	}
+	r.closeNamedStops(trace.EventID(r.cluster.Record().Len() - 1))
+	for _, move := range moves {
+		if err := r.give(move); err != nil {
+			return false, nil, &UsageError{WithNearestVerb(err).Error()}
+		}
+	}
+
+	// Drop the named stops before the next numbered one. Their captions describe the script's own command, which the
+	// learner has replaced.
+	rest := lines[taskLine+1:]
+	next := slices.IndexFunc(rest, func(l *line) bool { return l.stop != nil })
+	between := slices.DeleteFunc(slices.Clone(rest[:next]), func(l *line) bool { return l.named != nil })
+	if err := r.playAfterMoves(between, moves); err != nil {
+		return false, nil, err
+	}
+	solved, err = r.judgeMoves(rest[next].stop, moves)
+	return solved, rest[next+1:], err
 }
 
 // playAfterMoves runs the script lines that follow the learner's moves. If one of the lines heals the network, the moves

@@ -129,6 +129,7 @@ func verdictsAtTasks(t *testing.T, s *Scene) string {
 			}
 			assert.NotContains(t, []string{"", unexplainedFailure}, verdictOf(a), move)
 			told := map[bool]string{true: "solved", false: "failed"}[a.Solved] + ": " + verdictOf(a)
+			told += stopsThatHold(t, lesson, stop.Turn, move)
 			moves[told] = append(moves[told], move)
 		}
 		for _, told := range slices.Backward(slices.Sorted(maps.Keys(moves))) {
@@ -136,6 +137,27 @@ func verdictsAtTasks(t *testing.T, s *Scene) string {
 		}
 	}
 	return out.String()
+}
+
+// stopsThatHold lists the captions that a learner goes on to see in their own run.
+func stopsThatHold(t *testing.T, lesson *Run, task *Turn, move string) (list string) {
+	command, err := engine.ParseCommand(move)
+	require.NoError(t, err)
+	if command.String() == task.Command.String() {
+		return ""
+	}
+	rest, err := lesson.Scene.Continue(Options{}, lesson, task, []engine.Command{command})
+	require.NoError(t, err)
+	if rest == nil {
+		return ""
+	}
+	assert.Equal(t, lesson.WithNamedStops().StopLabel(rest.Last), rest.Run.StopLabel(rest.Last), move)
+	for _, stop := range rest.Run.Stops[rest.Verdict:rest.Last] {
+		if !stop.Skipped {
+			list += "\n    then: " + stop.Caption
+		}
+	}
+	return list
 }
 
 func faultsOf(t *trace.Trace) (moves []string) {

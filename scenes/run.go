@@ -232,8 +232,9 @@ type runner struct {
 // aftermath is how long a run goes on behind the last command given by hand.
 const aftermath = 5_000_000
 
-func (r *runner) play() error {
-	lines := r.scene.linesOf(r.variant.ID)
+func (r *runner) play() error { return r.playToEnd(r.scene.linesOf(r.variant.ID)) }
+
+func (r *runner) playToEnd(lines []*line) error {
 	for i := range lines {
 		if r.endsAtVerdict && r.verdictIsKnown(lines[i:]) {
 			return nil

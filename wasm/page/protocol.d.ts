@@ -1179,6 +1179,7 @@ export interface View {
   incident: number;
   onward: Onward;
   trying: boolean;
+  returns: boolean;
   solved: string;
   changes: Changes | null;
   question: DrillQuestion | null;

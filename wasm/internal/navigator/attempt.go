@@ -2,6 +2,7 @@ package navigator
 
 import (
 	"errors"
+	"slices"
 
 	"tabletop/scenes"
 )
@@ -46,9 +47,57 @@ func (n *Navigator) attempt(move string, animate bool) error {
 	return n.keepingAnswers(animate, func() error { return n.session.BeginAttempt(move, animate) })
 }
 
-func (n *Navigator) endAttempt() error {
+func (n *Navigator) endAttempt() error { return n.switchRun(n.session.EndAttempt) }
+
+// showsOwnRun reports whether the stage shows a run with the learner's own moves at a task.
+func (n *Navigator) showsOwnRun() bool {
+	return n.isOpen() && (n.session.Attempt() != nil || n.session.Continuation() != nil)
+}
+
+// stepStaysInOwnRun reports whether the next stop is shown in the learner's own run. A talk shows it in the lesson's run,
+// for which its captions were written.
+func (n *Navigator) stepStaysInOwnRun() bool {
+	own, here := n.session.Continuation(), n.session.Status().InSight
+	if attempt := n.session.Attempt(); attempt != nil && attempt.Onward != nil {
+		own, here = attempt.Onward.Continues, attempt.Onward.Continues.Verdict
+	}
+	if own == nil || n.partNumber() != 0 {
+		return false
+	}
+	return slices.ContainsFunc(n.lessonPath(), func(stop int) bool { return here < stop && stop <= own.Last })
+}
+
+// stepReturnsToLesson reports whether Step leads from the learner's own run to a stop of the lesson's run.
+func (n *Navigator) stepReturnsToLesson() bool {
+	if !n.showsOwnRun() || n.stepStaysInOwnRun() {
+		return false
+	}
+	return n.session.Attempt() != nil || n.session.Status().InSight < n.pathEnd()
+}
+
+func (n *Navigator) stepInOwnRun(animate bool) error {
+	if n.session.Attempt() != nil {
+		if err := n.switchRun(n.session.ContinueAttempt); err != nil {
+			return err
+		}
+	}
+	return n.press(stepButton, "stop", animate)
+}
+
+func (n *Navigator) backInOwnRun() error {
+	if err := n.press(backButton, "stop", false); err != nil {
+		return err
+	}
+	if n.session.Status().InSight > n.session.Continuation().Verdict {
+		return nil
+	}
+	return n.switchRun(n.session.ReturnToVerdict)
+}
+
+// switchRun calls a method of the session that changes between the lesson's run and the learner's own.
+func (n *Navigator) switchRun(change func()) error {
 	return n.keepingAnswers(false, func() error {
-		n.session.EndAttempt()
+		change()
 		return nil
 	})
 }

@@ -1,6 +1,7 @@
 package navigator
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -19,6 +20,7 @@ func TestAnotherMoveThatReachesTheGoalGoesOnWithTheLesson(t *testing.T) {
 	assert.Equal(t, screen.Stop, n.Place().Screen)
 	assert.Contains(t, n.Place().Caption, "A believes that it still leads")
 	assert.Equal(t, atTask, n.View().Progress)
+	assert.True(t, n.View().Returns, "the next stop has a question")
 	assert.Contains(t, n.Address().String(), "at=3")
 
 	do(t, n, protocol.Intent{Type: "next"})
@@ -146,4 +148,69 @@ func TestASolvedTaskIsAcknowledgedAtItsResultOnly(t *testing.T) {
 
 	do(t, n, previous, next)
 	assert.Empty(t, n.View().Solved, "the task was skipped this time")
+}
+
+func processOf(n *Navigator, id string) string {
+	nodes := n.Place().Nodes
+	return nodes[slices.IndexFunc(nodes, func(node protocol.Node) bool { return node.ID == id })].Process
+}
+
+// solvedByAPause returns a lesson in which the learner has paused M1 where the script crashes it. All later stops hold.
+func solvedByAPause(t *testing.T) *Navigator {
+	n := learning(t, "create-through-failover&variant=today")
+	for n.Place().Turn == nil {
+		do(t, n, next)
+	}
+	do(t, n, protocol.Intent{Type: "attempt", Text: "pause M1"})
+	require.True(t, n.Place().Attempt.Solved)
+	return n
+}
+
+func TestTheLessonGoesOnInTheLearnersRunToItsEnd(t *testing.T) {
+	n := solvedByAPause(t)
+	verdict := n.Place().Caption
+	assert.False(t, n.View().Returns)
+
+	do(t, n, next)
+	assert.Nil(t, n.Place().Attempt)
+	assert.Equal(t, "paused", processOf(n, "M1"))
+	assert.True(t, n.Lesson().Original, "so that guesses count")
+	linked := visit(t, desktop, n.Address().String())
+	assert.Equal(t, n.View().Progress, linked.View().Progress)
+	assert.Equal(t, "crashed", processOf(linked, "M1"), "a link opens the lesson's run")
+
+	do(t, n, previous)
+	assert.Equal(t, verdict, n.Place().Caption)
+	for do(t, n, next); n.Place().Screen == screen.Stop; do(t, n, next) {
+		assert.Equal(t, "paused", processOf(n, "M1"))
+		assert.False(t, n.View().Returns)
+	}
+	assert.True(t, n.Place().Screen.EndsLesson())
+}
+
+func TestTheLearnersRunEndsBeforeAStopThatSpeaksOfTheLessonsMove(t *testing.T) {
+	for _, path := range []string{"", "&path=short"} {
+		n := learning(t, "keeping-copies&at=1"+path)
+		do(t, n, protocol.Intent{Type: "attempt", Text: "pause A"}, next)
+		assert.Equal(t, "running", processOf(n, "A"), "the script resumes A where it would restart it")
+		lesson := learning(t, "keeping-copies").State().TraceHash
+		for !n.View().Returns {
+			require.NotEqual(t, lesson, n.State().TraceHash)
+			do(t, n, next)
+		}
+		do(t, n, next)
+		assert.Contains(t, n.Place().Caption, "crashes again")
+		assert.Equal(t, lesson, n.State().TraceHash)
+		assert.False(t, n.View().Returns)
+	}
+}
+
+func TestLeavingTheLearnersRunInAnotherWayIsSaid(t *testing.T) {
+	n := solvedByAPause(t)
+	do(t, n, next)
+	assert.NotEmpty(t, n.Do(protocol.Intent{Type: "act", Text: "pause nobody"}).Error)
+	assert.Equal(t, "paused", processOf(n, "M1"), "a refused intent changes nothing")
+
+	assert.Contains(t, n.Do(protocol.Intent{Type: "learn"}).Notice, "the lesson's run again")
+	assert.Equal(t, "crashed", processOf(n, "M1"))
 }

@@ -1,6 +1,7 @@
 package navigator
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -91,8 +92,8 @@ func (n *Navigator) Do(x protocol.Intent) protocol.Reply {
 }
 
 func (n *Navigator) dispatch(x protocol.Intent) error {
-	if n.isOpen() && n.session.Attempt() != nil && !n.keepsAttempt(x) {
-		return n.leaveAttemptFor(x)
+	if n.showsOwnRun() && !n.keepsAttempt(x) {
+		return n.moveOnFromAttempt(x)
 	}
 	decode, own := decoders[x.Type]
 	switch {
@@ -129,20 +130,44 @@ func (n *Navigator) forward(x protocol.Intent) error {
 	return nil
 }
 
-// keepsAttempt applies while the stage shows the result of a command that the learner gave instead of the requested
-// one. It reports whether that run stays on the stage when the intent is carried out.
+// keepsAttempt applies while the stage shows the run in which the learner gave another command than the requested one.
+// It reports whether the intent leaves that run at its present stop.
 func (n *Navigator) keepsAttempt(x protocol.Intent) bool {
 	isAnyScreens := slices.Contains([]string{"counted", "inspect", "marks", "show", "belief", "again", "scrub"}, x.Type)
 	endsMotion := x.Type == "next" && x.Animate && n.session.Status().Moving
-	addsMove := x.Type == "attempt" && x.On
-	return addsMove || isAnyScreens || endsMotion || n.keepsScreen(x)
+	addsMove := x.Type == "attempt" && x.On && n.session.Attempt() != nil
+	answers := x.Type == "guess" && n.session.Continuation() != nil
+	isLearnersPart := addsMove || answers
+	return isLearnersPart || isAnyScreens || endsMotion || n.keepsScreen(x)
 }
 
-// leaveAttemptFor leaves the run in which the learner tried a command of their own, and returns to the stop that asked
-// for a command. It then carries out the intent, unless the intent was only to go back.
+// moveOnFromAttempt carries out an intent that leaves the present stop of the learner's own run.
+func (n *Navigator) moveOnFromAttempt(x protocol.Intent) error {
+	byStop := x.Unit == "" || x.Unit == "stop"
+	switch {
+	case x.Type == "next" && byStop && n.stepStaysInOwnRun():
+		return n.stepInOwnRun(x.Animate)
+	case x.Type == "previous" && byStop && n.session.Continuation() != nil:
+		return n.backInOwnRun()
+	}
+	// Only Step says beforehand that it leads back to the lesson's run.
+	isUnannounced := n.session.Continuation() != nil && x.Type != "next"
+	err := n.leaveAttemptFor(x)
+	if err == nil && isUnannounced && slices.Contains(stayingInLesson, x.Type) {
+		n.reply.Notice = cmp.Or(n.reply.Notice, "This is the lesson's run again, without your move.")
+	}
+	return err
+}
+
+// stayingInLesson lists the intents after which a learner would expect to see their own run still.
+var stayingInLesson = []string{"seek", "leave", "step", "back", "play", "act", "command", "learn"}
+
+// leaveAttemptFor leaves the run in which the learner tried a command of their own, for the lesson's own run. It then
+// carries out the intent, unless the intent was only to go back to the task.
 func (n *Navigator) leaveAttemptFor(x protocol.Intent) error {
 	attempt, shown := n.session.KeepAttempt(), n.shown
-	if err := n.endAttempt(); err != nil || x.Type == "previous" || x.Type == "back" {
+	returnsToTask := n.session.Attempt() != nil && (x.Type == "previous" || x.Type == "back")
+	if err := n.endAttempt(); err != nil || returnsToTask {
 		return err
 	}
 	err := n.dispatch(x)

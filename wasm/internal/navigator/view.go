@@ -80,6 +80,7 @@ func (n *Navigator) View() protocol.View {
 		step = o.Step()
 	}
 	out.Talk = n.describeTalk(step)
+	out.Returns = n.stepReturnsToLesson()
 	if n.shown.Kind == screen.Live && n.learning() {
 		out.Waking = n.session.Waking()
 	}
@@ -98,7 +99,7 @@ func (n *Navigator) lessonRun() *scenes.Run {
 	switch {
 	case n.trial != nil:
 		return n.trial.lesson.Run()
-	case n.session.Attempt() != nil:
+	case n.showsOwnRun():
 		return n.session.Bookmark().Run()
 	}
 	return n.session.Run()

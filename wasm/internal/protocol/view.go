@@ -31,6 +31,8 @@ type View struct {
 	Onward     Onward          `json:"onward"`
 	// Trying says that the learner is playing a proposed fix's run by itself, and not beside the original run.
 	Trying bool `json:"trying"`
+	// Returns says that Step leads from the run with the learner's own moves at a task to the lesson's run.
+	Returns bool `json:"returns"`
 	// Solved is the text of the task that the learner has just solved, at the stop that shows its result.
 	Solved   string         `json:"solved"`
 	Changes  *Changes       `json:"changes"`

@@ -61,7 +61,7 @@ func (s *Session) BeginAttempt(text string, animate bool) error {
 	}
 	o := s.tree.Options
 	o.Acts = s.tree.Branch().Acts
-	run, err := runs.RunAttempt(s.tree.Scene, o, soFar.Turn, moves)
+	run, err := runs.RunAttempt(s.tree.Branch().Source.Open().Data().Run, o, soFar.Turn, moves)
 	if err != nil && len(moves) > 1 {
 		// The picture shows a later instant, by which the script may have paused or crashed other nodes.
 		return fmt.Errorf("all your moves are made when the task begins, where this one is not possible: %w", err)
@@ -128,13 +128,41 @@ func (s *Session) adjustToAttempt(a *protocol.Action, node string) {
 	}
 }
 
-// EndAttempt returns to the task in the lesson's own run.
+// Continuation returns which stops are shown in the learner's own run, if the lesson goes on in that run. Otherwise it
+// returns nil.
+func (s *Session) Continuation() *runs.Continuation {
+	if r, ok := s.run.(*runs.Scripted); ok {
+		return r.Continues
+	}
+	return nil
+}
+
+// ContinueAttempt goes to the same stop in the run in which the lesson goes on after the attempt.
+func (s *Session) ContinueAttempt() {
+	onward := s.Attempt().Onward
+	s.enterAt(onward, onward.Continues.Verdict)
+}
+
+// ReturnToVerdict undoes ContinueAttempt.
+func (s *Session) ReturnToVerdict() {
+	attempt := s.Continuation().From
+	s.enterAt(attempt, len(attempt.Stops))
+}
+
+// EndAttempt returns to the lesson's own run: to the task, or to the present stop if the lesson has gone on since.
 func (s *Session) EndAttempt() {
-	task := s.Attempt().Task
+	stop := s.player.StopInSight()
+	if attempt := s.Attempt(); attempt != nil {
+		stop = attempt.Task
+	}
+	s.enterAt(s.tree.Branch().Source.Open(), stop)
+}
+
+func (s *Session) enterAt(run runs.Run, stop int) {
 	s.Stop()
 	s.Display.Deselect()
-	s.enter(s.tree.Current)
-	s.player.SeekStop(task)
+	s.enterWith(s.tree.Current, run)
+	s.player.SeekStop(stop)
 }
 
 // KeptAttempt is an attempt that was shown, with the learner's place in it.

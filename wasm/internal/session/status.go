@@ -105,6 +105,8 @@ func (s *Session) Position() intent.Place {
 	switch {
 	case s.Attempt() != nil:
 		return s.LinkToStop(s.Attempt().Task)
+	case s.Continuation() != nil: // A link opens the lesson's run, which has only the stops in common with this one.
+		return s.LinkToStop(s.player.StopInSight())
 	case protocol.EventNumber(event) == 0 && at == 0:
 		return intent.Stop(0)
 	case at != r.Trace.TimeOf(event):

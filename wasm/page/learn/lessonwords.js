@@ -43,12 +43,13 @@ export function watchWords(lesson, number) {
  * Returns the text about the result of the learner's own move at a task.
  * @param {Lesson} lesson the run of the attempt, whose last stop describes the result
  * @param {Attempt} attempt
+ * @param {boolean} returns whether Step leads to the lesson's run
  * @returns {Words}
  */
-export function attemptWords(lesson, { solved, task, moves }) {
+export function attemptWords(lesson, { solved, task, moves }, returns) {
   const caption = lesson.stops.at(-1)?.caption ?? "";
   const replayed = moves > 1 ? `This is a new run, with your ${moves} moves made at once. ` : "";
-  const works = "✓ That works. Press Step to go on. The lesson reaches the same goal in another way.";
-  if (solved) return { caption, tone: "good", note: [replayed + works] };
-  return { caption, note: [`${replayed}Goal: ${task} Add a move, try again, or press Step.`] };
+  const onward = returns ? "Step returns to the lesson's run, which makes another move." : "Step goes on from your run.";
+  if (solved) return { caption, tone: "good", note: [`${replayed}✓ That works. ${onward}`] };
+  return { caption, note: [`${replayed}Goal: ${task} Add a move or try again. Step returns to the lesson's run.`] };
 }

@@ -126,13 +126,14 @@ export class LearnText {
    * @param {View} view
    * @returns {Words}
    */
-  ofRun(state, lesson, { replays, decision, logs }) {
+  ofRun(state, lesson, { replays, decision, logs, returns }) {
     if (state.live) return liveWords(state, lesson, this.hints);
     const aboutOrder = decision?.invites ? "Now try the other order." : replays && "This is the other order.";
     const order = aboutOrder ? { below: aboutOrder } : {};
     if (this.heading) return { ...watchWords(lesson, this.heading), ...order };
     if (logs?.between) return { caption: logs.between, note: [] };
-    if (state.attempt) return attemptWords(lesson, state.attempt);
+    if (state.attempt) return attemptWords(lesson, state.attempt, returns);
+    if (returns) return { ...stopWords(lesson, state.step), below: "Your run ends here. Step returns to the lesson's run." };
     return { ...(state.between ? { caption: state.caption, note: [] } : stopWords(lesson, state.step)), ...order };
   }
 
