@@ -10,11 +10,13 @@ import (
 	"io"
 	"runtime"
 	"runtime/debug"
+	"sync"
 	"syscall/js"
 	"time"
 
 	"tabletop/assets"
 	"tabletop/engine/trace"
+	"tabletop/internal/frontexample"
 	"tabletop/render/draw"
 	"tabletop/replay/report"
 	"tabletop/wasm/internal/navigator"
@@ -103,6 +105,14 @@ func (p *page) object() js.Value {
 	}))
 	object.Set("lessonPicture", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		return pixelsOf(p.session.LessonPicture(args[0].String(), float32(args[1].Float()), p.palette))
+	}))
+	example := sync.OnceValues(frontexample.Play)
+	object.Set("exampleFrame", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		played, err := example()
+		if err != nil {
+			return "" // The front page keeps its stills.
+		}
+		return played.Frame(args[0].Int(), int64(args[1].Float()), args[2].Bool())
 	}))
 	object.Set("trace", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		shown := p.session.TraceToSave()

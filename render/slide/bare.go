@@ -1,6 +1,9 @@
 package slide
 
-import "tabletop/render/draw"
+import (
+	"tabletop/render/draw"
+	"tabletop/render/view"
+)
 
 // The methods in this file draw without a slide's text panel, for a document that sets the text itself.
 
@@ -11,6 +14,14 @@ func (s Still) Bare(size draw.Point) *draw.List {
 	c.model.Brief, c.model.LeastLabel = s.Brief, 0
 	c.stage(&c.list)
 	return &c.list
+}
+
+// BareStep returns the motion that leads to the stop at a position, counted from 1. It ends in the picture that
+// Still.Bare draws of that stop.
+func (s *Story) BareStep(position int, size draw.Point) *view.Step {
+	c := newCamera(s, size)
+	c.model.LeastLabel = 0
+	return c.stepTo(position)
 }
 
 // Bare draws the diagram as the page does on a stage of the given size.

@@ -1,7 +1,7 @@
 // The first script of the page: it defines window.tabletop at once, then loads the simulator and hands over to the app.
 
 import { $ } from "./lib/dom.js";
-import { offerExample } from "./course/example.js";
+import { Example } from "./course/example.js";
 import { Front } from "./course/front.js";
 import { entryOf } from "./course/list.js";
 import { addFonts, load } from "./load.js";
@@ -52,8 +52,8 @@ applyTheme();
 const hasOwnHeading = $("title").textContent !== ""; // the page was made for its own files
 const front = new Front();
 const stills = new Stills();
+const example = new Example();
 introduceLink();
-offerExample();
 addEventListener("hashchange", () => { // the app does this once it runs
   if (app?.started()) return;
   front.cover(front.wanted());
@@ -112,6 +112,7 @@ async function start() {
     await app.start(() => viewed);
     performance.mark("interactive");
     opened();
+    example.animateWith(go.exampleFrame);
     keepForOffline(document.documentElement.dataset.programs);
   } catch (error) {
     waiting.error = String(error?.message ?? error);

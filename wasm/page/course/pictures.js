@@ -1,5 +1,5 @@
-// The pictures of lessons on the course's last screen. Drawing a picture means running its lesson,
-// so they are drawn one at a time, and only when they scroll into view.
+// The pictures of lessons in the front page's list and on the course's last screen. Drawing a picture means running its
+// lesson, so they are drawn one at a time, and only when they scroll into view.
 
 import { el } from "../lib/dom.js";
 import { paint } from "../present/remote.js";
@@ -29,7 +29,7 @@ export class Pictures {
 
   /** @param {{screen: string}} state */
   render({ screen }) {
-    if (screen !== "course-end") return;
+    if (screen !== "course-end" && screen !== "front") return;
     for (const canvas of document.querySelectorAll("canvas[data-picture]")) this.observer.observe(canvas);
   }
 

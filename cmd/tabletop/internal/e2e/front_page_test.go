@@ -34,6 +34,39 @@ func TestTheFrontPageBreaksAClusterWithoutTheSimulator(t *testing.T) {
 	})
 }
 
+// noteHeroFrames collects the different frames that the front page's example shows.
+const noteHeroFrames = `window.heroFrames = new Set();
+	(function note() {
+		const motion = document.querySelector("#hero-motion");
+		if (motion) heroFrames.add(motion.shadowRoot.innerHTML);
+		requestAnimationFrame(note);
+	})()`
+
+func TestTheFrontPagesPictureMovesOnceTheSimulatorHasArrived(t *testing.T) {
+	t.Parallel()
+	const moves, rests = `heroFrames.size > 3`, `!document.querySelector("#hero-motion")`
+	site := newSlowSite(t)
+	p := site.visit(t, "", laptopWindow)
+	p.prefers("prefers-reduced-motion", "no-preference")
+	p.sees("#hero-act", "Cut off server A")
+	p.run(chromedp.Evaluate(noteHeroFrames, nil))
+	close(site.arrives)
+	p.until(moves)
+
+	p.press("#hero-act")
+	p.run(chromedp.Evaluate(`heroFrames.clear()`, nil))
+	p.until(moves)
+	p.until(rests)
+	p.sees(`#hero > [aria-hidden="false"]`, "cut off")
+
+	p.prefers("prefers-reduced-motion", "reduce")
+	p.run(chromedp.Evaluate(`heroFrames.clear()`, nil))
+	p.press("#hero-act")
+	p.sees("#hero-caption", "raises the price")
+	p.holds(rests + ` && heroFrames.size === 0`)
+	p.quiet()
+}
+
 func TestALessonsHeaderOpensTheListOfLessons(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=raft-partition&at=2", 390, 664)
@@ -62,6 +95,7 @@ func TestTheCourseBeginsWithItsChaptersAndEndsWithItsPictures(t *testing.T) {
 	for _, chapter := range scenes.CoreChapters() {
 		p.sees("#chapters", chapter.Title)
 	}
+	p.isDrawn("#chapters", "raft-replication")
 	p.press(`.card[data-scene="create-through-failover"]`)
 	p.until(`tabletop.state().variant === "today" && tabletop.state().screen === "stop"`)
 

@@ -5,6 +5,7 @@ import (
 	_ "embed"
 	"fmt"
 	"html/template"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -28,11 +29,20 @@ func (e Entry) Counts() bool { return e.inCourse && e.InCourse() }
 // Link returns the address that opens the scene in the player.
 func (e Entry) Link() string { return material.PlayerLink(e.Scene) }
 
-// SystemTitle returns the name of the scene's system.
-func (e Entry) SystemTitle() (string, error) {
+// aboutRaft matches the source of a scene that follows a paper on Raft, or its author's dissertation.
+var aboutRaft = regexp.MustCompile(`\b(Raft|Ongaro)\b`)
+
+// Topic returns the name of the scene's system, or "Raft" if the system only serves to show Raft.
+func (e Entry) Topic() (string, error) {
+	if aboutRaft.MatchString(e.Source) {
+		return "Raft", nil
+	}
 	system, err := engine.FindSystem(e.System)
 	return system.Title, err
 }
+
+// HasPicture reports whether the scene has a decisive stop, which the simulator draws beside its title.
+func (e Entry) HasPicture() bool { return !e.Sandbox && !e.IsDrill() && e.Kind != scenes.Recorded }
 
 // Ticket returns the scene's source if that is the id of a ticket, and otherwise "".
 func (e Entry) Ticket() string {

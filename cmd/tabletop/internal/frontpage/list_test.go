@@ -21,13 +21,15 @@ func TestAnUnlistedLessonIsOffTheFrontPageAndStillOpens(t *testing.T) {
 	assert.True(t, run.AsDocumented)
 }
 
-func TestTheExampleGoesAsItsCaptionsSay(t *testing.T) {
-	sc, err := exampleScene()
-	require.NoError(t, err)
-	run, err := sc.Run(scenes.Options{})
-	require.NoError(t, err)
-	assert.True(t, run.AsDocumented, run.Deviations())
-	for _, stop := range run.Stops {
-		assert.True(t, stop.Occurred, stop.Caption)
+func TestALessonOnRaftItselfIsNotNamedAfterItsSystem(t *testing.T) {
+	for id, want := range map[string]string{
+		"keeping-copies": "Raft", "raft-partition": "Raft", "lease-clock": "Raft",
+		"kudu-3266": "Kudu", "etcd-slow-disk": "etcd",
+	} {
+		sc, err := scenes.Find(id)
+		require.NoError(t, err)
+		topic, err := Entry{Scene: sc}.Topic()
+		require.NoError(t, err)
+		assert.Equal(t, want, topic, id)
 	}
 }
