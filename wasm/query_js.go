@@ -57,6 +57,10 @@ func (p *page) addQueries(object js.Value) {
 			_ = json.Unmarshal([]byte(args[0].String()), &running) // If this fails, some seeds are merely run twice.
 			return n.NextJob(running...)
 		},
+		"roomBeside": func(args []js.Value) any {
+			corner := d.RoomBeside(args[0].String(), point(args[1:]))
+			return []float32{corner.X, corner.Y}
+		},
 		"menu": func(args []js.Value) any {
 			return s.Menus().For(protocol.Target{Node: args[0].String(), Peer: args[1].String(), Message: args[2].Int()})
 		},

@@ -16,6 +16,7 @@ import { Finds } from "./explore/finds.js";
 import { StopEditor } from "./incident/editor.js";
 import { IncidentScreen } from "./incident/screen.js";
 import { LearnBar } from "./learn/bar.js";
+import { FirstTab } from "./learn/firsttab.js";
 import { HandsOn } from "./learn/handson.js";
 import { DecisionPanel } from "./learn/decision.js";
 import { ProgressBar } from "./learn/progressbar.js";
@@ -58,6 +59,7 @@ import { Share } from "./shell/share.js";
 import { Toast } from "./shell/toast.js";
 import { Caption } from "./stage/caption.js";
 import { Diagram } from "./stage/diagram.js";
+import { MoveButton } from "./stage/movebutton.js";
 import { NodeButtons } from "./stage/nodebuttons.js";
 import { Stage } from "./stage/stage.js";
 import { CaptionAndPicture } from "./stage/together.js";
@@ -74,6 +76,7 @@ export function createApp(go, front, extra) {
   const refresh = () => renderer.refresh();
   const openScene = (id) => loader.openScene(id).then(startSandbox);
   const inspect = (event) => inspector.show(event);
+  const scale = () => stage.scale ?? 1;
   const markLines = (refs) => logPane.mark(refs);
 
   const simulator = new Simulator({ go, onIntent: heard });
@@ -136,7 +139,8 @@ export function createApp(go, front, extra) {
   const busy = () => archive.busy || rehearsal.trial?.running || search.dialog.open || sweep.sweep?.running;
 
   renderer.parts = [
-    archive, bar, keys, new NodeButtons({ simulator, actions, scale: () => stage.scale ?? 1 }),
+    archive, bar, keys, new FirstTab(),
+    new NodeButtons({ simulator, actions, scale }), new MoveButton({ simulator, act, scale }),
     new IncidentScreen({ simulator, act, archive, share, rehearsal, goTo }),
     new StopEditor({ simulator, act, share, toast, rehearsal }),
     front, lastStop, presenter,

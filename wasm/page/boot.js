@@ -82,7 +82,7 @@ function introduceLink() {
   if (hasOwnHeading) return;
   const card = entryOf(name);
   const title = card?.querySelector("h3").textContent ?? name;
-  $("introduction").querySelector("h1").textContent = title;
+  $("introduction").querySelector("h2").textContent = $("heading").textContent = title;
   $("introduction").querySelector("p").textContent = card?.dataset.story ?? "";
   $("scene").options[0].text = $("title").textContent = title;
   $("variant").options[0].text = fields.get("variant") ?? "";

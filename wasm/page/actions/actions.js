@@ -3,6 +3,7 @@
 import { button, element } from "../lib/controls.js";
 import { learning } from "../lib/learning.js";
 import { currentLayout } from "../lib/look.js";
+import { commandName } from "./commandname.js";
 import { askArguments, commandLine, commandOf } from "./prompt.js";
 
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
@@ -248,19 +249,3 @@ export class Actions {
 
 /** @param {Target} target */
 const nameOf = ({ node, peer, message }) => (peer ? `Link ${node} → ${peer}` : node ?? (message ? "Message" : "Cluster"));
-
-/**
- * Returns a command's label in the menu of one of its nodes, such as "Forget node4".
- * @param {string} command
- * @param {string[]} nodes the nodes that the command names
- * @param {string} node the node whose menu is open
- */
-function commandName(command, nodes, node) {
-  const [verb, ...words] = command.split(" ");
-  const [from, to, messages] = words;
-  if (verb === "partition" && words.length === 2) return `Cut the link to ${from === node ? to : from}`;
-  if (verb === "filter" && messages) return `Drop ${from}'s messages to ${to} (${messages.replaceAll(",", ", ")})`;
-  const actor = nodes.includes(words[0]) ? words.shift() : node;
-  const text = [verb.replaceAll("-", " "), ...words].join(" ");
-  return actor === node ? text[0].toUpperCase() + text.slice(1) : `${actor}: ${text}`;
-}

@@ -101,7 +101,7 @@ export class LearnBar {
     if (learning() && !was) queueMicrotask(() => this.tabs.open("lesson", undefined));
     element("details").hidden = !view.switchable;
     setText(element("details"), learning() ? "Details" : "Learn");
-    setText(element("title"), this.title(state, lesson));
+    for (const id of ["title", "heading"]) setText(element(id), this.title(state, lesson));
     const { number, lessons } = view.onward;
     const isInCourse = number > 0 && !view.talk?.part && !["results", "course-end", "card"].includes(state.screen);
     const inCourse = isInCourse ? `Lesson ${number} of ${lessons}` : "";

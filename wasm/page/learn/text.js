@@ -1,6 +1,6 @@
 // The text area of the Learn layout: the caption, the note, and the current task or question.
 
-import { button, element } from "../lib/controls.js";
+import { element } from "../lib/controls.js";
 import { el, fill, setText, withLinks } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
@@ -30,17 +30,10 @@ import { withReferences } from "./references.js";
  */
 
 /**
- * Returns the instruction for a task. After a hint, the text names the node to click. Highlighting that node in the
- * picture would not be enough, because the node that the stop is about is highlighted too.
+ * Returns the instruction for a task, whose own move has a button on the stage.
  * @param {NonNullable<State["turn"]>} turn
- * @param {State} state
  */
-function howToAct({ drag, nodes, hinted }, state) {
-  if (!hinted) return drag ? "Drag a line to cut the network." : "Choose a node to act on.";
-  if (drag) return "Drag along the dotted line.";
-  const names = state.nodes.filter(({ id }) => nodes.includes(id)).map(({ name }) => name);
-  return names.length ? `Click ${names.join(" or ")}.` : "Skip makes the move for you.";
-}
+const howToAct = ({ drag }) => (drag ? "Or drag a line to cut the network." : "Or click a node for other moves.");
 
 export class LearnText {
   shown = "";
@@ -207,10 +200,9 @@ export class LearnText {
    * @param {Lesson} lesson
    */
   turnCard(turn, state, lesson) {
-    const hint = !turn.hinted && button("Hint", () => this.services.act({ type: "hint" }), { class: "link", id: "turn-hint" });
     return [
       el("p", { class: "lead" }, el("span", { class: "k" }, "Your turn"), ...withNames(turn.text, state, lesson.names)),
-      el("p", {}, el("span", { class: "how" }, howToAct(turn, state)), " ", hint, " ", this.quiz.skipLink()),
+      el("p", {}, el("span", { class: "how" }, howToAct(turn)), " ", this.quiz.skipLink()),
     ];
   }
 }

@@ -19,7 +19,7 @@
  *   diagramText: string[], legend: LegendEntry[], glossary: Term[],
  *   ownTexts: string[], sceneText: string, sceneSource: string, sceneFile: string, count: boolean,
  *   census: Census | null, nextJob: Job | null, isTurn: boolean, isAttempt: boolean,
- *   handout: string, guideWorks: boolean, common: Shortcut[],
+ *   handout: string, guideWorks: boolean, roomBeside: [number, number], common: Shortcut[],
  *   requests: Shortcut[] | null, view: View, results: CourseResults, link: Link,
  *   address: string, sharedAddress: string, stopAddress: string, timelineTime: number, timelineText: string[],
  *   changes: import("../protocol.js").SettingChange[], countChange: boolean}} Answers

@@ -3,7 +3,9 @@
 package e2e
 
 import (
+	"fmt"
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -14,18 +16,24 @@ import (
 // accessible fails the test if axe-core has a serious or critical finding on the page as it is now.
 func (p *tab) accessible() {
 	p.t.Helper()
+	assert.Empty(p.t, p.axeFindings("serious", "critical"))
+}
+
+// axeFindings returns the violations that have one of the given impacts.
+func (p *tab) axeFindings(impacts ...string) (found []string) {
+	p.t.Helper()
 	source, err := os.ReadFile(root + "/.ci/node_modules/axe-core/axe.min.js")
 	if err != nil {
 		require.NotContains(p.t, os.Getenv("TABLETOP_REQUIRE"), "axe", err)
 		p.t.Skip("axe-core is not installed: npm ci --prefix .ci")
 	}
-	var found []string
 	if !(person{tab: p}).is(`"axe" in globalThis`) {
 		p.run(chromedp.Evaluate(string(source), nil))
 	}
-	p.run(chromedp.Evaluate(`axe.run({preload: false, resultTypes: ["violations"]}).then(({violations}) => violations
-		.filter((v) => ["serious", "critical"].includes(v.impact)).map((v) => v.id + ": " + v.nodes.map((n) => n.target).join()))`, &found, awaited))
-	assert.Empty(p.t, found)
+	const script = `axe.run({preload: false, resultTypes: ["violations"]}).then(({violations}) => violations
+		.filter((v) => %q.includes(v.impact)).map((v) => v.id + ": " + v.nodes.map((n) => n.target).join()))`
+	p.run(chromedp.Evaluate(fmt.Sprintf(script, strings.Join(impacts, " ")), &found, awaited))
+	return found
 }
 
 func TestTheFirstLessonIsAccessible(t *testing.T) {
@@ -33,4 +41,20 @@ func TestTheFirstLessonIsAccessible(t *testing.T) {
 	p := openTab(t, sharedBrowser(t), sharedServer(t), "#scene=kudu-3266&at=3", 1280, 720)
 	p.ready()
 	p.accessible()
+}
+
+func TestAxeFindsNothingOnTheWayThroughALesson(t *testing.T) {
+	t.Parallel()
+	onLaptopAndPhone(t, func(t *testing.T, size window) {
+		p := learner(t, "#scene=raft-partition", size.width, size.height)
+		findsNothing := func() {
+			t.Helper()
+			assert.Empty(t, p.axeFindings("minor", "moderate", "serious", "critical"), p.text("#caption"))
+		}
+		for p.is(`tabletop.state().screen === "stop"`) {
+			findsNothing()
+			require.Empty(t, p.do(`{type: "next"}`))
+		}
+		findsNothing()
+	})
 }

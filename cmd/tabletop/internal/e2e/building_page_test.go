@@ -65,7 +65,7 @@ func TestTheFrontPageIsReadDuringTheBuildAndComesAliveByItself(t *testing.T) {
 	p.press("#front-theme")
 	p.holds(`document.documentElement.dataset.theme === "light"`)
 	p.press(`#front nav [href="#log"]`)
-	p.sees("#first h1", "Your logs")
+	p.sees("#first h2", "Your logs")
 	p.is(`(location.hash = "#course") !== ""`)
 	p.press("#start")
 	p.sees("#loading", "Compiling the simulator")

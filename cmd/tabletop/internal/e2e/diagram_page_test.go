@@ -32,7 +32,7 @@ func TestALinkIsNotIntroducedAsAnotherLesson(t *testing.T) {
 	t.Parallel()
 	p := openTab(t, sharedBrowser(t), serveWithoutSimulator(t), "#scene=hard-soft&at=4", 1280, 720)
 	p.until(`document.querySelector("#loading").textContent.includes("did not start")`)
-	assert.Equal(t, runOf(t, "hard-soft").Scene.Title, p.text("#first h1"))
+	assert.Equal(t, runOf(t, "hard-soft").Scene.Title, p.text("#first h2"))
 	p.holds(`!(document.title + document.body.innerText).includes("stale leader")`)
 }
 

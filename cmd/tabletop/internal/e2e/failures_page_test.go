@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
 	"tabletop/scenes"
@@ -34,13 +33,7 @@ func (p person) walk(want *scenes.Run) {
 			continue
 		}
 		p.sees("#turn", stop.Turn.Text)
-		var marked []string
-		p.run(chromedp.Evaluate(`tabletop.state().turn.nodes`, &marked))
-		require.NotEmpty(p.t, marked, stop.Turn.Text)
-		p.press("#turn-hint")
-		p.stroke(p.place(marked[0]))
-		p.sees("#menu button", "your turn")
-		p.press("#menu button")
+		p.press("#task-move")
 	}
 	p.stepToScreen("remember")
 	p.holds(fmt.Sprintf(`tabletop.state().trace_hash === %q`, want.Hash))

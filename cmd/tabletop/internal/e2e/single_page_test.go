@@ -76,7 +76,7 @@ func TestExportedPages(t *testing.T) {
 		require.Equal(t, exitOK, status, stderr)
 		page, err := os.ReadFile(in("page.html"))
 		require.NoError(t, err)
-		require.Equal(t, c.want.Scene == "kudu-3266", strings.Contains(string(page), "<h1>The stale leader · KUDU-3266"))
+		require.Equal(t, c.want.Scene == "kudu-3266", strings.Contains(string(page), "<h2>The stale leader · KUDU-3266"))
 		require.NotContains(t, string(page), "Three Kudu masters keep one catalog")
 		p := openFile(t, browser, in("page.html"))
 		p.until("tabletop.state().step === " + strconv.Itoa(c.want.Step))

@@ -113,7 +113,7 @@ func (o Opening) withHeading(page string) string {
 		"<!-- heading -->", heading,
 		"<!-- text -->", text,
 		`<body class="starting fronted">`, `<body class="starting">`,
-		`<main id="front" class="front">`, `<main id="front" class="front" hidden>`,
+		`<div id="front" class="front">`, `<div id="front" class="front" hidden>`,
 	).Replace(page)
 }
 
