@@ -4,6 +4,7 @@ import { otherWay } from "../learn/decision.js";
 import { courseLink, onwardLink } from "../lesson/ending.js";
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
+import { stopNumber } from "../lib/stops.js";
 import { nextIncident } from "./drill.js";
 import { deeperLink } from "./shortpath.js";
 import { showsRun } from "./table.js";
@@ -57,7 +58,7 @@ function buttons(context) {
       return [link("#course", "All lessons", true)];
   }
   const onLastCard = !showsRun(state) && !view.step && !view.question;
-  const goDeeper = () => (location.hash = deeperLink(state.scene));
+  const goDeeper = () => (location.hash = deeperLink(stopNumber(context.lesson, state.step)));
   if (view.short && !state.attempt && state.step === view.path.at(-1)) {
     const title = "Go on through the whole lesson";
     return [button("Go deeper", goDeeper, { class: onLastCard ? "big main" : "big", id: "go-deeper", title })];

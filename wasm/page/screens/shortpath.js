@@ -24,12 +24,12 @@ export function shortCard({ lessons }) {
 
 /**
  * Returns the address that stays at the present stop, but leads on through the whole lesson.
- * @param {string} scene
+ * @param {number} stop the stop's number
  */
-export function deeperLink(scene) {
+export function deeperLink(stop) {
   const fields = new URLSearchParams(location.hash.slice(1));
   fields.delete("path");
   fields.delete("screen");
-  fields.set("scene", scene);
+  fields.set("at", String(stop));
   return `#${fields}`;
 }
