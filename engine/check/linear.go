@@ -38,6 +38,13 @@ func linearizable(part []action) *bool {
 	}
 	const few = 8
 	if len(part) > few && !oneByOne(part) && !countsVersions(part) { // with versions each read narrows the search
+		if ok := orderByValue(part); ok != nil {
+			return ok
+		}
+		// A search for each read takes quadratic time, whereas a history with little overlap needs one short search.
+		if ok := searchUpTo(part, plainSteps*len(part)); ok != nil {
+			return ok
+		}
 		writes := slices.DeleteFunc(slices.Clone(part), func(a action) bool { return !mayWrite(a) })
 		writesBefore := 0
 		for _, a := range part {
@@ -116,11 +123,14 @@ func oneByOne(part []action) bool {
 	return true
 }
 
+// plainSteps is more than the search takes for each operation of a history with little overlap.
+const plainSteps = 20
+
 // stepLimit bounds the search in time and, since porcupine remembers for each step which operations it has placed, in
-// memory. Plain histories take a few steps for each operation.
+// memory.
 func stepLimit(operations int) int {
 	const most, memory = 400_000, 64 << 20
-	return max(20*operations, min(most, memory/(operations/8+128)))
+	return max(plainSteps*operations, min(most, memory/(operations/8+128)))
 }
 
 // partitions splits a history into parts that cannot influence one another: one for each register, those joined by a
