@@ -31,7 +31,8 @@ type Menu struct {
 	Submenu string // unless it names another level
 	// Unavailable returns why the verb cannot be used on a node now, or "".
 	Unavailable func(c *trace.Cursor, node trace.NodeID) string
-	// Suggest returns values for a word of the usage, the default first.
+	// Suggest returns values for a word of the usage, the default first. For an optional word such as [steady] it
+	// returns that word if it is to be given by default.
 	Suggest func(c *trace.Cursor, word string) []string
 	// Shortcut returns which of a learner's buttons gives this verb now, with its default arguments. Nil is NoShortcut.
 	Shortcut func(c *trace.Cursor) Shortcut

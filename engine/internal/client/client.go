@@ -65,23 +65,28 @@ type Client struct {
 	rpc     *rpc.Endpoint
 	numbers uint64 // the number of operations begun so far; a crash does not reset it
 	open    []operation
-	loop    *workload
+	loop    *Workload
 }
 
 type operation struct {
 	Order
 	call, number uint64
 	invoke       trace.EventID
-	loop         *workload // the workload that continues when this operation ends, or nil
+	loop         *Workload // the workload that made this operation, or nil
 	sentAt       trace.Time
 	refused      bool // whether the operation waits for its next attempt to connect
 }
 
-// workload is an endless sequence of operations, of which a client runs one at a time.
-type workload struct {
+// Workload is an endless sequence of operations.
+type Workload struct {
+	// Next returns the next operation, and the pause that follows it.
+	Next func() (o Order, pause trace.Time)
+	// Steady makes a pause begin when its operation is sent, so several operations can be open. Otherwise the pause
+	// begins when the operation ends.
+	Steady bool
+
 	since trace.Time
-	next  func() (o Order, pause trace.Time)
-	wait  trace.Time // the pause after the current operation
+	wait  trace.Time // the pause after the latest operation
 }
 
 const (
@@ -99,14 +104,13 @@ func New(p *proc.Process, record *trace.Builder) *Client {
 // Begin starts an operation. The process must be running.
 func (c *Client) Begin(o Order, cause trace.EventID) { c.begin(o, nil, cause) }
 
-// Repeat starts a workload, in place of any current one. The client calls next for each operation, and pauses after the
-// operation for the time that next returns. The workload ends when the client crashes, or when Repeat is called with
-// nil.
-func (c *Client) Repeat(next func() (o Order, pause trace.Time), cause trace.EventID) {
+// Repeat starts a workload, in place of any current one. The workload ends when the client crashes, or when Repeat is
+// called with nil.
+func (c *Client) Repeat(w *Workload, cause trace.EventID) {
 	c.Process.Disarm(proc.Timer{Kind: workloadTimer})
-	c.loop = nil
-	if next != nil {
-		c.loop = &workload{next: next, since: c.Process.Now()}
+	c.loop = w
+	if w != nil {
+		w.since = c.Process.Now()
 		c.beginNext(cause)
 	}
 }
@@ -116,11 +120,18 @@ func (c *Client) Repeats() bool { return c.loop != nil }
 
 func (c *Client) beginNext(cause trace.EventID) {
 	var o Order
-	o, c.loop.wait = c.loop.next()
+	o, c.loop.wait = c.loop.Next()
 	c.begin(o, c.loop, cause)
+	if c.loop.Steady {
+		c.beginPause()
+	}
 }
 
-func (c *Client) begin(o Order, loop *workload, cause trace.EventID) {
+func (c *Client) beginPause() {
+	c.Process.Arm(proc.Timer{Kind: workloadTimer}, c.Process.Local()+c.loop.wait)
+}
+
+func (c *Client) begin(o Order, loop *Workload, cause trace.EventID) {
 	c.numbers++
 	invoke := trace.Event{At: c.Process.Now(), Kind: trace.Invoke, Node: c.Process.ID, Index: c.numbers, Cause: cause}
 	if o.MayTimeOut {
@@ -128,7 +139,7 @@ func (c *Client) begin(o Order, loop *workload, cause trace.EventID) {
 	}
 	op := operation{Order: o, number: c.numbers, invoke: c.record.EmitText(invoke, o.Text), loop: loop, sentAt: invoke.At}
 	if loop != nil && c.record.Detailed() {
-		c.record.Annotate(c.Process.ID, 0, vocab.Workload{Since: loop.since})
+		c.record.Annotate(c.Process.ID, 0, vocab.Workload{Since: loop.since, Steady: loop.Steady})
 	}
 	request := Request{op.number, o.Within, o.Body}
 	message := &netsim.Message{To: o.Server, Kind: trace.Request, Name: o.Text, Body: request}
@@ -195,8 +206,8 @@ func (c *Client) finish(call uint64, text string, server trace.NodeID) (operatio
 	o := c.open[i]
 	c.open = slices.Delete(c.open, i, i+1)
 	c.Process.Disarm(proc.Timer{Kind: reconnectTimer, Arg: call})
-	if o.loop != nil && o.loop == c.loop {
-		c.Process.Arm(proc.Timer{Kind: workloadTimer}, c.Process.Local()+o.loop.wait)
+	if o.loop != nil && o.loop == c.loop && !o.loop.Steady {
+		c.beginPause()
 	}
 	end := trace.Event{
 		At: c.Process.Now(), Kind: trace.Return, Node: c.Process.ID, Peer: server, Index: o.number, Digest: 1, Cause: o.invoke,

@@ -6,5 +6,5 @@
 // whereas a follower answers only afterwards. An idle member never syncs.
 //
 // A member that knows no leader holds on to requests. When the leader changes, a pending get is retried, as etcd's
-// client library does. The get of a workload fails instead, as it does through etcd's HTTP gateway.
+// client library does. The get of a workload that is not steady fails instead, as it does through etcd's HTTP gateway.
 package etcd

@@ -34,7 +34,8 @@ func (s *System) Menus() map[string]sim.Menu {
 }
 
 // suggest returns values for a placeholder of a command. For KEY these are the keys that clients have used, the latest
-// first. For OLD it offers the value that was written last, and for VALUE and NEW an unused number.
+// first. For OLD it offers the value that was written last, and for VALUE and NEW an unused number. A workload
+// is to be steady.
 func suggest(c *trace.Cursor, word string) []string {
 	var keys, values []string
 	highest := 0
@@ -64,6 +65,8 @@ func suggest(c *trace.Cursor, word string) []string {
 			return []string{"x"}
 		}
 		return keys
+	case steadyOption:
+		return []string{steadyOption}
 	case "OLD":
 		return append(values[:min(1, len(values))], vocab.ResultNotFound)
 	case "VALUE", "NEW":

@@ -3,8 +3,6 @@ package etcd
 import (
 	"cmp"
 	"fmt"
-	"strconv"
-	"strings"
 
 	"tabletop/engine/internal/client"
 	"tabletop/engine/sim"
@@ -28,8 +26,8 @@ func (s *System) Verbs(resolve sim.Resolver) []sim.Verb {
 			"a client reads a key; serializable: from the member's own state, which may be old", 1, 2),
 		request(casVerb, "KEY OLD NEW", "a client sets a key if it has the old value; NotFound as OLD: if it has none", 3, 3),
 		request(deleteVerb, "KEY", "a client deletes a key", 1, 1),
-		s.clients.Verb(sim.Verb{Name: "workload", Usage: "KEY [every=DURATION]", Args: [2]int{1, 2},
-			Help: "a client puts a new value and gets it, again and again, with a pause of 300ms or that of every="},
+		s.clients.Verb(sim.Verb{Name: "workload", Usage: "KEY [steady] [every=DURATION]", Args: [2]int{1, 3},
+			Help: "a client keeps putting a new value and getting it, by default every 300ms; steady: without waiting for answers"},
 			resolve, s.workload),
 		{Name: "stop-workload", Help: "all clients end their workloads", Do: s.stopWorkload},
 		{Name: "campaign", Usage: "MEMBER", Help: "a member starts an election now", Args: one, Use: uses["campaign"],
@@ -61,52 +59,6 @@ func parseOperation(verb string, words []string) (operation, error) {
 		err = cmp.Or(err, client.CheckWord("value", o.value))
 	}
 	return o, err
-}
-
-// These are the default and the minimum time that a workload waits between one put-and-get and the next. The default is
-// that of the clients in our recordings of real clusters. A shorter wait than the minimum would make the simulation too
-// slow.
-const (
-	usualPause    = 300_000
-	shortestPause = 10_000
-)
-
-// workload parses the command "workload", which makes a client put and get one key over and over. A failed get is not
-// retried, because the clients in our recordings of real clusters used etcd's HTTP gateway, which does not retry.
-func (s *System) workload(words []string) (client.Action, error) {
-	key, pause := words[0], trace.Time(usualPause)
-	if len(words) > 1 {
-		every, ok := strings.CutPrefix(words[1], "every=")
-		var err error
-		pause, err = trace.ParseDuration(every)
-		if !ok || err != nil || pause < shortestPause {
-			return nil, fmt.Errorf("%q: want every=DURATION, from 10ms on", words[1])
-		}
-	}
-	return func(c *client.Client, given client.Order, cause trace.EventID) {
-		reads := true
-		c.Repeat(func() (client.Order, trace.Time) {
-			order, o, wait := given, operation{verb: getVerb, key: key, noRetry: true}, pause
-			reads = !reads
-			if !reads {
-				s.written[key]++
-				o.verb, o.value, wait = putVerb, strconv.Itoa(s.written[key]), 0
-			}
-			order.Text, order.Body, order.Server = o.text(), o, cmp.Or(given.Server, s.defaultServer())
-			return order, wait
-		}, cause)
-	}, client.CheckWord("key", key)
-}
-
-func (s *System) stopWorkload(_ []string, cause trace.EventID) error {
-	err := fmt.Errorf("no client has a workload")
-	for _, c := range s.clients.Clients {
-		if c.Repeats() {
-			c.Repeat(nil, cause)
-			err = nil
-		}
-	}
-	return err
 }
 
 // atMember builds a verb's Do function, which calls do on the member that the command names. That member must be

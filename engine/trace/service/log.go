@@ -30,8 +30,7 @@ type Kind struct {
 	Routine bool // Routine is true if a workload makes the requests, and false if a user does.
 	Reads   bool
 
-	// The fields below are set only for a workload's requests. A workload makes the requests of one Kind one after the
-	// other.
+	// The fields below are set only for a workload's requests.
 	Client trace.NodeID
 	Verb   label.Verb
 	Table  string // Table is set only if Tablet is.

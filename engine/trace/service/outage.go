@@ -3,7 +3,8 @@ package service
 import "tabletop/engine/trace"
 
 // Outage is an interval in which none of a workload's requests of one kind succeeded. It begins with the call of a
-// request that was slow or failed, and ends with the next success.
+// request that was slow or failed, and ends with the first success of that or a later request. Its requests are those
+// that were made in between. A workload that does not wait for answers may still have some of them open after the end.
 type Outage struct {
 	From trace.Time
 	// To is the time of the success that ends the outage. If there is none, it is the last time at which a request
@@ -11,6 +12,7 @@ type Outage struct {
 	To          trace.Time
 	First, Last int  // First and Last are the indexes of the outage's first and last request in the series.
 	Failed      int  // Failed is how many of the outage's requests failed.
+	Open        int  // Open is how many of them have no result yet.
 	Over        bool // Over is true if a request succeeded at To.
 }
 
@@ -45,13 +47,23 @@ func (s *Series) OutagesAt(now Instant) []Outage {
 func outageFrom(made []Request, first int, now Instant) Outage {
 	outage := Outage{From: made[first].Call, First: first}
 	for i := first; i < len(made) && made[i].workload == made[first].workload; i++ {
-		outage.Last, outage.To = i, made[i].Until(now)
-		switch made[i].OutcomeAt(now) {
+		if outage.Over && made[i].Call >= outage.To {
+			break
+		}
+		outage.Last = i
+		outcome, until := made[i].OutcomeAt(now), made[i].Until(now)
+		switch outcome {
 		case Failed:
 			outage.Failed++
+		case UnderWay, Waiting:
+			outage.Open++
 		case Succeeded, Slow:
-			outage.Over = true
-			return outage
+			if !outage.Over || until < outage.To {
+				outage.To, outage.Over = until, true
+			}
+		}
+		if !outage.Over {
+			outage.To = max(outage.To, until)
 		}
 	}
 	return outage

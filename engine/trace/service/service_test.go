@@ -95,7 +95,7 @@ func TestOutages(t *testing.T) {
 	}{
 		"only successes":       {[]answer{ok, ok}, nil},
 		"a request under way":  {[]answer{ok, {10, ""}}, nil},
-		"a request that waits": {[]answer{{SlowFrom, ""}}, []Outage{{To: SlowFrom}}},
+		"a request that waits": {[]answer{{SlowFrom, ""}}, []Outage{{To: SlowFrom, Open: 1}}},
 		"a slow success":       {[]answer{{SlowFrom, vocab.ResultOK}}, []Outage{{To: SlowFrom, Over: true}}},
 		"failures until a success": {
 			[]answer{ok, failure, failure, ok, ok},
@@ -122,4 +122,22 @@ func TestALaterWorkloadDoesNotEndAnEarlierOnesOutage(t *testing.T) {
 	c.workload.Since = c.now
 	c.request("put k = 2", 10, vocab.ResultOK)
 	assert.Equal(t, []Outage{{To: 100, Failed: 1}}, c.onlySeries(t).OutagesAt(c.instant()))
+}
+
+func TestAnOutageOfOverlappingRequestsEndsWithTheFirstSuccess(t *testing.T) {
+	c := newClient(&vocab.Workload{Steady: true})
+	const interval = SlowFrom
+	answer := func(invoke trace.EventID, result string) {
+		c.EmitText(trace.Event{At: c.now, Kind: trace.Return, Node: c.node, Cause: invoke}, result)
+	}
+	for range 3 {
+		c.request("put k = 1", interval, "")
+	}
+	answer(2, vocab.ResultOK)
+	c.request("put k = 1", interval/2, vocab.ResultOK)
+	assert.Equal(t, []Outage{{To: 3 * interval, Last: 2, Open: 2, Over: true}}, c.onlySeries(t).OutagesAt(c.instant()))
+
+	answer(0, vocab.ResultTimedOut)
+	answer(1, vocab.ResultOK)
+	assert.Equal(t, []Outage{{To: 3 * interval, Last: 2, Failed: 1, Over: true}}, c.onlySeries(t).OutagesAt(c.instant()))
 }

@@ -58,6 +58,8 @@ type Workload struct {
 	Since trace.Time // Since is when the workload was started.
 	// ChecksExistence is set if the workload only asks whether tables exist, so that "not found" is an answer and no failure.
 	ChecksExistence bool
+	// Steady is set if the workload sends at a fixed rate, whether or not its earlier requests have been answered.
+	Steady bool
 }
 
 // FullReportHad records that a master has had a full report of a tablet server's tablets, and so will not ask for

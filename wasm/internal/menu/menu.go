@@ -203,6 +203,9 @@ func (t Table) argument(o engine.Offer, p parameter, except string) protocol.Arg
 	isFlag := p.optional && p.key == "" && p.kind == strings.ToLower(p.kind)
 	if isFlag {
 		arg.Closed, arg.Choices = true, []protocol.Choice{{Label: "no"}, {Value: p.kind, Label: "yes"}}
+		if o.Suggest != nil && slices.Contains(o.Suggest(t.Cursor, p.kind), p.kind) {
+			arg.Value = p.kind
+		}
 		return arg
 	}
 	for i, n := range t.Cursor.Trace().Nodes() {

@@ -243,6 +243,7 @@ func (n *Narrator) judgeOutages() map[*group][]cost {
 		g.disturbed, workload.isExplained = n.step.at, false
 		n.judgeAt(c.busyUntil)
 		switch {
+		case last.Over && last.Open > 0: // How many requests failed is known only when the last of them has ended.
 		case last.Over:
 			n.announceEndOfOutage(g, series, last)
 			workload.master, workload.sentBack = 0, false

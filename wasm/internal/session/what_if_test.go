@@ -122,3 +122,12 @@ func TestACureForAStaleAnswerIsNotCalledLuck(t *testing.T) {
 	assert.Contains(t, result.Sentence, "0 wrong answers instead of 1")
 	assert.NotContains(t, result.Note, "luck")
 }
+
+func TestTheButtonsClientShowsWhatAShorterElectionTimeoutGains(t *testing.T) {
+	start := sandboxAfter(t, "sandbox-etcd").Menus().Requests("", "")[0]
+	require.Equal(t, "Keep writing", start.Label)
+	s := sandboxAfter(t, "sandbox-etcd", "0s "+start.Command, "12s crash A")
+	result := triedChange(t, s, "election-timeout", "500ms")
+	assert.Regexp(t, `the same faults stop writes for \d00 ms instead of 1\.\d s`, result.Sentence)
+	assert.NotContains(t, result.Note, "luck")
+}

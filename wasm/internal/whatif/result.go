@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/service"
 	"tabletop/engine/trace/vocab"
@@ -22,7 +23,7 @@ type result struct {
 	elections int
 	failover  trace.Time // how long it took from a fault to the first of those elections
 	failedAt  trace.Time // the time of that fault
-	timedOut  bool       // whether any request has timed out
+	timedOut  bool       // whether a request has timed out that its client was waiting for
 	weakened  stoppage   // the longest time for which a tablet lacked a replica
 }
 
@@ -55,7 +56,8 @@ func resultOf(run *live.Run, since trace.Time) result {
 				r.failover = e.At - r.failedAt
 			}
 		case e.Kind == trace.Return && t.Text(e.Text) == vocab.ResultTimedOut:
-			r.timedOut = true
+			workload, _ := vocab.WorkloadOf(t, e.Cause)
+			r.timedOut = r.timedOut || !workload.Steady
 		}
 	}
 	for _, tablet := range new(query.TabletReader).Read(t).All {
@@ -170,11 +172,19 @@ func (p pair) effect(m measure, kind service.Kind) int {
 
 // mostAffected returns the kind of request whose stoppage the change has altered most, or else the one that suffered most.
 func (p pair) mostAffected() service.Kind {
-	difference := func(kind service.Kind) trace.Time {
-		return trace.Time(p.effect(waiting, kind)) * (p.after.stoppages[kind].length - p.before.stoppages[kind].length)
+	// A workload's gets count half, so that its writes are named where both suffer alike.
+	weigh := func(kind service.Kind, length trace.Time) trace.Time {
+		if kind.Verb == label.Get {
+			return length / 2
+		}
+		return length
 	}
+	difference := func(kind service.Kind) trace.Time {
+		return weigh(kind, trace.Time(p.effect(waiting, kind))*(p.after.stoppages[kind].length-p.before.stoppages[kind].length))
+	}
+	suffered := func(kind service.Kind) trace.Time { return weigh(kind, p.before.stoppages[kind].length) }
 	return slices.MaxFunc(p.before.kinds, func(a, b service.Kind) int {
-		return cmp.Or(cmp.Compare(difference(a), difference(b)), cmp.Compare(p.before.stoppages[a].length, p.before.stoppages[b].length))
+		return cmp.Or(cmp.Compare(difference(a), difference(b)), cmp.Compare(suffered(a), suffered(b)))
 	})
 }
 

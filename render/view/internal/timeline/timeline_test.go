@@ -226,3 +226,28 @@ func TestTheStretchesCoverAnyRunWithinTheLimit(t *testing.T) {
 		require.Equal(t, changes[len(changes)-1], reached)
 	}
 }
+
+func TestTheGapOfASteadyClientIsTheTimeWithoutALeader(t *testing.T) {
+	const interval = 300_000
+	lastElection := func(s *sandbox) trace.Event {
+		events := slices.DeleteFunc(slices.Clone(s.shown.Trace.Events), func(e trace.Event) bool { return e.Kind != trace.Elected })
+		return events[len(events)-1]
+	}
+	s := openSandbox(t, "sandbox-etcd")
+	s.try("workload x steady within=5s", second)
+	// Each round has another election, and crashes the leader at another point between two requests.
+	for round := range 20 {
+		leader, crashedAt := s.shown.Trace.Node(lastElection(s).Node).ID, s.cluster.Now()
+		s.try("crash "+leader, 8*second)
+		leaderless := lastElection(s).At - crashedAt
+		require.Greater(t, leaderless, trace.Time(2*interval))
+		require.Len(t, s.rows, 2, "writes and reads")
+		for _, r := range s.rows {
+			require.Len(t, r.troubles, round+1)
+			gap := r.troubles[round]
+			assert.True(t, gap.Over)
+			assert.InDelta(t, int64(leaderless), int64(gap.Length()), interval, "%s in round %d", r.Verb, round)
+		}
+		s.try("restart "+leader, 3*second+37_000)
+	}
+}

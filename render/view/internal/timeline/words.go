@@ -104,6 +104,8 @@ func troubleWords(o service.Outage) []string {
 	case o.Failed > 0:
 		failed := fmt.Sprintf("%d failed", o.Failed)
 		return []string{failed + " in " + length, failed, "✗"}
+	case o.Over && o.Open > 0:
+		return []string{"stopped for " + length, length}
 	case o.Over:
 		return []string{"waited " + length, length}
 	}
