@@ -93,15 +93,17 @@ func withStatus(want vocab.RingStatus, otherwise string, next condition) conditi
 
 func suggest(c *trace.Cursor, word string) []string {
 	keys, values := usersRequests(c)
+	// A quorum is drawn in the colour of its value, and a red one would look like a failure.
+	colours := []string{"blue", "green", "yellow", "purple", "orange"}
 	switch word {
 	case "KEY":
 		return distinct(append(keys, "0", "1", "3"))
 	case "OLD":
-		return distinct(append(values, "red"))
+		return distinct(append(values, colours[0]))
 	case "VALUE", "NEW":
-		colours := []string{"red", "green", "blue", "yellow", "purple"}
 		n := len(keys) % len(colours)
-		return slices.Concat(colours[n:], colours[:n])
+		isCurrent := func(colour string) bool { return len(values) > 0 && colour == values[0] }
+		return slices.DeleteFunc(slices.Concat(colours[n:], colours[:n]), isCurrent)
 	case "MESSAGES":
 		names, _ := filterGroups()
 		return append([]string{"prepare,propose,commit"}, names...)

@@ -130,6 +130,9 @@ func (t Table) Requests(client, server string) (all []protocol.Shortcut) {
 	if server != "" {
 		return all
 	}
+	if t.Sandbox {
+		all = append(all, t.contention(client)...)
+	}
 	needed := t.needed(client, all)
 	write, offered := t.action(t.offerFor(sim.Write).Name, protocol.Target{Node: client})
 	if len(needed) > 0 && offered { // Next to other requests, the label "Write" would be ambiguous.
@@ -233,13 +236,19 @@ func (t Table) action(verb string, target protocol.Target) (protocol.Action, boo
 }
 
 func shortcut(a protocol.Action, label string) protocol.Shortcut {
-	words := []string{a.Verb}
+	command := commandOf(a)
+	return protocol.Shortcut{
+		Label: cmp.Or(label, a.Label), Verb: a.Verb, Unavailable: a.Unavailable,
+		Command: strings.Join(append([]string{command.Verb}, command.Args...), " "),
+	}
+}
+
+func commandOf(a protocol.Action) engine.Command {
+	command := engine.Command{Verb: a.Verb}
 	for _, arg := range a.Args {
 		if arg.Value != "" {
-			words = append(words, arg.Prefix+arg.Value)
+			command.Args = append(command.Args, arg.Prefix+arg.Value)
 		}
 	}
-	return protocol.Shortcut{
-		Label: cmp.Or(label, a.Label), Verb: a.Verb, Command: strings.Join(words, " "), Unavailable: a.Unavailable,
-	}
+	return command
 }

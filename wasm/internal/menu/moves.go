@@ -21,6 +21,9 @@ const (
 	// HealMove takes two nodes as arguments. It heals all links that were cut together with the link between those
 	// nodes.
 	HealMove = "heal-partition"
+	// ContendMove takes a client as its argument. The client sends two conditional writes of one key at the same
+	// instant, to different nodes of a ring.
+	ContendMove = "write-twice"
 )
 
 // askStaleMaster returns a shortcut that provokes a stale read: a client asks this master for a table that the master

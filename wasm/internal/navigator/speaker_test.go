@@ -180,3 +180,29 @@ func TestFurtherMastersContinueTheNumberingUnlessReleasedLinksNameThem(t *testin
 		assert.Equal(t, want, []string{nodes[3].ID, nodes[4].ID})
 	}
 }
+
+func TestOneClickSendsTwoContendingWrites(t *testing.T) {
+	h := playing(t, "cassandra-live")
+	h.click("", "Stop writing")
+	h.act(0, "crash node1")
+	for _, verb := range []string{"insert", "cas"} {
+		h.pass(30e6)
+		before, made := h.Lesson().Do, len(h.State().Operations)
+		h.click("", "Two writes at once")
+		assert.True(t, h.Place().Playing)
+		h.send(protocol.Intent{Type: "undo"})
+		assert.Equal(t, before, h.Lesson().Do)
+
+		h.click("", "Two writes at once")
+		h.pass(5e6)
+		writes := h.State().Operations[made:]
+		require.Len(t, writes, 2)
+		assert.Equal(t, writes[0].CallUS, writes[1].CallUS)
+		assert.NotEqual(t, writes[0].Server, writes[1].Server)
+		assert.NotEqual(t, writes[0].Result == "applied", writes[1].Result == "applied", "exactly one is applied: %+v", writes)
+		assert.Equal(t, verb, strings.Fields(writes[0].Op)[0])
+	}
+	h.act(0, "crash node2 node3")
+	assert.NotContains(t, labels(h.session.Menus().Requests("", "")), "Two writes at once")
+	assert.NotEmpty(t, h.Do(protocol.Intent{Type: "act", Text: "write-twice client"}).Error)
+}

@@ -50,7 +50,7 @@ func (s *Session) fork(a engine.Act) error {
 }
 
 // act carries out a command at the cursor, in a new live branch. The rest of any script is dropped. The text may also
-// be menu.AskMove or menu.HealMove, which each stand for several commands.
+// be one of package menu's moves, which each stand for several commands.
 func (s *Session) act(text string, animate bool) error {
 	if !s.player.Playing() {
 		s.FinishMotion()
@@ -63,6 +63,8 @@ func (s *Session) act(text string, animate bool) error {
 		return s.askMaster(command.Args[0], command.Args[1], animate)
 	case command.Verb == menu.HealMove && len(command.Args) == 2:
 		return s.healPartition(command.Args[0], command.Args[1], animate)
+	case command.Verb == menu.ContendMove && len(command.Args) == 1:
+		return s.contend(command.Args[0], animate)
 	}
 	return s.actAt(s.cursor(), command, animate)
 }

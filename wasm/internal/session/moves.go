@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 
+	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/wasm/internal/inbox"
 	"tabletop/wasm/internal/menu"
@@ -17,6 +18,20 @@ func (s *Session) healPartition(a, b string, animate bool) error {
 	if len(commands) == 0 {
 		return fmt.Errorf("no partition lies between %s and %s", a, b)
 	}
+	return s.actAtOnce(commands, animate)
+}
+
+// contend makes a client send two writes that compete for one key.
+func (s *Session) contend(client string, animate bool) error {
+	commands := s.Menus().ContendingWrites(client)
+	if len(commands) == 0 {
+		return fmt.Errorf("%s: want a running client of a ring in which two nodes run", menu.ContendMove)
+	}
+	return s.actAtOnce(commands, animate)
+}
+
+// actAtOnce carries out several commands at the same instant, as one action for Undo.
+func (s *Session) actAtOnce(commands []engine.Command, animate bool) error {
 	for i, command := range commands {
 		if err := s.actAt(s.cursor(), command, animate); err != nil {
 			return err
