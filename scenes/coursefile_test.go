@@ -85,6 +85,7 @@ func TestTheLinesOfTheThirdVersion(t *testing.T) {
 		"lesson kudu-3266\n text : b":                   "x:2: line 1 is no card",
 		"card A\n image ../a.png":                       "outside the course's folder",
 		"lesson kudu-3266 stops=8\n ask 7":              "x:2: line 1 shows no stop 7",
+		"lesson kudu-3266\n note : a":                   `x:2: line 1 shows no stop ""`,
 		"lesson kudu-3266 stops=8\n ask 8":              "has no question or decision: want 4 or 7",
 		"lesson kudu-3266 stops=8\n title retry : Oh":   "shows no cure retry",
 		"lesson kudu-3266\n note 8 : a\n captoin 8 : b": `unknown key "captoin"`,

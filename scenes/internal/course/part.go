@@ -23,7 +23,7 @@ type Part struct {
 	Stops    []int  // ascending; stop 0 is a lesson's opening, and an empty list means the whole lesson
 	Cures    []string
 	// Captions and Notes are texts that the course's author wrote. The key is a stop's number, or an id from Cures for
-	// the slide that shows that cure. A card's texts have the key "".
+	// the slide that shows that cure. A card's texts have the key "", and a sandbox's note has "0".
 	Captions, Notes map[string]string
 	// Titles holds the headings that the course's author wrote. The key "" has the heading of the whole Part. Each
 	// variant in Cures gets a slide of its own, whose heading has the variant's id as its key.
@@ -167,6 +167,9 @@ func (r *courseReader) captionOrNote(key, value string) {
 		place, text = "", strings.TrimPrefix(value, ":")
 	}
 	place, text = asListed(strings.TrimSpace(place), p.Cures), strings.TrimSpace(text)
+	if place == "" && key == "note" && r.stops == 0 { // A sandbox has no stops, so its note belongs to its opening.
+		place = "0"
+	}
 	if p.Notes == nil {
 		p.Captions, p.Notes = map[string]string{}, map[string]string{}
 	}

@@ -1,6 +1,9 @@
 package navigator
 
-import "tabletop/wasm/internal/screen"
+import (
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/screen"
+)
 
 // sandboxKey identifies a sandbox whose run is kept. Two slides of a talk have runs of their own.
 type sandboxKey struct {
@@ -25,4 +28,22 @@ func (n *Navigator) resumeSandbox() error {
 		n.session.ResumeSandbox(n.sandboxes[n.sandboxKey()])
 		return nil
 	})
+}
+
+// enterSandboxSlide plays a sandbox as a slide of a talk. Those that the page's switch offers begin with a workload, as
+// they do there, so that the first fault has a visible cost. Any other begins as its author has set it up.
+func (n *Navigator) enterSandboxSlide() error {
+	sc := n.scene()
+	isOnSwitch := sc.Sandbox && !sc.InCourse() && !sc.Unlisted && sc.Chapter != ""
+	if isOnSwitch && n.sandboxes[n.sandboxKey()] == nil {
+		for _, request := range n.session.Menus().Requests("", "") {
+			if request.Verb != "workload" {
+				continue
+			}
+			if err := n.session.Do(protocol.Intent{Type: "act", Text: request.Command}); err != nil {
+				return err
+			}
+		}
+	}
+	return n.resumeSandbox()
 }

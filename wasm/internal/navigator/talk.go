@@ -151,7 +151,7 @@ func (n *Navigator) enter(number int, atEnd bool) error {
 	n.takeCounts()
 	switch stops := n.chosenStops(); {
 	case n.shown.Kind == screen.Live:
-		return n.resumeSandbox()
+		return n.enterSandboxSlide()
 	case n.shown.Kind != screen.Stop:
 	case atEnd:
 		return n.showLastScreen()

@@ -70,7 +70,8 @@ func (n *Navigator) describeTalk(step screen.Move) *protocol.Talk {
 		return nil
 	}
 	p := n.part()
-	out := &protocol.Talk{Title: n.packed.Title, Part: n.partNumber(), Crosses: step.Action == screen.CrossToPart}
+	out := &protocol.Talk{Title: n.packed.Title, Part: n.partNumber()}
+	out.Crosses = step.Action == screen.CrossToPart || n.isEndless() && n.outlineOfPart().HasNext
 	for _, part := range n.packed.Parts {
 		title := cmp.Or(part.Card, path.Base(part.Logs))
 		if part.Lesson != "" {
@@ -97,7 +98,11 @@ func (n *Navigator) describeTalk(step screen.Move) *protocol.Talk {
 	case screen.Cure:
 		out.Note = p.Notes[n.shown.Variant]
 	case screen.Stop, screen.Live:
-		out.Note = p.Notes[strconv.Itoa(n.numberInTalk(n.session.Status().Stop))]
+		stop := n.numberInTalk(n.session.Status().Stop)
+		if n.scene().Sandbox { // Its one note stays, however far the run has come.
+			stop = 0
+		}
+		out.Note = p.Notes[strconv.Itoa(stop)]
 	}
 	return out
 }

@@ -175,3 +175,30 @@ func TestASandboxOfATalkOpensPlayingAndKeepsItsRun(t *testing.T) {
 	assert.Equal(t, left, n.Place().TraceHash)
 	assert.True(t, n.Place().Playing)
 }
+
+func TestASandboxOfATalkHasANoteAndANextSlide(t *testing.T) {
+	const talk = "version 2\nlesson kudu-live\n note : Crash ts-1.\nlesson sandbox-etcd\n note 0 : Crash the leader.\n"
+	n := withCourse(t, talk, "", "#part=1")
+	for _, note := range []string{"Crash ts-1.", "Crash the leader."} {
+		do(t, n, protocol.Intent{Type: "seek", AtUs: new(n.Place().AtUs + 5e6)})
+		do(t, n, protocol.Intent{Type: "act", Text: "crash leader"}, protocol.Intent{Type: "seek", AtUs: new(n.Place().AtUs + 5e6)})
+		shown := n.View().Talk
+		assert.Equal(t, note, shown.Note)
+		assert.Equal(t, shown.Part == 1, shown.Crosses)
+		do(t, n, protocol.Intent{Type: "next", Unit: "stop"})
+	}
+}
+
+func TestEtcdsSlideBeginsWithASteadyClient(t *testing.T) {
+	n := withCourse(t, "version 2\nlesson sandbox-etcd\nlesson sandbox-kudu\n", "present", "#part=1")
+	begun := n.Lesson().Do
+	require.Len(t, begun, 1)
+	assert.Contains(t, begun[0], "workload x steady")
+	assert.True(t, n.Place().Playing)
+	do(t, n, next)
+	assert.Empty(t, n.Lesson().Do)
+	do(t, n, previous)
+	assert.Equal(t, begun, n.Lesson().Do)
+	do(t, n, protocol.Intent{Type: "new-cluster"})
+	assert.Equal(t, begun, n.Lesson().Do)
+}

@@ -228,7 +228,7 @@ type Talk struct {
 	Title    string   `json:"title"`
 	Outline  []string `json:"outline"`  // the title of each part
 	Part     int      `json:"part"`     // the number of the part that is shown, from 1; 0 for none
-	Crosses  bool     `json:"crosses"`  // whether Step leads to the next part
+	Crosses  bool     `json:"crosses"`  // whether a clicker's Step leads to the next part
 	Subtitle string   `json:"subtitle"` // the subtitle of the card that is shown
 	Note     string   `json:"note"`     // the speaker's note, which only the presenter sees
 	IsCard   []bool   `json:"is_card"`  // for each part, whether it is a title card

@@ -82,7 +82,7 @@ func lessonSlides(p scenes.CoursePart, own []*scenes.Scene, namesPrompts bool) (
 		return nil, err
 	}
 	if sc.Sandbox || sc.IsDrill() {
-		return []Slide{{Title: cmp.Or(p.Titles[""], sc.Title), Text: sc.Story, name: "card"}}, nil
+		return []Slide{{Title: cmp.Or(p.Titles[""], sc.Title), Text: sc.Story, name: "card", note: p.Notes["0"]}}, nil
 	}
 	lesson, err := Play(sc, scenes.Options{})
 	if err != nil {
