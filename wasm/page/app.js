@@ -28,7 +28,6 @@ import { currentTheme } from "./lib/look.js";
 import { Lines } from "./lines/lines.js";
 import { LogsPanel } from "./lines/logs.js";
 import { LiveControls } from "./live/controls.js";
-import { Troubles } from "./live/troubles.js";
 import { WhatIf } from "./live/whatif.js";
 import { Timeline } from "./live/timeline.js";
 import { FilesPane } from "./logs/filespane.js";
@@ -133,7 +132,7 @@ export function createApp(go, front, extra) {
   const classroom = new Classroom({ simulator, front, share });
   const services = { simulator, act, front, finds, rehearsal };
   const text = new LearnText({ services, lines, quiz: lessonPane.quiz, glossary: lessonPane.glossary });
-  const handsOn = new HandsOn({ simulator, act, refresh, toast, actions, share, text, inspect, openScene, search });
+  const handsOn = new HandsOn({ simulator, act, refresh, toast, actions, share, text, inspect, openScene, search, menu });
   const bar = new LearnBar({ simulator, act, menu, tabs, share, toast });
   const census = new Census({ simulator });
   const busy = () => archive.busy || rehearsal.trial?.running || search.dialog.open || sweep.sweep?.running;
@@ -149,7 +148,7 @@ export function createApp(go, front, extra) {
     new Onward(services),
     new DrillChecks({ act }),
     new Transport({ act }), new LiveControls({ act }), new Timeline({ simulator, act }), new LogsPanel({ simulator, act, lines }),
-    new Troubles({ act }), new WhatIf({ simulator, act, menu, refresh }),
+    new WhatIf({ simulator, act, menu, refresh }),
     new DecisionPanel({ act }), new WakingButtons({ act, command: (line) => actions.command(line) }),
     new CurePanel({ act }), new RaceDiagram({ act }),
     stage, lessonPane,

@@ -703,6 +703,7 @@ export interface Message {
 export interface News {
   main: Sentence;
   aside: Sentence | null;
+  outlook: string;
 }
 
 export interface Node {

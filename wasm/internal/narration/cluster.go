@@ -1,6 +1,7 @@
 package narration
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -29,6 +30,7 @@ type cluster struct {
 	tablets    map[string]*group
 	names      map[string]vocab.TabletName
 
+	tombstoned []replicaName  // the replicas whose data was deleted in the present step
 	maintained []trace.NodeID // the servers in maintenance, according to the last leading master
 	recovery   cause          // the most recent recovery from a fault
 
@@ -38,6 +40,11 @@ type cluster struct {
 	leaderPersists    bool // see quorum.Group
 	readsLocally      bool // whether a leader answers reads from its memory, and keeps leading without a majority
 	clientKeepsServer bool // whether a client stays with a server that has let a request time out
+}
+
+type replicaName struct {
+	group  trace.GroupID
+	server trace.NodeID
 }
 
 type node struct {
@@ -63,6 +70,7 @@ type node struct {
 	// The remaining fields are used only for masters.
 	heard       map[trace.NodeID]trace.EventID // the last heartbeat of each registered server
 	maintained  []trace.NodeID
+	knew        []trace.NodeID // the servers that were registered when the master last crashed
 	rebuilds    bool           // whether the master has restarted, and still waits for servers to register
 	fullReports []trace.NodeID // the servers that have sent a full report since the master's election
 	// seeksLeaderOf is the last tablet for which a task found no leader. It is cleared by any news of that tablet.
@@ -232,6 +240,7 @@ func (n *node) readMachineCommand(command vocab.MachineCommand) {
 func (c *cluster) forgetMemory(id trace.NodeID) {
 	n := &c.nodes[id]
 	n.rebuilds = n.rebuilds || len(n.heard) > 0
+	n.knew = slices.Sorted(maps.Keys(n.heard))
 	n.syncsUntil = 0
 	clear(n.heard)
 	for _, g := range c.groups {
@@ -322,6 +331,9 @@ func (c *cluster) readCell(change *trace.Change) {
 	}
 	if tablet, ok := vocab.Replica.Name(key); ok {
 		g := c.group(change.Group)
+		if g.members[change.Node].stored && vocab.ParseReplicaState(text).Phase == vocab.ReplicaTombstone {
+			c.tombstoned, c.changed = append(c.tombstoned, replicaName{group: change.Group, server: change.Node}), true
+		}
 		g.members[change.Node].stored = text != "" && !vocab.ParseReplicaState(text).Removed()
 		if !g.name.isTablet() {
 			c.tablets[tablet], g.name.tablet = g, tablet

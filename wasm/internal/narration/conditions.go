@@ -22,6 +22,7 @@ func (n *Narrator) judge() {
 	}
 	n.judgeSilentServers()
 	n.judgeMemories()
+	n.noteTombstones()
 }
 
 func (n *Narrator) updateHealth(g *group) {
@@ -255,6 +256,8 @@ func (n *Narrator) judgeMemories() {
 		for _, server := range c.servers {
 			if _, registered := master.heard[server]; registered || c.runs(server) {
 				f.of++
+			} else if slices.Contains(master.knew, server) {
+				f.forgotten = append(f.forgotten, server)
 			}
 		}
 		switch {
@@ -262,7 +265,8 @@ func (n *Narrator) judgeMemories() {
 			n.confirm(f)
 		case f.count > 0:
 			f.kind, master.rebuilds = rebuilt, false
-			n.announce(f, always)
+			hasRegistered := func(server trace.NodeID) bool { return master.heard[server] != 0 }
+			n.announce(f, func() bool { return !slices.ContainsFunc(f.forgotten, hasRegistered) })
 		}
 	}
 }

@@ -18,7 +18,7 @@ const (
 	maintenanceBegins
 	maintenanceEnds
 
-	// These kinds may become the headline.
+	// These kinds may become the headline, except for noMajority, which is always told as a trouble.
 	noMajority
 	elected
 	majorityBack
@@ -32,7 +32,8 @@ const (
 	masterJoined
 	presumedDead // the master peer presumes node dead
 	rebuilt
-	truncated
+	truncated   // the event drops entries from node's log
+	tombstoned  // node has deleted the data of a replica that was replaced
 	countedDown // in a ring, peer counts node as down
 	countedUp
 	joinedRing
@@ -60,10 +61,15 @@ func (k kind) isFeltByClients() bool { return noMajority <= k && k <= served }
 // isAftermath reports whether a kind is only a consequence of an election or an outage, which remains the better
 // headline.
 func (k kind) isAftermath() bool {
-	return k == deposed || k == healthy || k == rebuilt || k == truncated
+	return k == deposed || k == healthy || k == rebuilt || k.isDiscard()
 }
 
-func (k kind) makesHeadline() bool { return k < outage }
+// isBelief reports whether a kind says what a node lastingly believes or still has to learn.
+func (k kind) isBelief() bool { return k == staleLeader || k == rebuilding }
+
+func (k kind) isDiscard() bool { return k == truncated || k == tombstoned }
+
+func (k kind) makesHeadline() bool { return k < outage && k != noMajority }
 
 // topic is the key of a fact in the news. Two facts with the same topic are versions of the same news, whose details
 // may differ.
@@ -93,9 +99,11 @@ type fact struct {
 	again     bool         // whether the elected node was also the last leader, or the started node has run before
 	// unnoticed says that a workload ran during a tablet copy, and had no outage.
 	unnoticed   bool
-	wasReplaced bool        // whether a starting server has only replicas that their tablets have evicted
-	wasStale    bool        // whether the node still believed that it led when a fault hit it
-	led, held   []groupName // the groups that the node led, and those it followed, when a fault hit it
+	wasReplaced bool           // whether a starting server has only replicas that their tablets have evicted
+	wasStale    bool           // whether the node still believed that it led when a fault hit it
+	forgotten   []trace.NodeID // the servers that a master knew before its restart, and has not heard from since
+	dropped     []string       // the names of the entries that a node has dropped
+	led, held   []groupName    // the groups that the node led, and those it followed, when a fault hit it
 }
 
 // groupName is how the picture names a raft group. The group of the masters, or of a store's members, has only an id.

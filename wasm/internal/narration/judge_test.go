@@ -348,3 +348,48 @@ func (j *judge) neglectedOutages(shown told) (all []string) {
 	}
 	return all
 }
+
+var (
+	ofSuccess = regexp.MustCompile(`none failed|succeed again|healthy again|Nothing is wrong`)
+	ofPresent = regexp.MustCompile(
+		`Nothing is wrong|cop(y|ies) |presumes|waits|is idle|workload ends| are (waiting|failing|stuck)|a new leader`)
+)
+
+// misplacedHeadline complains if the first line passes over an outage, or tells of an event that is no longer recent.
+func (j *judge) misplacedHeadline(shown told) (all []string) {
+	if shown.news == nil {
+		return nil
+	}
+	main, now := shown.news.Main, j.now().At
+	isTrouble := slices.ContainsFunc(shown.troubles, func(t protocol.Trouble) bool { return t.Text == main.Text })
+	tellsOfGrave := func(text string) bool {
+		return slices.ContainsFunc(shown.troubles, func(t protocol.Trouble) bool { return t.Grave && strings.Contains(text, t.Text) })
+	}
+	happened := j.trace.TimeOf(protocol.EventID(main.Event))
+	for _, series := range j.log.Series {
+		outages, name := series.OutagesAt(j.now()), nameOfSeries(series)
+		for _, o := range outages {
+			if o.Over && pastOutage.MatchString(main.Text) {
+				happened = max(happened, o.To)
+			}
+		}
+		if !series.Routine || len(outages) == 0 || outages[len(outages)-1].Over {
+			continue
+		}
+		isOfHarm := sufferingIn(main.Text) != "" || tellsOfGrave(main.Text)
+		// One short outage may follow another, and the second line then tells of the new one.
+		isOfLastOutage := len(outages) > 1 && strings.Contains(strings.ToLower(main.Text), name)
+		hasLasted := now-outages[len(outages)-1].From > lastingTime+second
+		// The answer to a user's own request comes first, as long as the second line tells of the harm.
+		if aside := shown.news.Aside; aside != nil && strings.HasPrefix(main.Text, "Client ") {
+			isOfHarm = sufferingIn(aside.Text) != "" || tellsOfGrave(aside.Text)
+		}
+		if !isOfHarm && (hasLasted || ofSuccess.MatchString(main.Text) && !isOfLastOutage) {
+			all = append(all, "the first line is not about the outage of "+name)
+		}
+	}
+	if now-happened > recentTime+second && !isTrouble && !ofPresent.MatchString(main.Text) {
+		all = append(all, "the first line tells of an old event")
+	}
+	return all
+}

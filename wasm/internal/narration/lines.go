@@ -3,23 +3,20 @@ package narration
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/wasm/internal/inspect"
 	"tabletop/wasm/internal/protocol"
 )
-
-// longestLine is how many characters fit in the headline, and in the second line.
-const longestLine = 185
 
 // wording puts facts into words.
 type wording struct {
 	trace       *trace.Trace
 	alarms      []check.Finding
 	namesTables bool // whether "tablet 2" alone would be ambiguous
+	// keepsSecrets leaves out the troubles that stop no request, because they could give a challenge away.
+	keepsSecrets bool
 }
 
 // story is the facts that share one sentence, in the order of their tablets.
@@ -75,85 +72,156 @@ func appendNew[T comparable](list []T, items ...T) []T {
 	return list
 }
 
-// news puts a bulletin into words.
-func (w wording) news(b *bulletin) *protocol.News {
-	headline, isWrong := b.headline, false
-	for _, f := range b.facts {
-		if f.kind != request {
-			continue
-		}
-		// A wrong answer is the point of the whole run, so it stays until the user's next move.
-		if _, wrong := inspect.RequestSentence(w.trace, f.event, w.alarms); wrong {
-			headline, isWrong = f, true
-		}
+// news puts a bulletin into words. Wrong is the user's request that got a wrong answer, or nil.
+func (w wording) news(b *bulletin, wrong *fact) *protocol.News {
+	l := w.layOut(b, wrong)
+	if l.first.text == "" {
+		return nil
 	}
-	l := w.layOut(b, headline)
-	main := protocol.Sentence{Event: protocol.EventNumber(headline.event), Text: l.headline.text, Wrong: isWrong}
-	out := &protocol.News{Main: main}
-	if l.aside.text != "" {
-		subject := append(l.aside.facts, headline)[0]
-		out.Aside = &protocol.Sentence{Event: protocol.EventNumber(subject.event), Text: l.aside.text}
+	out := &protocol.News{Main: l.first.sentence(b.move), Outlook: l.outlook}
+	out.Main.Wrong = wrong != nil
+	if l.second.text != "" {
+		out.Aside = new(l.second.sentence(b.move))
 	}
 	return out
 }
 
-// mentions reports whether either line of a bulletin mentions a fact.
-func (w wording) mentions(b *bulletin, f *fact) bool {
-	return b.headline != nil && w.layOut(b, b.headline).mentions(f)
-}
-
-// line is one line of the news: its sentences, and the facts that they mention.
+// line is one line of the news: its text, and the facts that it mentions.
 type line struct {
 	text     string
 	facts    story
 	subjects []query.Subject
 }
 
-func (l *line) fits(sentence string) bool {
-	return l.text == "" || len(l.text)+len(sentence) < longestLine
-}
-
-func (w wording) add(l *line, facts story) {
-	l.text = strings.TrimSpace(l.text + " " + w.sentence(facts))
-	l.facts, l.subjects = append(l.facts, facts...), append(l.subjects, w.subjects(facts)...)
-}
-
-type layout struct{ headline, aside line }
-
-// mentions reports whether a fact is in one of the two lines, or among the troubles below them.
-func (l *layout) mentions(f *fact) bool {
-	return f.isLastingHarm() || slices.Contains(l.headline.facts, f) || slices.Contains(l.aside.facts, f)
-}
-
-// layOut distributes the narration's sentences over the headline and the line below it. That line has the outages that
-// are too young to be troubles, and then one other piece of news.
-func (w wording) layOut(b *bulletin, headline *fact) *layout {
-	l, first := &layout{}, storyOf(headline, b.facts)
-	w.add(&l.headline, first)
-	for _, f := range b.facts {
-		if f.isHarm() && !l.mentions(f) {
-			s := slices.DeleteFunc(storyOf(f, b.facts), (*fact).isLastingHarm)
-			w.add(&l.aside, s)
-		}
+// sentence returns the line with the event that "Why?" explains, which for a line without facts is the last move.
+func (l line) sentence(move trace.EventID) protocol.Sentence {
+	if len(l.facts) > 0 {
+		move = l.facts[0].event
 	}
-	if s := l.otherStory(b, headline); s != nil {
-		text := w.sentence(s)
-		if text != l.headline.text && l.aside.fits(text) { // The user may have made the same request twice.
-			w.add(&l.aside, s)
+	return protocol.Sentence{Event: protocol.EventNumber(move), Text: l.text}
+}
+
+func (l *line) extend(more line) {
+	l.text += " " + more.text
+	l.facts, l.subjects = slices.Concat(l.facts, more.facts), slices.Concat(l.subjects, more.subjects)
+}
+
+// lineOf tells a fact together with those that are like it.
+func (w wording) lineOf(f *fact, b *bulletin) line {
+	s := storyOf(f, b.facts)
+	l := line{text: w.sentence(s), subjects: w.subjects(s)}
+	l.facts = append(story{f}, slices.DeleteFunc(slices.Clone(s), func(other *fact) bool { return other == f })...)
+	return l
+}
+
+func (w wording) lineOfTrouble(t trouble, b *bulletin) line {
+	l := line{text: w.effect(t), facts: t.waits, subjects: w.subjectsOfTrouble(t)}
+	for _, f := range b.facts {
+		if f.isHarm() && f.kind != outage && t.isGrave() && slices.Contains(t.groups, f.group) {
+			l.facts = appendNew(slices.Clip(l.facts), f)
 		}
 	}
 	return l
 }
 
-// otherStory returns the most urgent story that neither line mentions yet, or nil.
-func (l *layout) otherStory(b *bulletin, headline *fact) story {
-	for _, f := range b.facts {
-		isPastAnswer := f.kind == request && f.event != f.request && headline.kind != request
-		isPastMove := f.kind.isMove() && f.kind != request
-		isWorthShowing := !isPastAnswer && !isPastMove
-		if isWorthShowing && !l.mentions(f) {
-			return storyOf(f, b.facts)
+// layout is what the viewer reads. The outlook says what becomes of the trouble in the first line, if that tells of one.
+type layout struct {
+	first, second line
+	outlook       string
+}
+
+func (l *layout) mentions(f *fact) bool {
+	return slices.Contains(l.first.facts, f) || slices.Contains(l.second.facts, f)
+}
+
+// layOut gives the first line to the gravest thing that is true now: a wrong answer, the user's own request, requests that
+// cannot succeed, requests that have begun to wait, recent news, or else what is still wrong. The second line has the next.
+func (w wording) layOut(b *bulletin, wrong *fact) *layout {
+	l := &layout{}
+	if !b.hasBegun {
+		return l
+	}
+	add := func(next line) (isFirst bool) {
+		switch {
+		case l.first.text == "":
+			l.first = next
+			return true
+		case l.second.text == "" && next.text != l.first.text: // The user may have made the same request twice.
+			l.second = next
+		}
+		return false
+	}
+	addFact := func(f *fact) {
+		if f != nil && l.second.text == "" && !l.mentions(f) {
+			add(w.lineOf(f, b))
 		}
 	}
-	return nil
+	addTrouble := func(t trouble) {
+		if add(w.lineOfTrouble(t, b)) {
+			l.outlook = w.outlook(t)
+		}
+	}
+
+	addFact(wrong)
+	// The picture follows a request of the user's, so the first line does too.
+	if b.isHeld && b.headline.kind == request {
+		addFact(b.headline)
+	}
+	if len(b.troubles) > 0 && b.troubles[0].isGrave() {
+		addTrouble(b.troubles[0])
+	}
+	// Users look for what they have just done, and the second line still says who waits. Over a slow link one short outage
+	// follows another, and the first line would flicker if each took the place of the last one's end.
+	if b.headline != nil && (b.isHeld && b.headline.kind.isMove() || recurs(b.headline, b.facts)) {
+		addFact(b.headline)
+	}
+	for _, f := range b.facts {
+		// A lasting outage is among the troubles. A young one is told here even if the second line is taken.
+		switch {
+		case !f.isHarm() || f.isLastingHarm() || l.mentions(f):
+		case l.second.text == "":
+			addFact(f)
+		default:
+			l.second.extend(w.lineOf(f, b))
+		}
+	}
+	if len(b.troubles) > 1 && b.troubles[1].isGrave() {
+		addTrouble(b.troubles[1])
+	}
+	// Beside a grave trouble and its outlook, other news stays only until it has been read.
+	if l.outlook != "" {
+		if b.isHeld {
+			addFact(b.headline)
+		}
+		return l
+	}
+	// Once it has been read, a fault of the user's is not worth the second line.
+	if b.headline != nil && (l.first.text == "" || b.headline.kind != fault) {
+		addFact(b.headline)
+	}
+	for _, f := range b.facts {
+		isPastAnswer := f.kind == request && f.event != f.request && (b.headline == nil || b.headline.kind != request)
+		isPastMove := f.kind.isMove() && f.kind != request
+		if !isPastAnswer && !isPastMove && !f.isHarm() && l.first.text != "" {
+			addFact(f)
+		}
+	}
+	switch {
+	case l.first.text != "" || w.keepsSecrets:
+	case len(b.troubles) > 0:
+		addTrouble(b.troubles[0])
+	default:
+		add(line{text: "Nothing is wrong now."})
+	}
+	if i := slices.IndexFunc(b.facts, func(f *fact) bool { return f.kind.isBelief() }); i >= 0 && l.first.text != "" {
+		addFact(b.facts[i])
+	}
+	return l
+}
+
+// recurs reports whether a fact tells of an outage's end, and the same requests have begun to wait again.
+func recurs(f *fact, all []*fact) bool {
+	return f.kind == served && slices.ContainsFunc(all, func(other *fact) bool {
+		return other.kind == outage && other.series == f.series && !other.isLastingHarm()
+	})
 }

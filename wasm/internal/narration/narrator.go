@@ -164,15 +164,24 @@ func (n *Narrator) bulletinAt(here trace.EventID) *bulletin {
 	return &n.bulletins[i-1]
 }
 
-// NewsAt returns the narration at an instant, or nil if nothing has happened yet. The alarms are the findings that show
+func (n *Narrator) wordingOf(b *bulletin) wording {
+	return wording{trace: n.trace, namesTables: b.hasManyTables, keepsSecrets: n.options.OutcomesOnly}
+}
+
+// NewsAt returns the narration at an instant, or nil if there is nothing to tell. The alarms are the findings that show
 // a failure.
 func (n *Narrator) NewsAt(here trace.EventID, alarms []check.Finding) *protocol.News {
 	b := n.bulletinAt(here)
-	if b.headline == nil {
+	w := n.wordingOf(b)
+	w.alarms = alarms
+	isWrong := func(f *fact) bool {
+		_, wrong := inspect.RequestSentence(n.trace, f.event, alarms)
+		return wrong
+	}
+	out := w.news(b, b.lastRequest(isWrong))
+	if out == nil {
 		return nil
 	}
-	w := wording{trace: n.trace, alarms: alarms, namesTables: b.hasManyTables}
-	out := w.news(b)
 	for _, finding := range alarms {
 		event, text := inspect.Alarm(n.trace, finding, alarms)
 		if b.move <= event && event <= here && int(event)+1 != out.Main.Event {
@@ -185,7 +194,7 @@ func (n *Narrator) NewsAt(here trace.EventID, alarms []check.Finding) *protocol.
 // TroublesAt lists what is still wrong after an event, the gravest first.
 func (n *Narrator) TroublesAt(here trace.EventID) []protocol.Trouble {
 	b := n.bulletinAt(here)
-	w := wording{trace: n.trace, namesTables: b.hasManyTables}
+	w := n.wordingOf(b)
 	all := []protocol.Trouble{}
 	for _, t := range b.troubles {
 		all = append(all, w.trouble(t))
@@ -200,6 +209,6 @@ func (n *Narrator) TimerAt(here trace.EventID, now trace.Time) *protocol.Timer {
 	if b.timer.kind == noTimer || b.timer.at-now < shortestSkip || b.timer.at > live.MaxTime {
 		return nil
 	}
-	w := wording{trace: n.trace, namesTables: b.hasManyTables}
+	w := n.wordingOf(b)
 	return &protocol.Timer{AtUs: b.timer.at, Text: w.timer(b.timer)}
 }

@@ -16,7 +16,7 @@ const (
 	answerTime  = 10 * second // The answer to a user's own request is what they were waiting for.
 )
 
-// recentTime is how long an occurrence may stay in the second line.
+// recentTime is how long an occurrence may be told.
 const recentTime = 20 * second
 
 // news holds the facts that are true now, and chooses the headline among them.
@@ -24,6 +24,7 @@ type news struct {
 	items     []*item
 	headline  *item
 	heldUntil trace.Time
+	hasBegun  bool          // whether there has ever been a headline
 	move      trace.EventID // the first event of the user's last action
 	due       trace.Time    // when judge must run again, even if nothing in the cluster has changed
 	// marked lists the recurring news at which Step has stopped since the user's last action, so that it stops only
@@ -47,11 +48,24 @@ type item struct {
 type bulletin struct {
 	since         trace.EventID
 	move          trace.EventID
-	headline      *fact
+	hasBegun      bool  // whether anything has happened since the script
+	headline      *fact // the latest news; nil if none is recent
+	isHeld        bool  // whether the time for reading the headline has yet to run out
 	troubles      []trouble
 	facts         []*fact // the most urgent first
 	timer         timer
 	hasManyTables bool
+}
+
+// lastRequest returns the last of the user's requests that passes a test, or nil. A wrong answer is found in this way. It
+// is the point of the whole run, so it stays until the user's next move.
+func (b *bulletin) lastRequest(passes func(*fact) bool) *fact {
+	for _, f := range slices.Backward(b.facts) {
+		if f.kind == request && passes(f) {
+			return f
+		}
+	}
+	return nil
 }
 
 func always() bool { return true }
@@ -166,10 +180,10 @@ func (n *Narrator) lasts(it *item) bool {
 	}
 	worth := recentTime
 	// Drop these facts sooner, because they would leave no room in the second line for the cluster's present state.
-	if it.kind == deposed || it.kind == truncated || it.kind == tookEffect {
+	if it.kind == deposed || it.kind == tookEffect {
 		worth = 2 * readingTime
 	}
-	// A user's action never expires, because a later check may find that the answer to a request was wrong.
+	// A user's action is kept, because a later check may find that the answer to a request was wrong.
 	return n.news.isInHeadline(it) || it.kind.isMove() || n.until(it.since+worth)()
 }
 
@@ -188,38 +202,45 @@ func byUrgency(a, b *item) int {
 	return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(a.kind, b.kind))
 }
 
+// chooseHeadline decides which piece of news is the latest. It is the first sentence unless requests suffer.
 func (n *Narrator) chooseHeadline() {
 	w := &n.news
-	if len(w.items) == 0 {
-		return
+	if w.headline != nil && (!slices.Contains(w.items, w.headline) || !n.isRecent(w.headline)) {
+		w.headline = nil
 	}
-	ended := w.headline != nil && !slices.Contains(w.items, w.headline)
-	if w.headline != nil && !ended {
+	if w.headline != nil {
 		n.holdHeadline()
 	}
-	next := slices.IndexFunc(w.items, func(it *item) bool { return it.awaits && (ended || !w.outranks(it)) })
+	next := slices.IndexFunc(w.items, func(it *item) bool { return it.awaits && n.isRecent(it) && !w.outranks(it) })
 	if next >= 0 {
 		turn := w.turnOf(w.items[next])
-		if ended || n.step.at >= turn {
+		if n.step.at >= turn {
 			w.headline = w.items[next]
 			n.holdHeadline()
 			turn = w.heldUntil
 		}
 		n.judgeAt(turn)
-	} else if ended {
-		w.headline, w.heldUntil = w.substitute(), n.step.at
 	}
+	w.hasBegun = w.hasBegun || w.headline != nil
+}
+
+// isRecent reports whether an item began a short while ago, or tells of something that still goes on.
+func (n *Narrator) isRecent(it *item) bool {
+	goesOn := it.kind == copying || it.lostWork || n.isOpenRequest(it.fact)
+	return goesOn || n.until(it.since+recentTime)()
 }
 
 // outranks reports whether the headline matters so much more than a newer fact that the newer fact stays in the second
 // line. This keeps the end of an outage from being replaced at once by the end of a shorter one, or by a repair that
 // affected no client.
 func (w *news) outranks(next *item) bool {
-	if w.headline == nil || w.headline.isHarm() {
+	if w.headline == nil {
 		return false
 	}
 	if !w.headline.kind.isFeltByClients() {
-		return w.headline.kind == healthy && next.kind == deposed || w.headline.kind == masterJoined && next.kind == rebuilt
+		consequences := map[kind]kind{healthy: deposed, masterJoined: rebuilt, copied: tombstoned}
+		consequence, hasOne := consequences[w.headline.kind]
+		return hasOne && next.kind == consequence
 	}
 	outage := w.headline.longestOutage()
 	isRecovery := next.kind == copying || next.kind == copied || next.kind.isFeltByClients() && !next.isHarm()
@@ -247,19 +268,6 @@ func (w *news) turnOf(next *item) trace.Time {
 	return w.heldUntil
 }
 
-// substitute picks another item as the headline when the last headline has stopped being true and nothing new has
-// happened. It picks the user's last action only if nothing else is left, because that action is old by then.
-func (w *news) substitute() *item {
-	i := slices.IndexFunc(w.items, func(it *item) bool { return it.kind.makesHeadline() && !it.kind.isMove() })
-	if i < 0 {
-		i = slices.IndexFunc(w.items, func(it *item) bool { return !it.kind.isMove() && !it.isHarm() })
-	}
-	if i < 0 {
-		i = slices.IndexFunc(w.items, func(it *item) bool { return it.kind.isMove() })
-	}
-	return w.items[max(0, i)]
-}
-
 // holdHeadline gives the viewer time to read what is new in the headline.
 func (n *Narrator) holdHeadline() {
 	w := &n.news
@@ -284,6 +292,8 @@ func (n *Narrator) holdHeadline() {
 // publish keeps the present news as a bulletin, unless it is the same as the last.
 func (n *Narrator) publish() {
 	b := bulletin{since: n.step.first, move: n.news.move, timer: n.nextTimer(), hasManyTables: n.cluster.hasManyTables()}
+	b.hasBegun = n.news.hasBegun
+	b.isHeld = n.news.headline != nil && n.until(n.news.heldUntil)()
 	if n.step.at > 0 || n.step.action != nil { // The nodes of a new cluster start one after the other.
 		b.troubles = n.troubles()
 	}
@@ -297,7 +307,7 @@ func (n *Narrator) publish() {
 	}
 	last := n.bulletinAt(b.since)
 	sameFacts := b.headline == last.headline && slices.Equal(b.facts, last.facts) && reflect.DeepEqual(b.troubles, last.troubles)
-	if !sameFacts || b.timer != last.timer || b.hasManyTables != last.hasManyTables {
+	if !sameFacts || b.isHeld != last.isHeld || b.timer != last.timer || b.hasManyTables != last.hasManyTables {
 		n.bulletins = append(n.bulletins, b)
 	}
 }
@@ -320,7 +330,7 @@ func shareSentence(a, b *fact) bool {
 		return alike && sameCount
 	case copied, outage, countedDown, countedUp:
 		return alike && sameCount && a.peer == b.peer && a.referrer == b.referrer
-	case givenUp, staleLeader, deposed, cannotWin, copyFailed:
+	case givenUp, tombstoned, staleLeader, deposed, cannotWin, copyFailed:
 		return alike && sameCauses && a.node == b.node
 	}
 	return false

@@ -98,11 +98,7 @@ func (n *Narrator) noteEvent(id trace.EventID) {
 	case trace.StepDown:
 		n.noteStepDown(g, id)
 	case trace.Truncate:
-		// Announce dropped entries only in a quiet cluster. In a busy one they are a workload's, or in a log that is
-		// not shown.
-		if n.isQuiet() {
-			n.announce(fact{topic: topic{kind: truncated, node: e.Node}, event: id}, always)
-		}
+		n.noteTruncation(g, id)
 	case trace.Note:
 		n.noteNote(g, id)
 	}

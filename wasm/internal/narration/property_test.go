@@ -113,7 +113,7 @@ func faultsOf(s sandbox, tell func(at trace.Time) told) (all []string) {
 	for _, at := range slices.Compact(times) {
 		j.moveTo(at)
 		text := tell(at).text()
-		problems := slices.Concat(j.contradictions(text, claims), j.misreportedOutages(text))
+		problems := slices.Concat(j.contradictions(text, claims), j.misreportedOutages(text), j.misplacedHeadline(tell(at)))
 		neglected := j.neglectedOutages(tell(at))
 		maps.DeleteFunc(neglectedSince, func(problem string, _ trace.Time) bool {
 			return !slices.Contains(neglected, problem) || s.hasMoveAt(at)
@@ -203,7 +203,7 @@ func TestTheJudgeCatchesANarratorThatLagsOrLeavesThingsOut(t *testing.T) {
 		assert.Contains(t, strings.Join(lagging, "\n"), "false: ", p.scene)
 
 		terse := faultsOf(s, func(at trace.Time) told {
-			return told{news: s.newsAtTime(at).news}
+			return told{troubles: slices.DeleteFunc(s.newsAtTime(at).troubles, func(t protocol.Trouble) bool { return t.Grave })}
 		})
 		assert.Contains(t, strings.Join(terse, "\n"), "lasts: true", p.scene)
 	}
@@ -211,14 +211,16 @@ func TestTheJudgeCatchesANarratorThatLagsOrLeavesThingsOut(t *testing.T) {
 
 func TestTheJudgeCatchesAnOutageInSmallTypeOrWithoutItsCause(t *testing.T) {
 	s := openSandbox(t, "kudu-live")
-	s.play("crash ts-1", "crash ts-2", "15s")
+	s.play("crash ts-1", "crash ts-2", "25s")
 	assert.Empty(t, faultsOf(s, s.newsAtTime))
 	problems := strings.Join(faultsOf(s, func(trace.Time) told {
 		return told{news: &protocol.News{
-			Main:  protocol.Sentence{Text: "ts-4 now leads tablet 2."},
+			Main:  protocol.Sentence{Event: int(s.options.First), Text: "ts-4 now leads tablet 2."},
 			Aside: &protocol.Sentence{Text: "Writes to tablet 1 are failing."},
 		}}
 	}), "\n")
 	assert.Contains(t, problems, "outage of 1 is not a grave trouble")
 	assert.Contains(t, problems, "outage of 1 has no cause")
+	assert.Contains(t, problems, "the first line is not about the outage of 1")
+	assert.Contains(t, problems, "the first line tells of an old event")
 }

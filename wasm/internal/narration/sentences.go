@@ -26,11 +26,13 @@ func (w wording) sentence(s story) string {
 		return w.detours(f.event)
 	case hintsDelivered:
 		return w.deliveredHints(s)
+	case truncated:
+		return w.droppedEntries(f)
+	case tombstoned:
+		return w.tombstones(s)
 	case tookEffect:
 		return w.lateEffect(f)
-	case noMajority:
-		return w.leadership(s)
-	case majorityBack, leaderless, elected:
+	case noMajority, majorityBack, leaderless, elected:
 		return strings.TrimSpace(w.leadership(s) + " " + w.cost(s.costs()))
 	case staleLeader, deposed, cannotWin, voteRefused:
 		return w.loser(s)
@@ -60,7 +62,7 @@ func (w wording) sentence(s story) string {
 			return node + " knows the tablet servers again, but it has no vote among the masters."
 		}
 		return fmt.Sprintf("%s has rebuilt %s: %s registered with it again.", node, itsMemory,
-			trace.Counted(f.count, "tablet server"))
+			trace.Counted(f.count, "tablet server")) + w.forgotten(f)
 	case reported:
 		return fmt.Sprintf("%s learns the state of the tablets anew, and has %s from %s.",
 			node, fullReports, trace.Counted(f.count, "server"))

@@ -98,10 +98,9 @@ func (n *Narrator) markNews() {
 		return
 	}
 	first, b := begun[0], n.bulletinAt(n.step.last)
-	w := wording{trace: n.trace, namesTables: b.hasManyTables}
+	w := n.wordingOf(b)
 	end, event := n.step.last, max(first.event, n.step.first)
-	isMentioned := func(f *fact) bool { return w.mentions(b, f) }
-	if !n.options.OutcomesOnly && slices.ContainsFunc(begun, isMentioned) {
+	if !n.options.OutcomesOnly && slices.ContainsFunc(begun, w.layOut(b, nil).mentions) {
 		change := Change{Change: inspect.Change{Event: event, End: end}, InNews: true}
 		n.changes = append(n.ChangesUpTo(end-1), change)
 	}
@@ -115,7 +114,7 @@ func (n *Narrator) markNews() {
 // another, or that keeps recurring between two actions of the user's.
 func (n *Narrator) isWorthStopping(it *item) bool {
 	switch it.kind {
-	case tookEffect, masterJoined:
+	case tookEffect, masterJoined, truncated, tombstoned: // Links number the highlights, so no kind may add any.
 		return false
 	case outage, served, detour, voteRefused, cannotWin, copyFailed, slowSync, taskWithoutLeader:
 		if slices.Contains(n.news.marked, it.topic) {

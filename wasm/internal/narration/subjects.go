@@ -12,7 +12,7 @@ import (
 // namedSubjects has the subjects of the bulletin that was asked for last, because every frame asks for them.
 type namedSubjects struct {
 	since    trace.EventID
-	headline *fact
+	misled   *fact
 	subjects []query.Subject
 }
 
@@ -20,22 +20,13 @@ type namedSubjects struct {
 // were found to be wrong. The nodes are left out, since a live run always draws them.
 func (n *Narrator) SubjectsAt(here trace.EventID, wrong map[trace.EventID]bool) []query.Subject {
 	b := n.bulletinAt(here)
-	headline := b.headline
-	for _, f := range b.facts {
-		if f.kind == request && wrong[f.event] {
-			headline = f
-		}
-	}
-	if headline == nil {
-		return nil
-	}
-	if n.named.since != b.since || n.named.headline != headline {
-		w := wording{trace: n.trace, namesTables: b.hasManyTables}
-		lines := w.layOut(b, headline)
-		// A client's card has only the request of the headline.
+	misled := b.lastRequest(func(f *fact) bool { return wrong[f.event] })
+	if n.named.since != b.since || n.named.misled != misled {
+		lines := n.wordingOf(b).layOut(b, misled)
+		// A client's card has only the request of the first line.
 		isAnswer := func(s query.Subject) bool { return s.Kind == query.AnswerSubject }
-		subjects := slices.Concat(lines.headline.subjects, slices.DeleteFunc(lines.aside.subjects, isAnswer))
-		n.named = namedSubjects{since: b.since, headline: headline, subjects: slices.Clip(subjects)}
+		subjects := slices.Concat(lines.first.subjects, slices.DeleteFunc(lines.second.subjects, isAnswer))
+		n.named = namedSubjects{since: b.since, misled: misled, subjects: slices.Clip(subjects)}
 	}
 	return n.named.subjects
 }
@@ -48,6 +39,7 @@ const (
 	fullReports = "full reports"
 	refused     = "refused"
 	presumes    = "presumes"
+	drops       = "drops"
 )
 
 // subjects returns what the sentence about some facts refers to.
@@ -81,10 +73,29 @@ func (w wording) subjects(s story) []query.Subject {
 		if refusal, found := w.replyTo(f.event); found {
 			return one(refusal, refused)
 		}
-	case elected, copying, copied, givenUp, staleLeader, deposed, cannotWin:
+	case truncated:
+		return one(query.Subject{Kind: query.DroppedSubject, Node: f.node}, drops)
+	case elected, tombstoned, copying, copied, givenUp, staleLeader, deposed, cannotWin:
 		return w.replicas(s)
 	}
 	return nil
+}
+
+// subjectsOfTrouble returns the tablets that a grave trouble stops, or whose writes wait.
+func (w wording) subjectsOfTrouble(t trouble) (all []query.Subject) {
+	groups := slices.Clone(t.groups)
+	for _, c := range t.waits.costs() {
+		groups = append(groups, groupName{table: c.series.Table, number: c.series.Tablet})
+	}
+	groups = slices.DeleteFunc(groups, func(g groupName) bool { return !g.isTablet() })
+	// A tablet's number names one of the first table.
+	if !t.isGrave() || w.namesTables {
+		return nil
+	}
+	for _, g := range groups {
+		all = append(all, query.Subject{Kind: query.TabletSubject, Index: uint64(g.number), Phrase: w.groups(groups)})
+	}
+	return all
 }
 
 // replyTo returns the message that a node sends back at once with an event.

@@ -13,7 +13,7 @@ import (
 
 // trouble says what is wrong, what that costs or risks, and whether it will pass.
 func (w wording) trouble(t trouble) protocol.Trouble {
-	out := protocol.Trouble{Text: w.effect(t), Grave: t.effect <= coordinatorsStranded, Passes: t.outlook == passes}
+	out := protocol.Trouble{Text: w.effect(t), Grave: t.isGrave(), Passes: t.outlook == passes}
 	var labels []string
 	for _, d := range t.defects {
 		if len(d.repair) > 0 {

@@ -40,6 +40,9 @@ type trouble struct {
 	obstacle    obstacle       // why Kudu does not replace the missing replicas
 }
 
+// isGrave reports whether some requests cannot succeed because of a trouble.
+func (t trouble) isGrave() bool { return t.effect <= coordinatorsStranded }
+
 // effect is what a trouble costs or risks, the gravest first.
 type effect uint8
 

@@ -11,13 +11,14 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// Explain adds to an event's inspection what only a live run knows. For the headline's event it adds the headline's
-// text and the faults that the headline names. It also points out each cause that was a command of the user's.
+// Explain adds to an event's inspection what only a live run knows. For the first line's event it adds that line's
+// text and the faults that it names. It also points out each cause that was a command of the user's.
 func (n *Narrator) Explain(here trace.EventID, out *protocol.Inspection) {
 	b := n.bulletinAt(here)
-	isHeadline := b.headline != nil && protocol.EventNumber(b.headline.event) == out.Event.Event
-	if isHeadline && !b.headline.kind.isMove() && out.Message == nil {
-		n.explainHeadline(b, here, out)
+	told := n.wordingOf(b).layOut(b, nil).first
+	isTold := len(told.facts) > 0 && protocol.EventNumber(told.facts[0].event) == out.Event.Event
+	if isTold && !told.facts[0].kind.isMove() && out.Message == nil {
+		n.explainLine(told, here, out)
 	}
 	for _, action := range n.run.Journal {
 		isCommanded := func(s protocol.Step) bool { return action.Before < s.Event && s.Event <= action.After }
@@ -27,9 +28,7 @@ func (n *Narrator) Explain(here trace.EventID, out *protocol.Inspection) {
 	}
 }
 
-func (n *Narrator) explainHeadline(b *bulletin, here trace.EventID, out *protocol.Inspection) {
-	w := wording{trace: n.trace, namesTables: b.hasManyTables}
-	told := w.layOut(b, b.headline).headline
+func (n *Narrator) explainLine(told line, here trace.EventID, out *protocol.Inspection) {
 	out.Event.Text = told.text
 	var faultSteps []protocol.Step
 	for _, c := range told.facts.causes() {
@@ -39,12 +38,12 @@ func (n *Narrator) explainHeadline(b *bulletin, here trace.EventID, out *protoco
 	}
 	// An ongoing outage is explained by the faults behind it. So drop the rules and causes of the single event at which
 	// it began.
-	if b.headline.isHarm() && len(faultSteps) > 0 {
+	if told.facts[0].isHarm() && len(faultSteps) > 0 {
 		out.Rules, out.Chain = []string{}, nil
 	}
-	if b.headline.kind == noMajority {
+	if told.facts[0].kind == noMajority {
 		rule := "Raft needs more than half of a group's voters to commit, to elect a leader, and to replace a voter."
-		if b.headline.group.isKey() {
+		if told.facts[0].group.isKey() {
 			rule = "A write needs more than half of its key's replicas, and one more for each pending replica."
 		}
 		out.Rules = append(out.Rules, rule)

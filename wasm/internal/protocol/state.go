@@ -114,7 +114,9 @@ type Latest struct {
 // News is the narration of a live run. A sentence disappears when it is no longer true.
 type News struct {
 	Main  Sentence  `json:"main"`
-	Aside *Sentence `json:"aside"` // a second line, with ongoing outages first; nil for none
+	Aside *Sentence `json:"aside"` // the next gravest thing, or the latest news; nil for none
+	// Outlook says what becomes of the trouble that Main tells of. It is empty if Main tells of none.
+	Outlook string `json:"outlook"`
 }
 
 // Sentence describes an event in plain words.

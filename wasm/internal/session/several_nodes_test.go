@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -18,7 +19,8 @@ func TestAFaultOfSeveralNodesIsNarratedLinkedAndSaved(t *testing.T) {
 		{"crash ts-1", "ts-1 crashes."},
 	} {
 		v.script("1s", step.command, "1us")
-		assert.Contains(t, v.Place().News.Main.Text, step.news)
+		news := v.Place().News
+		assert.Contains(t, news.Main.Text+cmp.Or(news.Aside, &news.Main).Text, step.news)
 	}
 	v.reproduces()
 }

@@ -1,5 +1,5 @@
-// The buttons beside the text of the Learn layout. One is "Why?". A live run also has buttons that send a client's
-// request, add a node, show a hint and switch to another sandbox.
+// The buttons beside the text of the Learn layout. One is "Why?". A live run also has buttons that repair its troubles,
+// send a client's request, show a hint and switch to another sandbox. What is used less often is under "More".
 
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
@@ -12,9 +12,23 @@ import { lastStep } from "./livewords.js";
 /** @import { SearchDialog } from "../explore/dialog.js" */
 /** @import { Lesson, Shortcut, State } from "../protocol.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
+/** @import { Menu } from "../shell/menu.js" */
 /** @import { Share } from "../shell/share.js" */
 /** @import { Toast } from "../shell/toast.js" */
 /** @import { LearnText } from "./text.js" */
+
+/** At most so many repairs are in view, and so many repairs and requests together. */
+const mostRepairs = 2, mostMoves = 3;
+
+/**
+ * Returns the troubles that a button can end, the gravest first.
+ * @param {State} state
+ */
+const repairsOf = ({ live }) => (live?.troubles ?? []).filter(({ repair }, i, all) =>
+  repair && all.findIndex((other) => other.repair === repair) === i);
+
+/** @param {Shortcut} request */
+const isUsual = ({ verb }) => verb !== "stop-workload";
 
 export class HandsOn {
   client = "";
@@ -37,8 +51,10 @@ export class HandsOn {
    * @param {(event?: number) => void} needs.inspect
    * @param {(id: string) => Promise<void>} needs.openScene
    * @param {SearchDialog} needs.search
+   * @param {Menu} needs.menu
    */
-  constructor({ simulator, act, refresh, toast, actions, share, text, inspect, openScene, search }) {
+  constructor({ simulator, act, refresh, toast, actions, share, text, inspect, openScene, search, menu }) {
+    this.menu = menu;
     this.search = search;
     this.simulator = simulator;
     this.act = act;
@@ -50,6 +66,7 @@ export class HandsOn {
     this.openScene = openScene;
     this.hints = new Hints({ simulator, glossary: text.glossary, act, toast, command: (line) => actions.command(line) });
     element("learn-why").addEventListener("click", () => inspect(this.subject()));
+    element("more-moves").addEventListener("click", () => this.offerMore());
   }
 
   /**
@@ -109,8 +126,15 @@ export class HandsOn {
     const hidesCauses = lesson.recorded || !!state.drill || valuesOnly(state);
     element("learn-why").hidden = hidesCauses || !state.event || !showsRun(state);
     const labels = state.screen === "live" ? this.requestsAt(state).map((s) => s.label) : [];
-    const shown = JSON.stringify([state.scene, state.screen, state.challenge?.solved, this.server, this.text.hints, labels]);
-    if (shown !== this.shown) fill(element("hands"), ...(state.screen === "live" ? this.buttons(state) : []));
+    const shown = JSON.stringify([state.scene, state.screen, state.challenge?.solved, this.server, this.text.hints, labels,
+      repairsOf(state).map(({ commands }) => commands)]);
+    if (shown !== this.shown) {
+      const hadFocus = element("moves").contains(document.activeElement) && document.activeElement?.matches(".repair");
+      fill(element("moves"), ...(state.screen === "live" ? this.buttons(state) : []));
+      if (hadFocus && document.activeElement === document.body) element("step").focus();
+    }
+    element("hands").hidden = state.screen !== "live";
+    element("more-moves").hidden = state.screen !== "live" || !!state.challenge;
     this.shown = shown;
     // The switch must stay while the other buttons change, or a click on it could be lost.
     const switched = `${state.scene} ${state.screen}`;
@@ -131,16 +155,16 @@ export class HandsOn {
   /** @param {State} state */
   buttons(state) {
     if (state.challenge?.solved) return [button("Copy a link to your solution", () => this.share.link(), { class: "big" })];
-    const requests = this.requestsAt(state).map(({ label, help }) => {
-      const name = this.server && this.find(label, this.server) ? `${label} at ${this.server}` : label;
-      return button(name, () => this.request(label), { class: "big", "data-key": label, title: help || false });
-    });
-    if (!state.live?.sandbox) {
-      return [...requests, button("Back to the lesson", () => this.act({ type: "lesson" }), { class: "big" })];
-    }
+    const requests = this.requestsAt(state).map((request) => this.requestButton(request));
     if (!state.challenge) {
-      return [...requests, this.addButton(),
-        button("Break it for me", () => this.search.open(), { class: "big", id: "break-it" })];
+      const repairs = repairsOf(state).map(({ repair, commands, text }) =>
+        button(repair, () => this.act({ type: "repair", list: commands }), { class: "big repair", title: text }));
+      const back = !state.live?.sandbox && button("Back to the lesson", () => this.act({ type: "lesson" }), { class: "big" });
+      const usual = this.requestsAt(state).filter(isUsual).map((request) => this.requestButton(request));
+      // The presenter's window copies all of these buttons, while the page shows only the first few.
+      const all = [...repairs.slice(0, mostRepairs), ...usual];
+      for (const extra of all.slice(mostMoves)) extra.classList.add("extra");
+      return [...all, back];
     }
     const { length } = state.challenge.hints;
     const hint = () => {
@@ -151,11 +175,36 @@ export class HandsOn {
     return [...requests, length > 0 && button(next, hint, { class: "big", "data-key": "hint" })];
   }
 
-  addButton() {
+  /** @param {Shortcut} request */
+  requestButton({ label, help }) {
+    const name = this.server && this.find(label, this.server) ? `${label} at ${this.server}` : label;
+    return button(name, () => this.request(label), { class: "big", "data-key": label, title: help || false });
+  }
+
+  offerMore() {
+    const { left, top } = element("more-moves").getBoundingClientRect();
+    this.menu.open((/** @type {State} */ state) => state.live && { label: "More", name: "More", items: this.moreItems(state) },
+      (/** @type {DOMRect} */ { width, height }) => [Math.min(left, innerWidth - width - 8), top - height - 4]);
+  }
+
+  /**
+   * Returns every move, so that the menu does not change with the buttons that happen to be in view.
+   * @param {State} state
+   */
+  moreItems(state) {
     const { lesson } = this.simulator;
-    if (lesson.adds_servers) return button("Add a server", () => this.act({ type: "add-server" }), { class: "big" });
-    const attributes = { class: "big plus", "aria-label": "Add a node", title: "Add a node" };
-    return lesson.adds_nodes && button("+", () => this.act({ type: "add-node" }), attributes);
+    /** @type {(name: string, run: () => unknown, key?: string) => object} */
+    const item = (name, run, key) => ({ name, key, run, on: true });
+    const inSandbox = !!state.live?.sandbox;
+    return [
+      ...repairsOf(state).map(({ repair, commands }) => item(repair, () => this.act({ type: "repair", list: commands }))),
+      ...this.requestsAt(state).map(({ label }) => item(label, () => this.request(label))),
+      inSandbox && lesson.adds_servers && item("Add a server", () => this.act({ type: "add-server" })),
+      inSandbox && lesson.adds_nodes && !lesson.adds_servers && item("Add a node", () => this.act({ type: "add-node" })),
+      inSandbox && item("Break it for me", () => this.search.open()),
+      item("Why did this happen?", () => element("learn-why").click(), "W"),
+      item("Step back", () => element("back").click(), "←"),
+    ].filter(Boolean);
   }
 
   /**

@@ -1,6 +1,8 @@
 // The texts that the Learn layout shows for a run without a script: a sandbox, a challenge, or a lesson that the
 // learner took over.
 
+import { forecast } from "../live/upcoming.js";
+
 /** @import { Lesson, Sentence, State } from "../protocol.js" */
 /** @import { Words } from "./text.js" */
 
@@ -48,12 +50,12 @@ export function liveWords(state, lesson, hints) {
   }
   const untouched = state.live?.sandbox && !lesson.do.length;
   const caption = main || (state.live?.sandbox ? lesson.intro : state.latest?.text ?? state.caption);
-  if (news?.main.wrong) return { caption, note: more, tone: "bad" };
+  const line = [news?.outlook, ...more, forecast(state)].filter(Boolean).join(" ");
+  if (news?.main.wrong) return { caption, note: [line], tone: "bad" };
   const help = state.live?.sandbox ? howToAct(lesson)
     : "You have left the lesson, and this run is your own. Click a node to act on it.";
   // The help is shown when the note has nothing else to say. In a sandbox with tablet servers the note comes and goes
   // often, so there the help is left out once there is news, or it would flicker.
-  const hasMore = more.length || state.live?.troubles.length;
-  const needsHelp = !hasMore && !(main && state.live?.sandbox && lesson.adds_servers);
-  return { caption, note: [...more, (untouched && lesson.story) || (needsHelp ? help : "")] };
+  const needsHelp = !(main && state.live?.sandbox && lesson.adds_servers);
+  return { caption, note: [line || (untouched && lesson.story) || (needsHelp ? help : "")] };
 }

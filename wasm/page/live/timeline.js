@@ -1,5 +1,5 @@
 // The timeline of a live run. The simulator draws it. This class handles the drags and keys that rewind the run, and
-// shows the next event beside it.
+// the button that skips to the next event.
 
 import { element } from "../lib/controls.js";
 import { setText } from "../lib/dom.js";

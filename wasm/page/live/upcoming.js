@@ -9,6 +9,16 @@ import { duration } from "../lib/format.js";
 const secondUs = 1e6;
 
 /**
+ * Returns the sentence about the next long timer, or "" if there is none.
+ * @param {Pick<State, "live" | "at_us">} state
+ */
+export function forecast({ live, at_us }) {
+  if (!live?.timer) return "";
+  const secondsLeft = Math.max(1, Math.ceil((live.timer.at_us - at_us) / secondUs));
+  return `In ${duration(secondsLeft * secondUs)} ${live.timer.text}.`;
+}
+
+/**
  * @param {Dispatch} act
  * @param {State} state
  * @returns {{text: string, label: string, run: () => void} | undefined}
@@ -29,11 +39,10 @@ export function upcoming(act, { live, at_us, at_end }) {
   }
   const timer = live?.timer;
   if (!timer) return undefined;
-  const secondsLeft = Math.max(1, Math.ceil((timer.at_us - at_us) / secondUs));
   // The skip ends a second early, so that the viewer sees the timer run out.
   const shortlyBefore = Math.max(at_us, timer.at_us - secondUs);
   return {
-    text: `In ${duration(secondsLeft * secondUs)} ${timer.text}.`,
+    text: forecast({ live, at_us }),
     label: "Skip ahead",
     run: () => act({ type: "seek", at_us: shortlyBefore }) && playAtNormalSpeed(),
   };

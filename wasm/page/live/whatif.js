@@ -36,15 +36,15 @@ export class WhatIf {
     if (live?.what_if) {
       items.push({ name: "End the comparison", title: "", on: true, run: () => this.act({ type: "what-if" }) });
     }
-    const { right, bottom } = element("timeline").getBoundingClientRect();
+    const { left, top } = element("hands").getBoundingClientRect();
     const menu = { label: "Try a change", name: "Repeat your faults", items };
     this.menu.open((/** @type {State} */ state) => state.version === version && menu,
-      (/** @type {DOMRect} */ { width, height }) => [right - width - 16, bottom - height]);
+      (/** @type {DOMRect} */ { height }) => [left, top - height - 4]);
   }
 
   /** @param {State} state */
   render(state) {
-    element("sandbox-tools").hidden = !inSandbox(state);
+    for (const id of ["try-change", "new-cluster"]) element(id).hidden = !inSandbox(state);
     document.body.classList.toggle("comparing", !!state.live?.what_if);
     const changed = inSandbox(state) ? state.live?.changed ?? [] : [];
     setText(element("changed-settings"), changed.length ? `Changed: ${changed.join(", ")}` : "");

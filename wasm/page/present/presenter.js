@@ -183,7 +183,7 @@ export class Presenter {
     if (!this.isOpen) return;
     const screenNotes = notesOf({ ...this.services(), state, lesson, view });
     const caption = state.live ? liveWords(state, lesson, 0).caption : (!state.event && lesson.question) || state.caption;
-    const aside = [state.news?.aside, ...state.live?.troubles ?? []].map((line) => line?.text ?? "").join(" ").trim();
+    const aside = [state.news?.outlook, state.news?.aside?.text].filter(Boolean).join(" ");
     const shown = JSON.stringify([state.version, state.step, state.moving, caption, aside, screenNotes, view.coming,
       view.talk, view.prompt]);
     if (shown === this.shown) return;

@@ -81,8 +81,7 @@ export class Remote {
    */
   renderRunButtons(state) {
     const isLive = state.screen === "live";
-    const ofSandbox = "#troubles button, #sandbox-tools:not([hidden]) #new-cluster";
-    const usable = `:is(#hands button:not(#break-it), ${ofSandbox}, #live-undo, #play, #stop, #skip):not(:disabled, [hidden])`;
+    const usable = ":is(#moves button, #new-cluster, #live-undo, #play, #stop, #skip):not(:disabled, [hidden])";
     this.mirrored = isLive ? /** @type {HTMLElement[]} */ ([...document.querySelectorAll(usable)]) : [];
     setText(this.upcoming, isLive ? element("upcoming").textContent : "");
     const names = this.mirrored.map((button) => button.ariaLabel ?? button.textContent ?? "");

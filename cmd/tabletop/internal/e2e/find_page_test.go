@@ -14,7 +14,8 @@ import (
 func TestAWeakenedSearchFindsALessonThatExplainsItselfAndSurvivesAReload(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=sandbox&set=read:read-index", 1280, 720)
-	p.press("#break-it")
+	p.press("#more-moves")
+	p.press(`#menu [data-key="Break it for me"]`)
 	p.sees("#search-holds", "These settings are expected to hold.")
 	p.accessible()
 	p.press(`#search input[value="no-leader"]`)

@@ -99,7 +99,7 @@ func TestASpeakerShowsThreeThingsInAFewActions(t *testing.T) {
 			s.finish("rebuilt memory", 4)
 
 			s.choose("ts-2", "crash")
-			room.sees("#upcoming", "Kudu replaces ts-2's replicas")
+			room.sees("#note", "Kudu replaces ts-2's replicas")
 			s.press("Skip ahead")
 			room.sees("#caption", "1 and 2 are healthy again")
 			room.sees("#timeline-text", "write to tablet 2: waited")
@@ -161,7 +161,7 @@ func TestEtcdsSandboxWritesUntilItsClientCrashes(t *testing.T) {
 func TestASpeakerTakesTheFollowUpQuestions(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=kudu-live&do=10s crash ts-1&do=12s crash M2&do=12s wipe M2&until=20s", 1280, 720)
-	p.sees("#troubles", "M2 has lost its disk and its vote")
+	p.sees("#hands", "Replace M2")
 	p.press("#try-change")
 	p.press(`#menu [data-key="with heartbeats every 2 s"]`)
 	p.sees("#timeline-text", "with heartbeats every 2 s")
@@ -169,17 +169,17 @@ func TestASpeakerTakesTheFollowUpQuestions(t *testing.T) {
 	p.shot("what if")
 	p.accessible()
 
-	const troubles = `document.querySelectorAll("#troubles li").length`
+	const troubles = `document.querySelectorAll("#hands .repair").length`
 	p.press(`[data-key="Replace M2"]`)
 	p.until(troubles + ` === 1`)
 	p.run(chromedp.KeyEvent("f"))
 	p.until(troubles + ` === 0 && tabletop.state().playing`)
 	p.press("#live-undo")
-	p.sees("#troubles", "ts-1 is down")
+	p.sees("#hands", "Restart ts-1")
 
 	p.press(`.switch [data-key="etcd"]`)
 	p.until(troubles + ` === 0`)
 	p.press(`.switch [data-key="Kudu"]`)
-	p.sees("#troubles", "ts-1 is down")
+	p.sees("#hands", "Restart ts-1")
 	p.quiet()
 }

@@ -9,7 +9,8 @@ import (
 func TestBreakItForMeFindsAStaleAnswerAndSearchesAgainWithACure(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=sandbox", 1280, 720)
-	p.press("#break-it")
+	p.press("#more-moves")
+	p.press(`#menu [data-key="Break it for me"]`)
 	p.sees("#search", "What may go wrong")
 	for _, family := range []string{"Pauses", "Crashes", "Network faults", "Forced elections", "Wrong clocks"} {
 		p.press(`#search input[name="` + family + `"]`)

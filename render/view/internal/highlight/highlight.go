@@ -110,7 +110,11 @@ func Outline(b *canvas.Board, item query.Subject, dot draw.Point) {
 // DrawChips draws small labels (chips) for things that the stop points at and that the picture has not drawn, such as a
 // period without a leader. Call it before drawing the messages, whose labels have more choice of position.
 func DrawChips(f *viewmodel.Frame, b *canvas.Board) {
-	for _, s := range f.Subjects() {
+	subjects := f.Subjects()
+	if f.Unscripted() && !f.Lens {
+		subjects = f.Focus.Subjects
+	}
+	for _, s := range subjects {
 		chips := subject.Chips(b.State, b.Main, s)
 		if _, drawn := b.Where(s); drawn || len(chips) == 0 {
 			continue

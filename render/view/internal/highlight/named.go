@@ -28,7 +28,9 @@ func Named(f *viewmodel.Frame, b *canvas.Board, picture Picture, lit string) (ma
 		}
 		marks = append(marks, mark)
 		isBare := f.Playback != nil && f.Playback.Bare
-		if f.Unscripted() && !isBare && !mark.Loud {
+		// A tablet is known by its colour, and a halo around all its replicas would cross their labels.
+		standsOut := mark.Loud || s.Kind == query.TabletSubject
+		if f.Unscripted() && !isBare && !standsOut {
 			b.Pen.Emphasize(mark.Shape)
 		}
 		if s.Phrase == lit {

@@ -3,6 +3,7 @@ package subject
 import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/view/internal/part"
 )
 
@@ -21,7 +22,7 @@ var kinds = map[query.SubjectKind]kind{
 	query.LinkSubject:        {place: "the link between {node} and {peer}"},
 	query.FlowSubject:        {place: "what {node} sends to {peer}"},
 	query.EntrySubject:       {place: "{node}'s log"},
-	query.DroppedSubject:     {place: "{node}'s log"},
+	query.DroppedSubject:     {place: "{node}'s log", chips: droppedEntries},
 	query.CellSubject:        {place: "the {shelf} of {node}"},
 	query.ShelfSubject:       {place: "the {shelf} of {node}"},
 	query.InboxSubject:       {place: "what {node} reads"},
@@ -63,4 +64,19 @@ func leaderGap(state query.State, group trace.GroupID, _ query.Subject) []part.V
 		part.Missing("no leader: "+trace.Duration(t.TimeOf(gap.Elected)-t.TimeOf(gap.Ended)), part.Alarm),
 		part.Kept(name(t, t.Events[gap.Elected].Node) + " leads"),
 	}
+}
+
+// droppedEntries returns the first few entries that a node last removed from its log, struck through.
+func droppedEntries(state query.State, group trace.GroupID, s query.Subject) (chips []part.Value) {
+	const most = 2
+	cut := state.Log(s.Node, group).Truncated
+	if cut.To == 0 {
+		return nil
+	}
+	for _, e := range state.LogAt(cut.Event-1, s.Node, group).Entries(cut.From) {
+		if len(chips) < most && e.Name != vocab.NoOp {
+			chips = append(chips, part.Value{Words: e.Name, Tone: part.Alarm, State: part.Absent, Struck: true})
+		}
+	}
+	return chips
 }
