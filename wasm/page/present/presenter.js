@@ -201,7 +201,7 @@ export class Presenter {
       !!view.talk?.card && cardBody(view.talk.card), own, ...notes);
 
     const ahead = improvised || screenNotes ? 0 : nextStop(state, lesson, view);
-    fill(this.next, ...(improvised && !screenNotes ? this.improvising() : this.coming(ahead, state, lesson, view)));
+    fill(this.next, ...(improvised && !screenNotes ? this.improvising(view) : this.coming(ahead, state, lesson, view)));
     this.renderOutline(state, lesson, view);
     this.remote.box.hidden = !!screenNotes;
     this.remote.render(state);
@@ -243,9 +243,12 @@ export class Presenter {
       ...paragraphs(question?.because ?? ""));
   }
 
-  improvising() {
+  /** @param {View} view */
+  improvising({ talk }) {
     const { place } = this.lastStop;
-    if (this.lastStop.renewsCluster()) return [el("small", {}, "Improvising"), el("h2", {}, "Backspace starts a new cluster.")];
+    const renewal = this.lastStop.renewsCluster() && "Backspace starts a new cluster.";
+    if (talk?.crosses) return [el("small", {}, "Next"), el("h2", {}, talk.outline[talk.part]), renewal && el("p", {}, renewal)];
+    if (renewal) return [el("small", {}, "Improvising"), el("h2", {}, renewal)];
     return [el("small", {}, "Improvising"),
       place && el("h2", {}, `Page Up or Backspace returns to stop ${place.step} of “${place.title}”.`)];
   }

@@ -20,9 +20,13 @@ import (
 
 // openTalk presents the manual's talk from its one file, without a network.
 func openTalk(t testing.TB) person {
-	file := filepath.Join(t.TempDir(), "talk.html")
 	source, err := filepath.Abs(root + "/docs/talk/stale-leader.course")
 	require.NoError(t, err)
+	return presentCourse(t, source)
+}
+
+func presentCourse(t testing.TB, source string) person {
+	file := filepath.Join(t.TempDir(), "talk.html")
 	printed, err := command(t, "export", source, "--to", "html", "--out", file).CombinedOutput()
 	require.NoError(t, err, "%s", printed)
 	browser := context.WithValue(startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true)), newcomer{}, true)
@@ -102,6 +106,25 @@ func TestThePresenterWindowActsAndSurvivesAReload(t *testing.T) {
 	room.sees("#text", "no majority")
 	notes.run(chromedp.KeyEvent(kb.Backspace))
 	notes.sees("#now .own", "If somebody asks")
+}
+
+func TestThePresenterSeesTheNoteOfASandboxAndTheNextSlide(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	saveInto(t, dir, "demo.course", "version 3\nlesson sandbox-etcd\n note : Crash the leader.\ncard What we changed\n")
+	room := presentCourse(t, filepath.Join(dir, "demo.course"))
+	room.run(chromedp.KeyEvent("s"))
+	notes, _ := presenterOf(room, "")
+	require.Empty(t, room.do(`{type: "seek", at_us: 30e6}`))
+	require.Empty(t, room.do(`{type: "act", text: "crash leader"}`))
+	require.Empty(t, room.do(`{type: "seek", at_us: 40e6}`))
+	room.sees("#timeline-text", "failed in 1.")
+	notes.sees("#now .own", "Crash the leader.")
+	notes.sees("#next", "What we changed")
+	notes.shot("talk presenter sandbox")
+	room.shot("talk sandbox")
+	notes.run(chromedp.KeyEvent(kb.PageDown))
+	room.sees("#closing", "What we changed")
 }
 
 func TestBothWindowsShowTheSameOnEitherWay(t *testing.T) {
