@@ -40,7 +40,8 @@ func orderByValue(part []action) *bool {
 }
 
 func isPlain(a action) bool {
-	return a.family == values && (a.verb == "put" || a.verb == "get") && !a.nilRead && !a.version.known
+	isPutOrGet := a.family == values && (a.verb == "put" || a.verb == "get")
+	return isPutOrGet && !a.nilRead && !a.version.known
 }
 
 // blocksOf assigns each read to the last write of its value that was called before the read returned. A read without
