@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/service"
@@ -149,8 +150,16 @@ func (f *frame) drawTroubles(r row, band draw.Rect) {
 			continue
 		}
 		words := style.Fit(bar.Dx()-4, troubleWords(trouble)...)
-		if style.Width(words) <= bar.Dx()-4 {
+		fits, length := style.Width(words) <= bar.Dx()-4, lengthWords(trouble.Length())
+		if fits {
 			f.pen.Write(bar, style, words)
+		}
+		// Outages are compared by their lengths, so a length that is not in the bar goes beside it. A request that is
+		// refused at once has no length worth telling.
+		switch {
+		case trouble.Length() >= service.SlowFrom && !(fits && strings.HasSuffix(words, length)):
+			words = length
+		case fits:
 			continue
 		}
 		// A timeline that replaces the cluster's picture gets no label beside the bar. The label would hide the ticks

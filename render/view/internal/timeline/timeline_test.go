@@ -251,3 +251,14 @@ func TestTheGapOfASteadyClientIsTheTimeWithoutALeader(t *testing.T) {
 		s.try("restart "+leader, 3*second+37_000)
 	}
 }
+
+func TestANarrowBarOfFailuresHasItsLengthBesideIt(t *testing.T) {
+	s := openSandbox(t, "sandbox-etcd")
+	s.try("lead A", second)
+	s.try("workload x steady within=5s", 10*second)
+	s.try("crash A", 15*second)
+	writes := s.rows[0].troubles[0]
+	require.Positive(t, writes.Failed)
+	assert.Contains(t, s.labels(), "✗ | "+lengthWords(writes.Length()))
+	assert.Contains(t, s.labels(), "keep writing x |")
+}

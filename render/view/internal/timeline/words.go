@@ -60,7 +60,8 @@ func (a Action) words() string {
 	if !renamed {
 		verb = strings.ReplaceAll(a.Verb, "-", " ")
 	}
-	args := slices.DeleteFunc(slices.Clone(a.Args), func(arg string) bool { return strings.ContainsRune(arg, '=') })
+	isOption := func(arg string) bool { return strings.ContainsRune(arg, '=') || a.Verb == "workload" && arg == "steady" }
+	args := slices.DeleteFunc(slices.Clone(a.Args), isOption)
 	return strings.Join(append([]string{verb}, args...), " ")
 }
 
