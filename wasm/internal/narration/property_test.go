@@ -63,6 +63,11 @@ var playgrounds = []playground{
 		moves:    slices.Repeat([]string{"crash NODE", "split NODE", "pause NODE", "wipe-server NODE", "partition NODE ANY"}, 4),
 	},
 	{scene: "cassandra-live", moves: []string{"insert 0 red", "read 1", "get 0 at=NODE", "crash NODE"}},
+	{
+		scene:   "sandbox-etcd",
+		opening: []string{"3s", "workload x steady within=5s"},
+		moves:   []string{"put y 1", "get y at=NODE", "stall-disk NODE 3s"},
+	},
 }
 
 // improvise makes random moves, and returns them with the run.
