@@ -40,7 +40,7 @@ func InlineSVG(l *draw.List, id string, size draw.Point) string {
 	// The document supplies the colours, so the palette serves only to skip transparent shapes. The light one skips
 	// nothing that another theme shows.
 	s := svg{list: l, palette: assets.Light(), screen: draw.Rect{Max: size}, inline: true, id: html.EscapeString(id)}
-	s.printf("<svg viewBox=\"0 0 %s %s\">\n", number(size.X), number(size.Y))
+	s.printf("<svg viewBox=\"0 0 %s %s\">\n", s.number(size.X), s.number(size.Y))
 	s.patterns()
 	for i := range l.Ops {
 		s.op(&l.Ops[i])
@@ -74,9 +74,13 @@ type svg struct {
 
 func (s *svg) printf(format string, args ...any) { fmt.Fprintf(&s.out, format, args...) }
 
-// number writes a length with at most three decimals.
-func number(v float32) string {
-	return strconv.FormatFloat(math.Round(float64(v)*1000)/1000, 'f', -1, 64)
+// number writes a length with at most three decimals. An inline picture has two, which makes its download smaller.
+func (s *svg) number(v float32) string {
+	scale := 1000.0
+	if s.inline {
+		scale = 100
+	}
+	return strconv.FormatFloat(math.Round(float64(v)*scale)/scale, 'f', -1, 64)
 }
 
 // visible reports whether a colour paints anything.
@@ -91,7 +95,7 @@ func (s *svg) paint(attribute string, c draw.Color) string {
 	}
 	text := fmt.Sprintf(" %s=\"%s\"", attribute, s.color(c.Token))
 	if c.Opacity != 255 {
-		text += fmt.Sprintf(" %s-opacity=\"%s\"", attribute, number(float32(c.Opacity)/255))
+		text += fmt.Sprintf(" %s-opacity=\"%s\"", attribute, s.number(float32(c.Opacity)/255))
 	}
 	return text
 }
@@ -119,7 +123,7 @@ func (s *svg) op(op *draw.Op) {
 		s.unclip()
 		s.clips++
 		s.printf("<clipPath id=\"%sclip%d\"><rect%s/></clipPath>\n<g clip-path=\"url(#%sclip%d)\">\n",
-			s.id, s.clips, box(op.Rect), s.id, s.clips)
+			s.id, s.clips, s.box(op.Rect), s.id, s.clips)
 		s.clipped = true
 	case draw.UnclipOp:
 		s.unclip()
@@ -148,13 +152,13 @@ func (s *svg) text(op *draw.Op) {
 	if op.Text.Font >= draw.MonoMedium {
 		generic = "ui-monospace,monospace"
 	}
-	s.printf("<text x=\"%s\" y=\"%s\" text-anchor=\"%s\"%s", number(op.At.X), number(op.At.Y), anchor,
+	s.printf("<text x=\"%s\" y=\"%s\" text-anchor=\"%s\"%s", s.number(op.At.X), s.number(op.At.Y), anchor,
 		s.paint("fill", op.Text.Color))
 	if width := assets.Width(face, op.Text.Size, op.String); width > 0 {
-		s.printf(" textLength=\"%s\" lengthAdjust=\"spacingAndGlyphs\"", number(width))
+		s.printf(" textLength=\"%s\" lengthAdjust=\"spacingAndGlyphs\"", s.number(width))
 	}
 	s.printf(" font-family=\"%s,%s\" font-weight=\"%d\" font-size=\"%s\" xml:space=\"preserve\">",
-		assets.Family(face), generic, assets.Weight(face), number(op.Text.Size))
+		assets.Family(face), generic, assets.Weight(face), s.number(op.Text.Size))
 	s.printf("%s</text>\n", html.EscapeString(strings.Map(allowed, assets.Composed(op.String))))
 }
 
@@ -192,7 +196,7 @@ func (s *svg) shape(op *draw.Op) {
 	s.printf("<%s%s/>\n", outline, fill)
 	if hatched {
 		s.printf("<%s fill=\"url(#%shatch%d)\" fill-opacity=\"%s\"/>\n",
-			outline, s.id, style.Hatch.Token, number(float32(style.Hatch.Opacity)/255))
+			outline, s.id, style.Hatch.Token, s.number(float32(style.Hatch.Opacity)/255))
 	}
 	if dotted {
 		s.dotted(op)
@@ -205,7 +209,7 @@ func (s *svg) shape(op *draw.Op) {
 // stroke returns the attributes of a stroke.
 func (s *svg) stroke(op *draw.Op) string {
 	style := &op.Style
-	text := s.paint("stroke", style.Stroke) + " stroke-width=\"" + number(style.Width) + "\""
+	text := s.paint("stroke", style.Stroke) + " stroke-width=\"" + s.number(style.Width) + "\""
 	if op.Kind != draw.RectOp && op.Kind != draw.CircleOp {
 		text += " stroke-linejoin=\"round\""
 	}
@@ -213,7 +217,7 @@ func (s *svg) stroke(op *draw.Op) string {
 		text += " stroke-linecap=\"round\""
 	}
 	if style.Dash.On > 0 && style.Dash.Off > 0 {
-		text += fmt.Sprintf(" stroke-dasharray=\"%s %s\"", number(style.Dash.On), number(style.Dash.Off))
+		text += fmt.Sprintf(" stroke-dasharray=\"%s %s\"", s.number(style.Dash.On), s.number(style.Dash.Off))
 	}
 	return text
 }
@@ -222,15 +226,15 @@ func (s *svg) stroke(op *draw.Op) string {
 func (s *svg) outline(op *draw.Op) string {
 	switch op.Kind {
 	case draw.RectOp:
-		text := "rect" + box(op.Rect)
+		text := "rect" + s.box(op.Rect)
 		if op.Radius > 0 {
-			text += " rx=\"" + number(op.Radius) + "\""
+			text += " rx=\"" + s.number(op.Radius) + "\""
 		}
 		return text
 	case draw.CircleOp:
-		return fmt.Sprintf("circle cx=\"%s\" cy=\"%s\" r=\"%s\"", number(op.At.X), number(op.At.Y), number(op.Radius))
+		return fmt.Sprintf("circle cx=\"%s\" cy=\"%s\" r=\"%s\"", s.number(op.At.X), s.number(op.At.Y), s.number(op.Radius))
 	case draw.ArcOp:
-		return arc(op)
+		return s.arc(op)
 	}
 	text := "polyline points=\""
 	if op.Kind == draw.PolygonOp {
@@ -240,28 +244,28 @@ func (s *svg) outline(op *draw.Op) string {
 		if i > 0 {
 			text += " "
 		}
-		text += number(p.X) + "," + number(p.Y)
+		text += s.number(p.X) + "," + s.number(p.Y)
 	}
 	return text + "\""
 }
 
 // arc returns the element of an arc; a whole turn is two halves, for one arc cannot end where it began.
-func arc(op *draw.Op) string {
+func (s *svg) arc(op *draw.Op) string {
 	from, to := min(op.From, op.To), max(op.From, op.To)
 	to = min(to, from+1)
 	place := func(turn float32) string {
 		sin, cos := math.Sincos(float64(turn) * 2 * math.Pi)
-		return number(op.At.X+op.Radius*float32(sin)) + " " + number(op.At.Y-op.Radius*float32(cos))
+		return s.number(op.At.X+op.Radius*float32(sin)) + " " + s.number(op.At.Y-op.Radius*float32(cos))
 	}
-	r := number(op.Radius)
+	r := s.number(op.Radius)
 	return fmt.Sprintf("path d=\"M%sA%s %s 0 0 1 %sA%s %s 0 0 1 %s\"",
 		place(from), r, r, place((from+to)/2), r, r, place(to))
 }
 
 // box returns the attributes of a rectangle.
-func box(r draw.Rect) string {
-	return fmt.Sprintf(" x=\"%s\" y=\"%s\" width=\"%s\" height=\"%s\"", number(min(r.Min.X, r.Max.X)),
-		number(min(r.Min.Y, r.Max.Y)), number(abs(r.Max.X-r.Min.X)), number(abs(r.Max.Y-r.Min.Y)))
+func (s *svg) box(r draw.Rect) string {
+	return fmt.Sprintf(" x=\"%s\" y=\"%s\" width=\"%s\" height=\"%s\"", s.number(min(r.Min.X, r.Max.X)),
+		s.number(min(r.Min.Y, r.Max.Y)), s.number(abs(r.Max.X-r.Min.X)), s.number(abs(r.Max.Y-r.Min.Y)))
 }
 
 func abs(v float32) float32 { return max(v, -v) }
@@ -275,7 +279,7 @@ func (s *svg) dotted(op *draw.Op) {
 	s.dots = draw.AppendDots(s.dots[:0], s.points, s.screen, 1)
 	s.printf("<g%s>", s.paint("fill", op.Style.Dots))
 	for _, at := range s.dots {
-		s.printf("<circle cx=\"%s\" cy=\"%s\" r=\"%s\"/>", number(at.X), number(at.Y), number(draw.DotRadius))
+		s.printf("<circle cx=\"%s\" cy=\"%s\" r=\"%s\"/>", s.number(at.X), s.number(at.Y), s.number(draw.DotRadius))
 	}
 	s.printf("</g>\n")
 }
