@@ -10,5 +10,5 @@ type ShortLesson struct {
 // ShortPath returns the way to a failover and a committed entry that a newcomer is offered first. It is meant to take less
 // than five minutes.
 func ShortPath() []ShortLesson {
-	return []ShortLesson{{"keeping-copies", 5}, {"raft-leader-election", 9}, {"raft-replication", 5}}
+	return []ShortLesson{{"keeping-copies", 7}, {"raft-leader-election", 10}, {"raft-replication", 3}}
 }

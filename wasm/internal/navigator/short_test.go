@@ -76,8 +76,8 @@ func TestBackRetracesTheShortPathAndEveryPlaceHasALink(t *testing.T) {
 
 func TestWithoutTheShortPathALessonGoesOn(t *testing.T) {
 	for address, scene := range map[string]string{
-		"#scene=keeping-copies&path=short&at=5": "raft-leader-election",
-		"#scene=keeping-copies&at=5":            "keeping-copies",
+		"#scene=keeping-copies&path=short&at=7": "raft-leader-election",
+		"#scene=keeping-copies&at=7":            "keeping-copies",
 		"#scene=raft-partition&path=short&at=5": "raft-partition",
 	} {
 		n := newPage(t, desktop)

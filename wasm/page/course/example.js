@@ -2,7 +2,7 @@
 // Once the simulator has arrived, it plays the step that leads to each picture.
 
 import { element } from "../lib/controls.js";
-import { el } from "../lib/dom.js";
+import { el, setText } from "../lib/dom.js";
 
 /**
  * Returns the SVG of a step's frame, or "" once the step is over.
@@ -64,6 +64,9 @@ export class Example {
       playedMs += before && Math.min(now - before, longestFrameMs);
       before = now;
       const frame = this.frameAt(playedMs);
+      // A caption tells of the step's outcome, so until then the visitor's action stands in its place.
+      const { action = "", caption = "" } = this.pictures[this.shown].dataset;
+      setText(element("hero-caption"), frame && this.shown > 0 ? `${action}…` : caption);
       if (!frame) return this.motion.remove();
       this.frame.innerHTML = frame; // The simulator has escaped all text in the picture.
       if (!this.motion.isConnected) this.box.append(this.motion);

@@ -49,7 +49,7 @@ export function watchWords(lesson, number) {
 export function attemptWords(lesson, { solved, task, moves }, returns) {
   const caption = lesson.stops.at(-1)?.caption ?? "";
   const replayed = moves > 1 ? `This is a new run, with your ${moves} moves made at once. ` : "";
-  const onward = returns ? "Step returns to the lesson's run, which makes another move." : "Step goes on from your run.";
+  const onward = returns ? "The lesson solves this task differently, and Step goes on with its solution." : "Step goes on from your run.";
   if (solved) return { caption, tone: "good", note: [`${replayed}✓ That works. ${onward}`] };
   return { caption, note: [`${replayed}Goal: ${task} Add a move or try again. Step returns to the lesson's run.`] };
 }

@@ -25,7 +25,7 @@ export const remember = {
     const points = lesson.remember.length ? lesson.remember : [lesson.title];
     const stop = lesson.stops[(view.closing?.stop ?? 0) - 1];
     const recalled = stop && el("p", { class: "recalled" }, stop.occurred ? stop.caption : stop.instead);
-    if (view.short) return el("div", { class: "summary" }, recalled, ...shortCard(view.short));
+    if (view.short) return el("div", { class: "summary" }, recalled, ...shortCard(view.short, view.onward));
     return el("div", { class: !state.drill && "summary" },
       recalled,
       el("h2", {}, lesson.remember.length ? title : "The end"),

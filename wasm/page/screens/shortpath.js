@@ -4,7 +4,7 @@ import { sceneLink } from "../lesson/ending.js";
 import { el } from "../lib/dom.js";
 
 /** @import { Words } from "../learn/text.js" */
-/** @import { ShortPath } from "../protocol.js" */
+/** @import { Onward, ShortPath } from "../protocol.js" */
 
 /** @type {Words} */
 export const shortEnding = {
@@ -12,13 +12,17 @@ export const shortEnding = {
   note: ["The whole lessons add tied votes, old answers, and why a crash cannot lose a committed entry."],
 };
 
-/** @param {ShortPath} short */
-export function shortCard({ lessons }) {
+/**
+ * @param {ShortPath} short
+ * @param {Onward} onward
+ */
+export function shortCard({ lessons }, { next }) {
+  const deeper = next ? [...lessons, next] : lessons;
   return [
     el("h2", {}, "What to remember"),
     ...lessons.map(({ point }) => el("p", { class: "point" }, point)),
     el("h3", {}, "Go deeper"),
-    el("ul", { class: "leads" }, ...lessons.map(({ id, title }) => el("li", {}, el("a", { href: sceneLink(id) }, title)))),
+    el("ul", { class: "leads" }, ...deeper.map(({ id, title }) => el("li", {}, el("a", { href: sceneLink(id) }, title)))),
   ];
 }
 

@@ -65,6 +65,18 @@ func (p *Painter) columnsOf(logs []query.Log, widest float32) []column {
 			}
 		}
 	}
+	// The first conflict stays in view too. Hidden among the earlier entries, it would look like agreement.
+	conflicts := func(c column) bool {
+		differs := func(log query.Log) bool {
+			own := log.Entries(c.index)
+			return len(own) > 0 && own[0].Index == c.index && own[0].Term != c.committed.Term
+		}
+		return c.committed != nil && slices.ContainsFunc(logs, differs)
+	}
+	isOfSubject := slices.ContainsFunc(all, func(c column) bool { return c.isSubject })
+	if i := slices.IndexFunc(all, conflicts); i >= 0 && !isOfSubject {
+		all[i].isSubject = true
+	}
 	return all
 }
 
