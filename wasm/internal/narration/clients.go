@@ -243,7 +243,7 @@ func (n *Narrator) judgeOutages() map[*group][]cost {
 		g.disturbed, workload.isExplained = n.step.at, false
 		n.judgeAt(c.busyUntil)
 		switch {
-		case last.Over && last.Open > 0: // How many requests failed is known only when the last of them has ended.
+		case last.Over && n.awaitsLateResults(series.Client):
 		case last.Over:
 			n.announceEndOfOutage(g, series, last)
 			workload.master, workload.sentBack = 0, false
@@ -261,6 +261,15 @@ func (n *Narrator) judgeOutages() map[*group][]cost {
 		}
 	}
 	return ofStalled
+}
+
+// awaitsLateResults reports whether a steady client still has open requests from an outage that is over. Until they
+// have ended, nobody can tell how many requests have failed.
+func (n *Narrator) awaitsLateResults(client trace.NodeID) bool {
+	return slices.ContainsFunc(n.clients.log.Series, func(s *service.Series) bool {
+		hasOpen := func(o service.Outage) bool { return o.Over && o.Open > 0 }
+		return s.Client == client && slices.ContainsFunc(s.OutagesAt(n.now()), hasOpen)
+	})
 }
 
 // groupOf returns the group that serves a series of requests. If a table was created twice, it uses the later
@@ -380,12 +389,16 @@ func (n *Narrator) explainReferral(f *fact, g *group, workload *workloadState) {
 // separately.
 func (n *Narrator) announceEndOfOutage(g *group, series *service.Series, ended service.Outage) {
 	price := cost{series: series, over: true, length: ended.Length(), failed: ended.Failed}
+	// If the news had to wait for late results, its age still counts from the end of the outage.
+	isLate := n.step.at > ended.To
+	isRecent := func() bool { return !isLate || n.until(ended.To+recentTime)() }
 	for _, it := range n.news.items {
 		isCure := (it.kind == elected || it.kind == majorityBack) && it.group == g.name && it.since >= ended.From
 		if isCure && it.holds() {
 			f := *it.fact
 			f.costs = append(slices.Clip(f.costs), price)
-			n.announce(f, it.holds)
+			holds := it.holds
+			n.announce(f, func() bool { return holds() && isRecent() })
 			return
 		}
 	}
@@ -396,5 +409,5 @@ func (n *Narrator) announceEndOfOutage(g *group, series *service.Series, ended s
 	// next outage begins. Otherwise the headline would flicker.
 	// The same goes for a ring, whose client keeps coming back to a coordinator that is cut off.
 	recurs := ended.Failed == 0 || g.name.isKey()
-	n.announce(f, func() bool { return !g.lacksMajority && (recurs || !workload.troubled) })
+	n.announce(f, func() bool { return !g.lacksMajority && (recurs || !workload.troubled) && isRecent() })
 }
