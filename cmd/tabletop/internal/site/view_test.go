@@ -16,7 +16,7 @@ func TestViewHandsOutTheNamedFilesToItsOwnPageOnly(t *testing.T) {
 	own := "http://127.0.0.1:8080/" + prefix
 	assert.Equal(t, "secret", get(h, own+"view/0").Body.String())
 	assert.Equal(t, "no-store", get(h, own+"view/0").Header().Get("Cache-Control"))
-	assert.Contains(t, get(h, own).Body.String(), "<h1>&lt;b&gt;logs</h1>")
+	assert.Contains(t, get(h, own).Body.String(), "<h2>&lt;b&gt;logs</h2>")
 	for address, status := range map[string]int{
 		"http://localhost:9/" + prefix: 200, "http://[::1]:8080/" + prefix: 200, strings.TrimSuffix(own, "/"): 302,
 		"http://127.0.0.1:8080/": 403, "http://127.0.0.1:8080/view/0": 403, "http://127.0.0.1:8080/x" + prefix + "view/0": 403,
