@@ -66,7 +66,7 @@ func (t *Trial) aboutElections() string {
 	case after.String() == before.String(), t.after.failedAt != t.before.failedAt:
 		return ""
 	}
-	text := fmt.Sprintf("A leader is elected after %s instead of %s", after, before)
+	text := fmt.Sprintf("The next leader is elected after %s instead of %s", after, before)
 	if t.effect(waiting, t.Kind) == 0 && t.after.timedOut && t.before.timedOut {
 		return text + ", but in both runs the client waits for a request to time out."
 	}
