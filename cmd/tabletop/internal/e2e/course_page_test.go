@@ -30,6 +30,9 @@ func TestCourse(t *testing.T) {
 	})
 }
 
+// firstLesson opens the whole of the first lesson. A newcomer's Start button leads to the short path.
+const firstLesson = `#lesson-list [data-scene="keeping-copies"]`
+
 func (p *tab) shows(scene string) {
 	p.t.Helper()
 	p.until(fmt.Sprintf(`tabletop.state().scene === %q && document.querySelector("#front").hidden && `+
@@ -41,7 +44,7 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 	p.ready()
 	p.holds(`location.hash === "" && tabletop.state().scene === "kudu-3266"`)
 	p.shot("front")
-	p.press("#start")
+	p.press(firstLesson)
 	var course []*scenes.Scene
 	for _, id := range scenes.CorePath() {
 		course = append(course, runOf(t, id).Scene)
@@ -114,7 +117,7 @@ func badStorage(t *testing.T, browser context.Context, base string) {
 			p := person{openTab(t, context.WithValue(browser, newcomer{}, true), base, "wasm/page/icon.svg", 1280, 720), "mouse"}
 			p.run(chromedp.Evaluate(`localStorage.clear()`, nil), beforeEachPage(script), chromedp.Navigate(base))
 			p.ready()
-			p.press("#start")
+			p.press(firstLesson)
 			p.shows("keeping-copies")
 			p.run(chromedp.KeyEvent(kb.End))
 			p.press("#home")

@@ -120,7 +120,7 @@ func TestALessonInFirefox(t *testing.T) {
 	f.call("browsingContext.navigate", object{"context": f.context,
 		"url": plainServer(t, filepath.Join(work, "site")).URL + "/course/", "wait": "complete"})
 	f.evaluate("tabletop.ready")
-	f.click("#start")
+	f.click(firstLesson)
 	f.until(`tabletop.state().scene === "keeping-copies" && document.querySelector("#front").hidden`)
 	want := ran(t, scenes.Catalogue()[0], scenes.Options{})
 	require.Equal(t, want.Hash, f.evaluate("tabletop.state().trace_hash"))

@@ -41,7 +41,8 @@ func (p *picture) outlines(box draw.Rect) bool {
 		isSolid := fill.Opacity > 0 && (isData || slices.Contains([]draw.Token{colors.Accent, colors.Soft, draw.Alarm}, fill.Token))
 		isLabel := op.Kind == draw.RectOp && op.Radius == 13 && fill.Opacity == 255
 		isBlueRing := op.Kind == draw.ArcOp && op.Style.Stroke.Token == colors.Accent
-		isLoud := op.Kind != draw.TextOp && (isHalo(op) || isSolid || isLabel || isBlueRing)
+		isRing := isHalo(op) || isBlueRing
+		isLoud := op.Kind != draw.TextOp && (isRing || isSolid || isLabel)
 		// A subject that is several values in a solid colour, or an index in every log, has one of them in its corner.
 		return isLoud && distance(around.Min, box.Min) < near && box.Grow(near).Contains(around.Max)
 	})
