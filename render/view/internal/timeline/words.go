@@ -60,7 +60,9 @@ func (a Action) words() string {
 	if !renamed {
 		verb = strings.ReplaceAll(a.Verb, "-", " ")
 	}
-	isOption := func(arg string) bool { return strings.ContainsRune(arg, '=') || a.Verb == "workload" && arg == "steady" }
+	isOption := func(arg string) bool {
+		return strings.ContainsRune(arg, '=') || a.Verb == "workload" && arg == "steady"
+	}
 	args := slices.DeleteFunc(slices.Clone(a.Args), isOption)
 	return strings.Join(append([]string{verb}, args...), " ")
 }
