@@ -48,7 +48,9 @@ type workloadState struct {
 	// unansweredSince is when the client sent the message for whose answer it waits, or 0 if it waits for none.
 	unansweredSince trace.Time
 	troubled        bool // whether an outage has begun whose end has not been announced
-	cause           cause
+	// toldEnd is the end of the last outage that was announced while some of its requests were still open.
+	toldEnd trace.Time
+	cause   cause
 	// isExplained says that the narration has explained this series' outage by the state of the server that the client
 	// waits for. The explanation must be updated when the client turns to another server.
 	isExplained bool
@@ -243,7 +245,12 @@ func (n *Narrator) judgeOutages() map[*group][]cost {
 		g.disturbed, workload.isExplained = n.step.at, false
 		n.judgeAt(c.busyUntil)
 		switch {
-		case last.Over && n.awaitsLateResults(series.Client):
+		case last.Over && last.Open > 0:
+			// A steady client's lost requests stay open until they time out. The length is told now, and the count then.
+			if workload.toldEnd != last.To {
+				n.announceEndOfOutage(g, series, last)
+				workload.toldEnd = last.To
+			}
 		case last.Over:
 			n.announceEndOfOutage(g, series, last)
 			workload.master, workload.sentBack = 0, false
@@ -261,15 +268,6 @@ func (n *Narrator) judgeOutages() map[*group][]cost {
 		}
 	}
 	return ofStalled
-}
-
-// awaitsLateResults reports whether a steady client still has open requests from an outage that is over. Until they
-// have ended, nobody can tell how many requests have failed.
-func (n *Narrator) awaitsLateResults(client trace.NodeID) bool {
-	return slices.ContainsFunc(n.clients.log.Series, func(s *service.Series) bool {
-		hasOpen := func(o service.Outage) bool { return o.Over && o.Open > 0 }
-		return s.Client == client && slices.ContainsFunc(s.OutagesAt(n.now()), hasOpen)
-	})
 }
 
 // groupOf returns the group that serves a series of requests. If a table was created twice, it uses the later
@@ -388,15 +386,16 @@ func (n *Narrator) explainReferral(f *fact, g *group, workload *workloadState) {
 // of the election or the regained majority that ended the outage. If there is no such news, it announces the end
 // separately.
 func (n *Narrator) announceEndOfOutage(g *group, series *service.Series, ended service.Outage) {
-	price := cost{series: series, over: true, length: ended.Length(), failed: ended.Failed}
-	// If the news had to wait for late results, its age still counts from the end of the outage.
+	price := cost{series: series, over: true, length: ended.Length(), failed: ended.Failed, isUncounted: ended.Open > 0}
+	// If late results change the count, the age of the news still counts from the end of the outage.
 	isLate := n.step.at > ended.To
 	isRecent := func() bool { return !isLate || n.until(ended.To+recentTime)() }
 	for _, it := range n.news.items {
 		isCure := (it.kind == elected || it.kind == majorityBack) && it.group == g.name && it.since >= ended.From
 		if isCure && it.holds() {
 			f := *it.fact
-			f.costs = append(slices.Clip(f.costs), price)
+			isReplaced := func(c cost) bool { return c.series == series && c.isUncounted }
+			f.costs = append(slices.DeleteFunc(slices.Clone(f.costs), isReplaced), price)
 			holds := it.holds
 			n.announce(f, func() bool { return holds() && isRecent() })
 			return

@@ -161,6 +161,8 @@ type cost struct {
 	lasting bool // whether the outage has gone on for lastingTime, and is not over
 	length  trace.Time
 	failed  int
+	// isUncounted says that the outage is over, but some of its requests have no result yet.
+	isUncounted bool
 }
 
 // obstacle is what keeps a replica from being replaced, or a request from being answered.

@@ -83,3 +83,17 @@ func TestWhyExplainsTheHeadlineByTheUsersCommands(t *testing.T) {
 		assert.NotContains(t, why.Rules, "You gave the command “crash M3”.")
 	}
 }
+
+func TestASteadyClientsOutageIsToldWhenItEndsAndCountedWhenItsRequestsHaveEnded(t *testing.T) {
+	s := openSandbox(t, "sandbox-etcd")
+	s.play("3s", "workload x steady within=5s", "3s")
+	s.play("crash "+s.trace.Node(s.cluster.main.leader).ID, "3s")
+	require.False(t, s.hasOutage())
+	assert.Contains(t, s.headline().Text, "stopped for")
+	assert.NotContains(t, s.headline().Text, "failed")
+
+	s.play("6s")
+	assert.Contains(t, s.headline().Text, "of them failed")
+	assert.Equal(t, 1, strings.Count(s.headline().Text, "stopped for"))
+	t.Log(s.headline().Text)
+}

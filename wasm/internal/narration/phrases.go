@@ -204,6 +204,9 @@ func pastCost(costs []cost, because string) string {
 	if len(lengths) > 1 {
 		length = "up to " + length
 	}
+	if slices.ContainsFunc(costs, func(c cost) bool { return c.isUncounted }) {
+		return fmt.Sprintf("stopped for %s%s", length, because)
+	}
 	if failed == 0 {
 		return fmt.Sprintf("waited %s%s, and none failed", length, because)
 	}
