@@ -39,7 +39,14 @@ var wordings = map[Condition]Wording{
 func (k Condition) Wording() Wording { return wordings[k] }
 
 // Names lists some nodes as "m1, m2 and m3". It counts those beyond the first few.
-func (c *Chronicle) Names(nodes []NodeRef) string {
+func (c *Chronicle) Names(nodes []NodeRef) string { return listed(c.fewNames(nodes), " and ") }
+
+// NamesAnd is like Names, but ends the list with a further item.
+func (c *Chronicle) NamesAnd(nodes []NodeRef, last string) string {
+	return listed(append(c.fewNames(nodes), last), " and ")
+}
+
+func (c *Chronicle) fewNames(nodes []NodeRef) []string {
 	const most = 5
 	var names []string
 	for _, n := range nodes {
@@ -48,7 +55,7 @@ func (c *Chronicle) Names(nodes []NodeRef) string {
 	if len(names) > most {
 		names = append(names[:most-1], fmt.Sprintf("%d more", len(names)-most+1))
 	}
-	return listed(names, " and ")
+	return names
 }
 
 func listed(items []string, beforeLast string) string {

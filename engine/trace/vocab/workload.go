@@ -41,4 +41,5 @@ type WriteAttempt struct {
 	Invoke trace.EventID
 	Server trace.NodeID // Server is 0 while the client asks the masters where the tablet is.
 	Tablet string       // Tablet is set only if Server is.
+	Master trace.NodeID // Master is the one master that is asked. It is 0 while the client asks them all who leads.
 }

@@ -134,6 +134,18 @@ func (l *layout) mentions(f *fact) bool {
 	return slices.Contains(l.first.facts, f) || slices.Contains(l.second.facts, f)
 }
 
+// add puts a line into the first free place, if there is one, and reports whether that was the first line.
+func (l *layout) add(next line) (isFirst bool) {
+	switch {
+	case l.first.text == "":
+		l.first = next
+		return true
+	case l.second.text == "" && next.text != l.first.text: // The user may have made the same request twice.
+		l.second = next
+	}
+	return false
+}
+
 // layOut gives the first line to the gravest thing that is true now: a wrong answer, the user's own request, requests that
 // cannot succeed, requests that have begun to wait, recent news, or else what is still wrong. The second line has the next.
 func (w wording) layOut(b *bulletin, wrong *fact) *layout {
@@ -141,23 +153,13 @@ func (w wording) layOut(b *bulletin, wrong *fact) *layout {
 	if !b.hasBegun {
 		return l
 	}
-	add := func(next line) (isFirst bool) {
-		switch {
-		case l.first.text == "":
-			l.first = next
-			return true
-		case l.second.text == "" && next.text != l.first.text: // The user may have made the same request twice.
-			l.second = next
-		}
-		return false
-	}
 	addFact := func(f *fact) {
 		if f != nil && l.second.text == "" && !l.mentions(f) {
-			add(w.lineOf(f, b))
+			l.add(w.lineOf(f, b))
 		}
 	}
 	addTrouble := func(t trouble) {
-		if add(w.lineOfTrouble(t, b)) {
+		if l.add(w.lineOfTrouble(t, b)) {
 			l.outlook = w.outlook(t)
 		}
 	}
@@ -211,7 +213,7 @@ func (w wording) layOut(b *bulletin, wrong *fact) *layout {
 	case len(b.troubles) > 0:
 		addTrouble(b.troubles[0])
 	default:
-		add(line{text: "Nothing is wrong now."})
+		l.add(line{text: "Nothing is wrong now."})
 	}
 	if i := slices.IndexFunc(b.facts, func(f *fact) bool { return f.kind.isBelief() }); i >= 0 && l.first.text != "" {
 		addFact(b.facts[i])

@@ -61,6 +61,9 @@ func (rec *recorder) annotateAttempt(o *operation) {
 	if o.step.server != "" && len(o.parts) > 0 {
 		attempt.Server, attempt.Tablet = c.Env.Servers[o.step.server], c.Env.Tablets.Peek(o.parts[0].location.Tablet)
 	}
+	if o.step.server == "" {
+		attempt.Master = o.leader
+	}
 	rec.Trace.Annotate(c.ID, 0, attempt)
 }
 

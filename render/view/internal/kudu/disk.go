@@ -28,7 +28,8 @@ func (s *shelf) addDisk(m content.Master) {
 	case s.showsOnlyChange(m):
 		s.addChangeInBrief(d)
 		return
-	case m.SameDiskAs != nil:
+	// In a sandbox the masters that are drawn in full keep changing, and the label of an unchanged disk must not.
+	case m.SameDiskAs != nil && !(s.Frame.Unscripted() && len(d.Tables) > 0):
 		other := m.SameDiskAs.Name
 		s.placeholder = part.Label(part.Quiet).Fit(s.width-4, "same as "+other, "as "+other, "same")
 		return

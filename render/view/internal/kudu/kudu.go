@@ -65,6 +65,7 @@ func (k *Picture) Paint() {
 	for _, c := range k.World.Clients {
 		k.drawClient(c)
 	}
+	k.drawStuckLookups()
 	k.aimReports()
 	k.traffic.PlanArrows()
 	k.traffic.PlanRacers(k.Layout.Paths())

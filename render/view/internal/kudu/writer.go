@@ -27,7 +27,7 @@ func (k *Picture) writerArrows() (all []writerArrow) {
 	}
 	for _, c := range k.World.Clients {
 		for _, server := range k.Layout.Servers {
-			writesElsewhere := func(w viewmodel.Writer) bool { return w.Server != server.Node }
+			writesElsewhere := func(w viewmodel.Writer) bool { return w.Server != server.Node || k.waitsForMaster(w, c.ID) }
 			writers := slices.DeleteFunc(slices.Clone(c.Writers), writesElsewhere)
 			for i, w := range writers {
 				all = append(all, k.arrowOf(w, c.ID, (float32(i)+0.5)/float32(len(writers))))

@@ -54,16 +54,20 @@ var menuWords = map[string]string{
 	"stop-workload": "stop writing",
 }
 
+// mostOperands lists the commands whose further arguments are options without a value, as in "workload x steady".
+var mostOperands = map[string]int{"workload": 1}
+
 // words returns an action's command without its options.
 func (a Action) words() string {
 	verb, renamed := menuWords[a.Verb]
 	if !renamed {
 		verb = strings.ReplaceAll(a.Verb, "-", " ")
 	}
-	isOption := func(arg string) bool {
-		return strings.ContainsRune(arg, '=') || a.Verb == "workload" && arg == "steady"
-	}
+	isOption := func(arg string) bool { return strings.ContainsRune(arg, '=') }
 	args := slices.DeleteFunc(slices.Clone(a.Args), isOption)
+	if operands, isLimited := mostOperands[a.Verb]; isLimited {
+		args = args[:min(len(args), operands)]
+	}
 	return strings.Join(append([]string{verb}, args...), " ")
 }
 

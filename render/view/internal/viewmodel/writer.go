@@ -19,6 +19,8 @@ type Writer struct {
 	// unchanged.
 	Server trace.NodeID
 	State  WriterState
+	// Master is the master for whose answer a searching writer has waited for some time, or 0.
+	Master trace.NodeID
 }
 
 // WriterState says whether a writer makes progress. A stuck writer does not return to Writing until a write succeeds.
@@ -40,16 +42,21 @@ type writerVersion struct {
 	invoke       trace.EventID // invoke began the write that is in progress. It is NoEvent between writes.
 	called, sent trace.Time
 	sentTo       trace.NodeID
+	asked        trace.NodeID // asked is the master that got the last attempt, if sentTo is 0.
 }
 
 // at returns the writer's state at a later time. A write counts as stuck after service.SlowFrom, which is also the
 // limit that the timeline uses.
 func (v writerVersion) at(now trace.Time) Writer {
 	w := v.Writer
+	w.Master = 0
+	isUnanswered := now-v.sent >= service.SlowFrom/2
 	isSlow := v.invoke != trace.NoEvent && now-v.called >= service.SlowFrom
 	switch {
-	case isSlow && v.sentTo != 0 && now-v.sent >= service.SlowFrom/2:
+	case isSlow && v.sentTo != 0 && isUnanswered:
 		w.State, w.Server = Waiting, v.sentTo
+	case isSlow && isUnanswered:
+		w.State, w.Master = Searching, v.asked
 	case isSlow:
 		w.State = Searching
 	}
@@ -93,7 +100,7 @@ func (h *History) annotateWriters(a trace.Annotation) {
 	case vocab.WriteAttempt:
 		if w := h.writerOf(value.Invoke); w != nil {
 			v := w.change(h.trace, a.Event)
-			v.sent, v.sentTo = h.trace.TimeOf(a.Event), value.Server
+			v.sent, v.sentTo, v.asked = h.trace.TimeOf(a.Event), value.Server, value.Master
 			v.Tablet.Tablet = cmp.Or(value.Tablet, v.Tablet.Tablet)
 		}
 	}
@@ -110,7 +117,8 @@ func (h *History) beginWrite(id trace.EventID, e *trace.Event) {
 	if v.stopped {
 		v.Writer = Writer{Tablet: vocab.TabletName{Table: label.OperationOf(h.trace, id).Object, Number: e.Tablet()}}
 	}
-	v.stopped, v.invoke, v.called, v.sentTo = false, id, e.At, 0
+	v.stopped, v.invoke, v.called = false, id, e.At
+	v.sentTo, v.asked = 0, 0
 }
 
 func (h *History) endWrite(id trace.EventID, e *trace.Event) {

@@ -3,7 +3,6 @@ package story
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
@@ -117,7 +116,7 @@ func (s *search) addFault(c change, isAgain bool) {
 	if leader := s.lastLeader(c.from); slices.Contains(c.nodes, leader) {
 		fault.clause = "the leader " + s.Node(leader).Name + " " + words.one
 		if others := slices.DeleteFunc(slices.Clone(c.nodes), func(n chronicle.NodeRef) bool { return n == leader }); len(others) > 0 {
-			fault.clause = strings.Replace(s.Names(others), " and ", ", ", 1) + " and the leader " + s.Node(leader).Name + " " + words.many
+			fault.clause = s.NamesAnd(others, "the leader "+s.Node(leader).Name) + " " + words.many
 		}
 	}
 	if c.inferred {
