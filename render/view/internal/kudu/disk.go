@@ -18,6 +18,9 @@ func (s *shelf) addDisk(m content.Master) {
 	if s.Frame.Logged { // Logs do not show which tables a master has stored.
 		s.placeholder = ""
 	}
+	// In a sandbox the masters that are drawn in full keep changing, but the label of an unchanged disk must not. So
+	// the disks are compared only with one that the viewer has opened.
+	keepsTables := s.Frame.Unscripted() && s.Frame.Selected == 0 && len(d.Tables) > 0
 	switch {
 	case d.Wiped:
 		s.placeholder, s.placeholderInk = "empty", part.Alarm
@@ -28,8 +31,7 @@ func (s *shelf) addDisk(m content.Master) {
 	case s.showsOnlyChange(m):
 		s.addChangeInBrief(d)
 		return
-	// In a sandbox the masters that are drawn in full keep changing, and the label of an unchanged disk must not.
-	case m.SameDiskAs != nil && !(s.Frame.Unscripted() && len(d.Tables) > 0):
+	case m.SameDiskAs != nil && !keepsTables:
 		other := m.SameDiskAs.Name
 		s.placeholder = part.Label(part.Quiet).Fit(s.width-4, "same as "+other, "as "+other, "same")
 		return
