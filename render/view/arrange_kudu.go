@@ -141,6 +141,7 @@ func (m *Model) matrixInstant(l Layout) matrix.Instant {
 		Cluster:  l.cluster,
 		Catalog:  m.group(),
 		Selected: m.Selected,
+		Wiped:    m.request().History.WipedWhileDown(event),
 		Writing:  l.kudu.Writing && m.request().History.HasWriters(),
 		View:     l.kudu.View,
 		Numbers:  len(l.kudu.CloseUps()) > 0,

@@ -35,6 +35,9 @@ const (
 	masterUnknown // Some tablet servers were started before the master joined.
 )
 
+// withoutDisk is the value of a defect of the kind nodesDown if the nodes' disks have been wiped too.
+const withoutDisk = "wiped"
+
 // defects returns everything that is out of order now.
 func (c *cluster) defects() (all []defect) {
 	add := func(kind defectKind, id trace.NodeID, value string) {
@@ -53,6 +56,8 @@ func (c *cluster) defects() (all []defect) {
 			continue
 		case c.hasLostVote(id) && (c.runs(id) || c.kindOf(id) == trace.Master):
 			add(disksLost, id, "")
+		case n.process == trace.Crashed && c.hasLostVote(id):
+			add(nodesDown, id, withoutDisk)
 		case n.process == trace.Crashed:
 			add(nodesDown, id, "")
 		case n.process == trace.Paused:

@@ -218,6 +218,9 @@ func (w wording) layOut(b *bulletin, wrong *fact) *layout {
 	if i := slices.IndexFunc(b.facts, func(f *fact) bool { return f.kind.isBelief() }); i >= 0 && l.first.text != "" {
 		addFact(b.facts[i])
 	}
+	if len(b.troubles) > 0 && !w.keepsSecrets && !b.troubles[0].isGrave() {
+		l.add(w.lineOfTrouble(b.troubles[0], b))
+	}
 	return l
 }
 

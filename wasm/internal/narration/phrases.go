@@ -162,6 +162,7 @@ func (w wording) requests(costs []cost) string {
 			kinds = appendNew(kinds, "writes")
 		}
 	}
+	slices.Sort(kinds) // The order must not change while the sentence is read.
 	if len(tablets) > 0 {
 		kinds = append(kinds, "writes to "+w.groups(tablets))
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/wasm/internal/inspect"
 )
@@ -191,7 +192,11 @@ func (w wording) loser(s story) string {
 		if f.peer == e.Node {
 			reason = ", because it was the leader itself"
 		}
-		return fmt.Sprintf("%s %s %s its vote%s.", w.name(e.Node), refused, w.name(e.Peer), reason)
+		vote := "vote"
+		if send := query.MessageOf(w.trace, f.event); send >= 0 && vocab.KindOf(w.trace, &w.trace.Events[send]) == vocab.PreVote {
+			vote = "pre-vote"
+		}
+		return fmt.Sprintf("%s %s %s its %s%s.", w.name(e.Node), refused, w.name(e.Peer), vote, reason)
 	case cannotWin:
 		return fmt.Sprintf("%s campaigns to lead %s, but cannot reach a majority.", node, groups)
 	case deposed:

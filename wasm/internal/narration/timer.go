@@ -72,20 +72,25 @@ func (n *Narrator) nextTimer() timer {
 	return next
 }
 
-// concernsAllReplicas reports whether every replica on next.server has a timer of the same kind as next, which runs out
-// at about the same time.
+// concernsAllReplicas reports whether next.server has several replicas, and each has a timer of the same kind as next,
+// which runs out at about the same time.
 func (c *cluster) concernsAllReplicas(next timer, all []timer) bool {
 	const together = 10 * second
+	replicas := 0
 	for _, g := range c.groups {
 		isAlike := func(t timer) bool {
 			sameReplica := t.server == next.server && t.tablet == g.name
 			return sameReplica && t.kind == next.kind && t.at < next.at+together
 		}
-		if c.exists(g) && g.hasVoter(next.server) && !slices.ContainsFunc(all, isAlike) {
+		if !c.exists(g) || !g.hasVoter(next.server) {
+			continue
+		}
+		if !slices.ContainsFunc(all, isAlike) {
 			return false
 		}
+		replicas++
 	}
-	return true
+	return replicas > 1
 }
 
 // timeToGiveUp returns how long a server must be silent before its leader counts it as failed. The leader checks only

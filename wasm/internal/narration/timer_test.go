@@ -45,7 +45,10 @@ func TestATimerSaysWhatThenHappens(t *testing.T) {
 		{script: "crash ts-2, 3s, crash M1 M2", want: givesUp},
 		{script: "enter-maintenance ts-2, 1s, crash ts-2", want: givesUp},
 		{script: "enter-maintenance ts-1, enter-maintenance ts-4, 1s, crash ts-2", want: givesUp},
-		{script: "enter-maintenance ts-4, 1s, crash ts-2, 70s, exit-maintenance ts-4, 3s", want: replaces},
+		{ // The other replica has been replaced by then.
+			script: "enter-maintenance ts-4, 1s, crash ts-2, 70s, exit-maintenance ts-4, 3s",
+			want:   "Kudu replaces ts-2's replica of tablet 1",
+		},
 		{script: "crash ts-2, 35s", settings: "tablet-copy-time=20s", want: "ts-4 finishes copying tablet 1"},
 		{script: "crash ts-2, 2s, crash ts-1 ts-3", settings: "presumed-dead=20s", want: "M1 presumes ts-2 dead"},
 		{script: "crash ts-2, 10s, restart ts-2"},

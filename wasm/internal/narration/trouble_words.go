@@ -143,11 +143,14 @@ func (w wording) defect(d defect) string {
 	names, several := w.names(d.nodes), len(d.nodes) > 1
 	switch d.kind {
 	case nodesDown:
+		if d.value == withoutDisk {
+			return names + inflect(several, " is down with a wiped disk", " are down with wiped disks")
+		}
 		return names + inflect(several, " is down", " are down")
 	case nodesPaused:
 		return names + inflect(several, " is paused", " are paused")
 	case disksLost:
-		return names + inflect(several, " has lost its disk and its vote", " have lost their disks and their votes")
+		return names + inflect(several, " has lost its disk", " have lost their disks")
 	case diskSlow:
 		return fmt.Sprintf("each sync of %s takes %s", names, d.value)
 	case clockWrong:
@@ -261,5 +264,14 @@ func (w wording) outlook(t trouble) string {
 	case len(t.defects) == 1 && len(t.defects[0].repair) == 0:
 		return "This lasts until you replace it, which is not sure to work now."
 	}
-	return "This lasts until you act."
+	return "This lasts until you act." + w.sparedWrites(t)
+}
+
+// sparedWrites returns a sentence about the writes that go on without the masters, or "".
+func (w wording) sparedWrites(t trouble) string {
+	if len(t.spared) == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" Writes to %s go on while the client remembers who leads, which is at most %s.",
+		w.groups(t.spared), trace.Duration(vocab.LocationsLast))
 }

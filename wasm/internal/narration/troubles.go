@@ -29,7 +29,8 @@ type trouble struct {
 	defects []defect
 	groups  []groupName
 	costs   []cost
-	waits   story // the facts of a trouble with the effect requestsWait
+	spared  []groupName // the tablets whose writes go on although the masters have no majority
+	waits   story       // the facts of a trouble with the effect requestsWait
 	// spare is how many more voters the weakest of the groups can lose.
 	spare       int
 	outlook     outlook
@@ -100,6 +101,9 @@ func (n *Narrator) stoppedGroups(defects []defect) (all []trouble) {
 			continue
 		}
 		t := c.stoppageOf(g, defects)
+		if g == c.main {
+			t.spared = n.untroubledTablets()
+		}
 		i := slices.IndexFunc(all, func(other trouble) bool {
 			alike := other.effect == t.effect && other.outlook == t.outlook && other.groups[0].isTablet() == g.name.isTablet()
 			return alike && slices.EqualFunc(other.defects, t.defects, defect.equals)
@@ -112,6 +116,18 @@ func (n *Narrator) stoppedGroups(defects []defect) (all []trouble) {
 			if it.group == g.name && it.isLastingHarm() {
 				all[i].costs = append(all[i].costs, it.costs...)
 			}
+		}
+	}
+	return all
+}
+
+// untroubledTablets returns the tablets that can commit, and that a workload writes to without an outage.
+func (n *Narrator) untroubledTablets() (all []groupName) {
+	for _, s := range n.clients.log.Series {
+		state, g := n.clients.workloads[s], n.cluster.groupOf(s)
+		succeeds := state != nil && !state.troubled && n.step.at < state.lastCall+idleTime
+		if g.name.isTablet() && succeeds && !g.isStalled() {
+			all = appendNew(all, g.name)
 		}
 	}
 	return all

@@ -83,7 +83,7 @@ func TestACrashedMastersMemoryDropsAwayAndEachOutcomeOfTheElectionIsHeld(t *test
 	seconds := v.secondsDrawn(t, "M2 is elected")
 	assert.Greater(t, seconds["still trusts the"], 2.0)
 	assert.Greater(t, seconds["elected:"], 2.0)
-	assert.Nil(t, v.Place().News.Aside, "the refusal is no news any more")
+	assert.NotContains(t, v.Place().News.Aside.Text, "refused", "the refusal is no news any more")
 }
 
 func TestASandboxCountsOnlyWhatHasArrived(t *testing.T) {

@@ -128,7 +128,7 @@ func Writers(t *trace.Trace, writers []viewmodel.Writer) (progress, trouble stri
 	case len(stuck) == 0:
 		return progress, ""
 	case slices.ContainsFunc(stuck, differs):
-		return progress, trace.Counted(len(stuck), "write") + " wait"
+		return progress, trace.Counted(len(stuck), "write") + " stuck"
 	case stuck[0].State == viewmodel.Waiting:
 		return progress, "waits for " + Name(t, stuck[0].Server)
 	}

@@ -106,7 +106,8 @@ func TestAnArrowGoesWhereTheClientSendsItsWrites(t *testing.T) {
 		{"pause ts-2; wait 4s", "ts-2", "waits for ts-2"}, // Another server leads by now.
 		{"isolate ts-2; wait 4s", "ts-2", "waits for ts-2"},
 		{"pause ts-2; wait 7s", "ts-4", "keeps writing"},
-		{"crash ts-2 ts-3; wait 8s", "", "writes wait"},
+		{"crash ts-2 ts-3; wait 8s", "", "writes stuck"},
+		{"wipe-server ts-2; wait 800ms", "", "wiped"},
 		{"crash ts-2; wait 800ms", "", "seeks a leader"},
 		{"pause M1; wait 2s; crash ts-2; wait 4s", "", "Who leads tablet 2?"},
 		{"stop-workload; wait 100ms", "", "Client"},

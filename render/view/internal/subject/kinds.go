@@ -1,6 +1,8 @@
 package subject
 
 import (
+	"strconv"
+
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
@@ -74,9 +76,13 @@ func droppedEntries(state query.State, group trace.GroupID, s query.Subject) (ch
 		return nil
 	}
 	for _, e := range state.LogAt(cut.Event-1, s.Node, group).Entries(cut.From) {
-		if len(chips) < most && e.Name != vocab.NoOp {
+		if e.Name != vocab.NoOp {
 			chips = append(chips, part.Value{Words: e.Name, Tone: part.Alarm, State: part.Absent, Struck: true})
 		}
+	}
+	if len(chips) > most {
+		more := part.Value{Words: strconv.Itoa(len(chips)-1) + " more", Tone: part.Alarm, State: part.Absent}
+		return []part.Value{chips[0], more}
 	}
 	return chips
 }

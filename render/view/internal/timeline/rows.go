@@ -203,7 +203,11 @@ func (f *frame) drawBreak(bar draw.Rect, x float32, style part.Text, trouble ser
 		f.pen.Write(before, style, failed, "")
 	}
 	length := (trouble.To - trouble.From + second/2) / second * second
-	f.pen.Write(after, style, trace.Duration(length), fmt.Sprintf("%d s", length/second), "")
+	wordings := []string{trace.Duration(length), fmt.Sprintf("%d s", length/second), ""}
+	if trouble.Failed > 0 { // The word "in" shows that both pieces are one outage.
+		wordings = append([]string{"in " + wordings[0]}, wordings...)
+	}
+	f.pen.Write(after, style, wordings...)
 }
 
 // drawWrongAnswers marks each wrong answer up to the time shown, and labels it if there is space. Of several that would

@@ -153,6 +153,18 @@ func (h *History) Between(n trace.NodeID, topic Topic, after, last trace.EventID
 	return all[start:]
 }
 
+// WipedWhileDown returns the nodes that have lost their disk and not started since, as of an event.
+func (h *History) WipedWhileDown(last trace.EventID) (all []trace.NodeID) {
+	for i := range h.trace.Nodes() {
+		n := trace.NodeID(i + 1)
+		wipe := h.Last(n, Wipes, last)
+		if wipe > h.Last(n, Lifecycle, last) && h.trace.Events[wipe].Kind == trace.Wipe {
+			all = append(all, n)
+		}
+	}
+	return all
+}
+
 // Last returns a node's latest event of one topic at or before the event last, or NoEvent.
 func (h *History) Last(n trace.NodeID, topic Topic, last trace.EventID) trace.EventID {
 	all := h.UpTo(n, topic, last)

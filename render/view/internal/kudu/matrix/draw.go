@@ -2,6 +2,7 @@ package matrix
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 
 	"tabletop/engine/trace"
@@ -91,6 +92,8 @@ func absence(in Instant, server trace.NodeID) []string {
 	switch cell, unreached := query.Find(t, state, trace.Memory, vocab.KeyUnreached); {
 	case known && process == trace.Crashed && t.ShutDown(since):
 		word = "stopped"
+	case process == trace.Crashed && !in.Logged() && slices.Contains(in.Wiped, server):
+		return []string{"disk wiped", "wiped"}
 	case known && process == trace.Crashed:
 		return []string{"crashed", "down"}
 	case known && process == trace.Paused && t.Doubtful(since):

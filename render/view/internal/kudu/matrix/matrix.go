@@ -40,6 +40,7 @@ type Instant struct {
 	Timers bool // Timers draws the election timer on each running replica that does not hear from a leader.
 	Faults content.Links
 	Copies []content.Copy
+	Wiped  []trace.NodeID // Wiped lists the servers that have lost their disk since they last started.
 }
 
 // showsNumbers reports whether the replicas have their tablet's number, so that the columns need no heads.
