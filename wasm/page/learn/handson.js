@@ -18,7 +18,7 @@ import { lastStep } from "./livewords.js";
 /** @import { LearnText } from "./text.js" */
 
 /** At most so many repairs are in view, and so many repairs and requests together. */
-const mostRepairs = 2, mostMoves = 3;
+const mostRepairs = 2, mostMoves = 4;
 
 /**
  * Returns the troubles that a button can end, the gravest first.

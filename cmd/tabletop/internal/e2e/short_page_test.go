@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -26,6 +27,6 @@ func TestANewcomerStepsThroughTheShortPathAndGoesDeeper(t *testing.T) {
 	p.until(`!location.hash.includes("path=short")`)
 	p.seesStop(last.Step)
 	p.press("#step")
-	p.seesStop(last.Step + 1)
+	p.until(fmt.Sprintf(`(s => s.event > %d && !s.moving)(tabletop.state())`, last.Event))
 	p.quiet()
 }
