@@ -140,7 +140,7 @@ export class Front {
     if (element("lesson-list").dataset.own === "talk") {
       start.href = "#part=1";
       start.textContent = "Start";
-    } else if (!begun && !element("lesson-list").dataset.own) {
+    } else if (!begun && !element("lesson-list").dataset.own && next?.dataset.scene === "keeping-copies") {
       start.href = "#scene=keeping-copies&path=short";
       start.textContent = "Raft in five minutes";
     } else if (next) {

@@ -17,8 +17,8 @@ import { lastStep } from "./livewords.js";
 /** @import { Toast } from "../shell/toast.js" */
 /** @import { LearnText } from "./text.js" */
 
-/** At most so many repairs are in view, and so many repairs and requests together. */
-const mostRepairs = 2, mostMoves = 4;
+/** At most so many repairs are in view, and so many single requests. */
+const mostRepairs = 2, mostRequests = 3;
 
 /**
  * Returns the troubles that a button can end, the gravest first.
@@ -162,9 +162,9 @@ export class HandsOn {
       const back = !state.live?.sandbox && button("Back to the lesson", () => this.act({ type: "lesson" }), { class: "big" });
       const usual = this.requestsAt(state).filter(isUsual).map((request) => this.requestButton(request));
       // The presenter's window copies all of these buttons, while the page shows only the first few.
-      const all = [...repairs.slice(0, mostRepairs), ...usual];
-      for (const extra of all.slice(mostMoves)) extra.classList.add("extra");
-      return [...all, back];
+      const startsWorkload = this.requestsAt(state)[0]?.verb === "workload";
+      for (const extra of usual.slice(mostRequests + Number(startsWorkload))) extra.classList.add("extra");
+      return [...repairs.slice(0, mostRepairs), ...usual, back];
     }
     const { length } = state.challenge.hints;
     const hint = () => {

@@ -80,7 +80,8 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 
 	p.press(`[data-scene="raft-leader-election"]`)
 	p.shows("raft-leader-election")
-	p.press("#step")
+	p.press(`#stops [data-stop="2"]`)
+	p.seesStop(2)
 	p.press(".term")
 	glossary, word := scenes.Glossary(), p.text(".term")
 	term := glossary[slices.IndexFunc(glossary, func(term scenes.Term) bool {
