@@ -80,8 +80,7 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 
 	p.press(`[data-scene="raft-leader-election"]`)
 	p.shows("raft-leader-election")
-	p.press(`#stops [data-stop="2"]`)
-	p.seesStop(2)
+	require.Empty(t, p.do(`{type: "seek", step: 2}`)) // The first stop uses no word of the glossary.
 	p.press(".term")
 	glossary, word := scenes.Glossary(), p.text(".term")
 	term := glossary[slices.IndexFunc(glossary, func(term scenes.Term) bool {
