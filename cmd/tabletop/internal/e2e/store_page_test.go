@@ -5,6 +5,9 @@ package e2e
 import (
 	"fmt"
 	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 )
 
 // A learner opens etcd, writes, stalls the leader's disk, and sees another member elected.
@@ -15,7 +18,10 @@ func TestAStalledDiskCostsTheLeaderItsPlace(t *testing.T) {
 	p.until(`tabletop.state().scene === "sandbox-etcd" && tabletop.state().playing`)
 	old := p.leader()
 	node := fmt.Sprintf(`tabletop.state().nodes.find((n) => n.id === %q)`, old)
-	p.holds(`!document.querySelector('[aria-label="Add a node"]')`)
+	p.press("#more-moves")
+	p.sees("#menu", "Break it for me")
+	p.holds(`!document.querySelector('#menu [data-key="Add a node"]')`)
+	p.run(chromedp.KeyEvent(kb.Escape))
 
 	p.press(`#hands [data-key="Write"]`)
 	p.hurryUntil(`tabletop.state().nodes.filter((n) => n.cells.some((c) => c.key === "key/x" && c.value === "1")).length === 3`)
