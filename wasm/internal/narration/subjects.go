@@ -88,7 +88,7 @@ func (w wording) subjectsOfTrouble(t trouble) (all []query.Subject) {
 		groups = append(groups, groupName{table: c.series.Table, number: c.series.Tablet})
 	}
 	groups = slices.DeleteFunc(groups, func(g groupName) bool { return !g.isTablet() })
-	// A tablet's number names one of the first table.
+	// A subject identifies a tablet by its number alone, which is ambiguous once there are several tables.
 	if !t.isGrave() || w.namesTables {
 		return nil
 	}

@@ -16,7 +16,8 @@ export function prepareStage() {
   const picture = el("div", { id: "picture", class: "picture" });
   $("stage").before(picture);
   const twin = el("p", { id: "lanes-twin", class: "sr" });
-  $("transport").after(el("section", { id: "lanes", class: "lanes", role: "img", "aria-label": "Lanes", "aria-describedby": "lanes-twin" }), twin);
+  $("transport").after(el("section", { id: "lanes", class: "lanes", role: "img", "aria-label": "Lanes",
+     "aria-describedby": "lanes-twin" }), twin);
   const card = graphicsCard();
   const aside = /swiftshader|llvmpipe|softpipe|software|basic render/i.test(card) ? new Aside(painter(picture)) : undefined;
   borrowBody(picture, aside);

@@ -32,7 +32,7 @@ func (g *Picture) drawNode(n *viewmodel.Node) {
 	}
 }
 
-// leaseOf returns the lease that a leader has been granted in its present term. It may be over.
+// leaseOf returns the lease that a leader has been granted in its present term, even if it has expired.
 func leaseOf(n *viewmodel.Node) (query.Lease, bool) {
 	lease, held := n.Frame.State.Lease(n.ID, n.Frame.Group, n.Frame.Now())
 	return lease, held && n.Leads() && lease.Term == uint64(n.Term)

@@ -19,7 +19,7 @@ func (p *Pen) Token(box draw.Rect, name string, tone Tone) Shape {
 	return shapeOf(box, box.Dy()/2, tone, Loud)
 }
 
-// FreeSlot draws the place of a token that is still needed.
+// FreeSlot draws an empty slot for a vote or confirmation that has not arrived yet.
 func (p *Pen) FreeSlot(box draw.Rect) {
 	p.list.Circle(paint.Centre(box), box.Dy()/2-wire/2, p.dashed(wireColor))
 	p.Take(box)
