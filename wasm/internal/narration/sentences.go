@@ -192,11 +192,12 @@ func (w wording) loser(s story) string {
 		if f.peer == e.Node {
 			reason = ", because it was the leader itself"
 		}
-		vote := "vote"
-		if send := query.MessageOf(w.trace, f.event); send >= 0 && vocab.KindOf(w.trace, &w.trace.Events[send]) == vocab.PreVote {
-			vote = "pre-vote"
+		send := query.MessageOf(w.trace, f.event)
+		if send >= 0 && vocab.KindOf(w.trace, &w.trace.Events[send]) == vocab.PreVote {
+			// No vote is cast in a pre-vote, and beginners do not know that word.
+			return fmt.Sprintf("%s %s to support %s as the next leader%s.", w.name(e.Node), refused, w.name(e.Peer), reason)
 		}
-		return fmt.Sprintf("%s %s %s its %s%s.", w.name(e.Node), refused, w.name(e.Peer), vote, reason)
+		return fmt.Sprintf("%s %s %s its vote%s.", w.name(e.Node), refused, w.name(e.Peer), reason)
 	case cannotWin:
 		return fmt.Sprintf("%s campaigns to lead %s, but cannot reach a majority.", node, groups)
 	case deposed:
