@@ -17,7 +17,7 @@ import (
 )
 
 // knobTimes opens the knob, and measures the time to its first points and to all points. It also measures the page's
-// longest stall meanwhile, and the median time from a slider move to its picture.
+// longest stall meanwhile.
 const knobTimes = `(async () => {
 	const began = performance.now(), bars = () => tabletop.state().knob.bars, times = {stall: 0};
 	await tabletop.do({type: "drag"});
@@ -27,19 +27,23 @@ const knobTimes = `(async () => {
 		if (bars().every((bar) => bar.runs)) times.first ??= performance.now() - began;
 	}
 	times.all = performance.now() - began;
-	const slider = document.querySelector("#race [role=slider]"), drags = [];
-	slider.dispatchEvent(new KeyboardEvent("keydown", {key: "Home"}));
-	await tabletopHost.frames.shown();
-	for (let value = 1; value <= Number(slider.ariaValueMax); value++) {
-		const moved = performance.now();
-		slider.dispatchEvent(new KeyboardEvent("keydown", {key: "ArrowRight"}));
-		await tabletopHost.frames.shown();
-		drags.push(performance.now() - moved);
-	}
-	times.drag = drags.sort((a, b) => a - b)[drags.length >> 1];
-	times.worstDrag = drags.at(-1);
 	return times;
 })()`
+
+// dragAlong moves the handle by keys through all its positions, from the first or from the last.
+func dragAlong(p *tab, start, onward string) (all []reaction) {
+	const slider = `document.querySelector("#race [role=slider]")`
+	press := func(key string) reaction {
+		return p.reactionTo(fmt.Sprintf(`%s.dispatchEvent(new KeyboardEvent("keydown", {key: %q}))`, slider, key))
+	}
+	var moves int
+	p.run(chromedp.Evaluate(`Number(`+slider+`.ariaValueMax)`, &moves))
+	press(start)
+	for range moves {
+		all = append(all, press(onward))
+	}
+	return all
+}
 
 var peakResident = regexp.MustCompile(`VmHWM:\s*(\d+) kB`)
 
@@ -57,7 +61,8 @@ func peakMegabytes(b *testing.B, browser context.Context) (peak float64) {
 	return peak
 }
 
-// BenchmarkKnob counts each knob's whole curve in a new browser. The targets are 10 s and 500 MB on two cores.
+// BenchmarkKnob counts each knob's whole curve in a new browser, and then drags the handle to the far end and back. The
+// targets are 10 s for the curve, 50 ms for a move, and 500 MB on two cores.
 //
 //	TABLETOP_LONG=1 go test -tags e2e ./cmd/tabletop/internal/e2e -run '^$' -bench Knob -benchtime 1x
 func BenchmarkKnob(b *testing.B) {
@@ -66,20 +71,20 @@ func BenchmarkKnob(b *testing.B) {
 			continue
 		}
 		b.Run(sc.ID, func(b *testing.B) {
-			var times struct{ First, All, Stall, Drag, WorstDrag float64 }
+			var times struct{ First, All, Stall float64 }
 			for b.Loop() {
 				browser := context.WithValue(startBrowser(b), newcomer{}, true)
 				p := openTab(b, browser, sharedServer(b), "#scene="+sc.ID, 1280, 720)
 				p.ready()
 				b.ReportMetric(peakMegabytes(b, browser), "MB-before")
 				p.run(chromedp.Evaluate(knobTimes, &times, awaited))
+				reportReactions(b, "drag", dragAlong(p, "Home", "ArrowRight"))
+				reportReactions(b, "drag-back", dragAlong(p, "End", "ArrowLeft"))
 				b.ReportMetric(peakMegabytes(b, browser), "MB-peak")
 			}
 			b.ReportMetric(times.First, "ms-first-bars")
 			b.ReportMetric(times.All, "ms-curve")
 			b.ReportMetric(times.Stall, "ms-longest-stall")
-			b.ReportMetric(times.Drag, "ms-drag")
-			b.ReportMetric(times.WorstDrag, "ms-worst-drag")
 		})
 	}
 }

@@ -13,8 +13,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// BenchmarkLiveCluster measures kudu-live with its workload on. The targets are 3 s for a skip of five minutes, 100 ms for an
-// action and 4 ms for a frame after 10 simulated minutes, and 600 MB after 30 minutes.
+// BenchmarkLiveCluster measures kudu-live with its workload on. The targets are 50 ms for an action however long the run
+// is, 200 ms for Undo and 4 ms for a frame after 10 simulated minutes, 3 s for a skip of five minutes, and 600 MB after
+// 30 minutes.
 //
 //	go test -tags e2e ./cmd/tabletop/internal/e2e -run '^$' -bench LiveCluster -benchtime 1x
 func BenchmarkLiveCluster(b *testing.B) { benchmarkSandbox(b, "kudu-live&at=9s", "ts-2") }
@@ -31,19 +32,27 @@ func benchmarkSandbox(b *testing.B, link, node string) {
 			p.run(chromedp.Evaluate(script, &value, awaited))
 			return value
 		}
-		timed := func(intent string) float64 { return measure(fmt.Sprintf(untilPainted, intent)) }
-		skipTo := func(minute int) float64 { return timed(fmt.Sprintf(`{type: "seek", at_us: %d * 60e6}`, minute)) }
-		skips := []float64{skipTo(5), skipTo(10)}
-
-		var actions []float64
-		for i := range 10 {
-			require.Empty(b, p.do(fmt.Sprintf(`{type: "seek", at_us: 601e6 + %d * 1e5}`, i)))
-			verb := []string{"pause", "resume"}[i%2]
-			actions = append(actions, timed(fmt.Sprintf(`{type: "act", text: "%s %s", animate: true}`, verb, node)))
+		var skips []float64
+		skipTo := func(minute int) {
+			r := p.reactionToIntent(`{type: "seek", at_us: %d * 60e6}`, minute)
+			skips = append(skips, r.Total-r.Painting)
 		}
-		slices.Sort(actions)
-		b.ReportMetric(actions[len(actions)/2], "action-p50:ms")
-		b.ReportMetric(slices.Max(actions), "action-max:ms")
+		act := func() {
+			now := p.state().AtUs
+			var actions []reaction
+			for i := range 6 {
+				require.Empty(b, p.do(fmt.Sprintf(`{type: "seek", at_us: %d + 1e6 + %d * 1e5}`, now, i)))
+				verb := []string{"pause", "resume"}[i%2]
+				actions = append(actions, p.reactionToIntent(`{type: "act", text: "%s %s", animate: true}`, verb, node))
+			}
+			// The first action has the browser compile the code for actions.
+			reportReactions(b, fmt.Sprintf("action-%dmin", now/60e6), actions[1:])
+		}
+		skipTo(1)
+		act()
+		skipTo(5)
+		skipTo(10)
+		act()
 
 		require.Empty(b, p.do(`{type: "play"}`))
 		time.Sleep(10 * time.Second)
@@ -51,12 +60,21 @@ func benchmarkSandbox(b *testing.B, link, node string) {
 		b.ReportMetric(measure(`tabletop.state().frame.draw_ms_p50`), "frame-p50:ms")
 		b.ReportMetric(measure(`tabletop.state().frame.draw_ms_p95`), "frame-p95:ms")
 
-		timed(`{type: "act", text: "crash ` + node + `"}`)
-		b.ReportMetric(timed(`{type: "undo"}`), "undo:ms")
-
-		for minute := 15; minute <= 30; minute += 5 {
-			skips = append(skips, skipTo(minute))
+		var undos []reaction
+		for range 5 {
+			require.Empty(b, p.do(`{type: "act", text: "crash `+node+`"}`))
+			require.Empty(b, p.do(fmt.Sprintf(`{type: "seek", at_us: %d + 3e6}`, p.state().AtUs)))
+			undos = append(undos, p.reactionToIntent(`{type: "undo"}`))
 		}
+		reportReactions(b, "undo", undos)
+		reportReactions(b, "action-after-undo", []reaction{p.reactionToIntent(`{type: "act", text: "pause %s"}`, node)})
+		require.Empty(b, p.do(`{type: "act", text: "resume `+node+`"}`))
+
+		skipTo(15)
+		skipTo(20)
+		act()
+		skipTo(25)
+		skipTo(30)
 		require.EqualValues(b, 30*60e6, p.state().AtUs, "the run has ended early")
 		b.ReportMetric(slices.Max(skips), "skip-max:ms")
 		b.ReportMetric(measure(`tabletopHost.memory.buffer.byteLength`)/1e6, "wasm-memory:MB")
@@ -78,23 +96,6 @@ func benchmarkWhatIf(b *testing.B, link, intent string) {
 	for b.Loop() {
 		p := openTab(b, browser, sharedServer(b), "#scene="+link+"&until=120s", 1280, 720)
 		p.ready()
-		var took float64
-		p.run(chromedp.Evaluate(fmt.Sprintf(untilPainted, intent), &took, awaited))
-		b.ReportMetric(took, "both-timelines:ms")
+		reportReactions(b, "both-timelines", []reaction{p.reactionToIntent("%s", intent)})
 	}
 }
-
-// untilPainted measures the milliseconds from an intent to the end of the next paint. That excludes building the full
-// state, which tabletop.do returns to a script but a click never needs.
-const untilPainted = `(async () => {
-	await new Promise((rested) => setTimeout(rested, 300));
-	const began = performance.now(), done = tabletop.do(%s);
-	await new Promise((painted) => requestAnimationFrame(() => {
-		const channel = new MessageChannel();
-		channel.port1.onmessage = painted;
-		channel.port2.postMessage(null);
-	}));
-	const took = performance.now() - began;
-	await done;
-	return took;
-})()`

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
@@ -16,7 +17,7 @@ import (
 	"tabletop/replay/capturetest"
 )
 
-const tableShown = `document.querySelector("#incident .remedies") !== null`
+const tableShown = `document.querySelector("#incident .remedies:not([aria-busy])") !== null`
 
 // etcdRecording returns the logs and the client history of a real cluster.
 func etcdRecording(t testing.TB, name string) []string {
@@ -134,15 +135,26 @@ func TestUnusualLinesAreOnTheIncidentScreen(t *testing.T) {
 func BenchmarkIncidentTable(b *testing.B) {
 	for _, name := range []string{"slow-leader-3.7", "flap-3.4"} {
 		b.Run(name, func(b *testing.B) {
-			files, browser := etcdRecording(b, name), context.WithValue(startBrowser(b), newcomer{}, true)
-			for b.Loop() {
-				b.StopTimer()
-				p := openTab(b, browser, sharedServer(b), "#scene=kudu-3266", 1280, 720)
-				p.ready()
-				b.StartTimer()
-				p.drop(files...)
-				p.until(tableShown)
-			}
+			benchmarkCures(b, etcdRecording(b, name))
 		})
+	}
+}
+
+// benchmarkCures measures the time from dropping logs to the first judged change in the table of cures, and to the
+// whole table.
+func benchmarkCures(b *testing.B, files []string) {
+	browser := context.WithValue(startBrowser(b), newcomer{}, true)
+	for b.Loop() {
+		p := openTab(b, browser, sharedServer(b), "#scene=kudu-3266", 1280, 720)
+		p.ready()
+		began := time.Now()
+		p.drop(files...)
+		p.until(`document.querySelector("#incident h1") !== null`)
+		b.ReportMetric(time.Since(began).Seconds(), "headline:s")
+		p.until(`document.querySelector("#incident .remedies tbody tr:nth-child(2)") !== null`)
+		b.ReportMetric(time.Since(began).Seconds(), "first-cure:s")
+		p.until(tableShown)
+		b.ReportMetric(time.Since(began).Seconds(), "table:s")
+		b.ReportMetric(peakMegabytes(b, browser), "MB-peak")
 	}
 }

@@ -3,7 +3,6 @@
 package e2e
 
 import (
-	"context"
 	"path"
 	"path/filepath"
 	"testing"
@@ -49,15 +48,7 @@ func TestTheCuresOfLostTabletServersAndTheirSandbox(t *testing.T) {
 
 // BenchmarkCuresOfTablets is the time from dropping the logs of 5 servers with 20 tablets to the table of cures.
 func BenchmarkCuresOfTablets(b *testing.B) {
-	files, browser := kuduRecording(b, "../kudu-cures/three-die"), context.WithValue(startBrowser(b), newcomer{}, true)
-	for b.Loop() {
-		b.StopTimer()
-		p := openTab(b, browser, sharedServer(b), "#scene=kudu-3266", 1280, 720)
-		p.ready()
-		b.StartTimer()
-		p.drop(files...)
-		p.until(tableShown)
-	}
+	benchmarkCures(b, kuduRecording(b, "../kudu-cures/three-die"))
 }
 
 func TestARebalanceOnThePage(t *testing.T) {
