@@ -83,6 +83,23 @@ func New(run *live.Run, options Options) *Narrator {
 // Follows reports whether a run is the one that the narrator reads.
 func (n *Narrator) Follows(run *live.Run) bool { return n.run == run }
 
+// UpTo returns a narrator that tells only what has happened in an earlier snapshot of the run. It cannot read on.
+func (n *Narrator) UpTo(earlier *trace.Trace) *Narrator {
+	end := trace.EventID(len(earlier.Events))
+	past := &Narrator{options: n.options, run: n.run, trace: earlier, cluster: n.cluster}
+	past.cluster.trace = earlier
+	past.bulletins = before(n.bulletins, end, func(b bulletin) trace.EventID { return b.since })
+	past.changes = before(n.changes, end, func(c Change) trace.EventID { return c.End })
+	past.highlights = before(n.highlights, end, func(h Highlight) trace.EventID { return h.End })
+	past.slowed, past.lingering = n.slowed, n.lingering // They are only asked about events of the trace.
+	return past
+}
+
+// before returns the items of a sorted list whose event comes before end.
+func before[T any](list []T, end trace.EventID, eventOf func(T) trace.EventID) []T {
+	return list[:sort.Search(len(list), func(i int) bool { return eventOf(list[i]) >= end })]
+}
+
 // CatchUp reads what the run has done since the last call.
 func (n *Narrator) CatchUp() {
 	n.trace = n.run.Trace()

@@ -24,6 +24,7 @@ type LiveBranch struct {
 	scripted int         // how many actions at the start of the journal come from the script
 	journal  []scenes.Action
 	present  engine.Position
+	departed *departure // nil unless the branch began at its parent's present
 
 	inherited *narration.Narrator // the parent run's narrator; kept only until the branch is first opened
 }
@@ -44,8 +45,8 @@ func NewSandbox(script *Scripted) *LiveBranch {
 	return b
 }
 
-func (b *LiveBranch) replay() *live.Run {
-	run, err := live.Replay(b.script.Run, b.journal)
+func (b *LiveBranch) replay(journal []scenes.Action) *live.Run {
+	run, err := live.Replay(b.script.Run, journal)
 	if err != nil {
 		panic("runs: " + err.Error()) // This cannot happen: the script ran with the same configuration.
 	}
@@ -53,7 +54,7 @@ func (b *LiveBranch) replay() *live.Run {
 }
 
 func (b *LiveBranch) replayTo(at live.Cursor) *live.Run {
-	running := b.replay()
+	running := b.replay(b.journal)
 	running.ReachEvents(at.Events)
 	running.Reach(engine.Position{At: at.At})
 	return running
@@ -65,7 +66,7 @@ func (b *LiveBranch) EngineAt(at live.Cursor) *live.Run {
 }
 
 func (b *LiveBranch) Open() Run {
-	running := b.replay()
+	running := b.replay(b.journal)
 	running.Reach(b.present)
 	return NewLive(b, running)
 }
@@ -85,28 +86,35 @@ func (b *LiveBranch) LessonStops() (stops []scenes.Stop) {
 type Live struct {
 	Content
 	Branch    *LiveBranch
-	Engine    *live.Run
-	Unchecked bool // whether the run has grown since the last Check
-	// captioned is how many of the narrator's highlights (notable events) narrate has already handled.
+	Engine    *live.Run // nil while the run is rewound
+	Unchecked bool      // whether the run has grown since the last Check
+	// captioned is how many of the narrator's highlights (notable events) addStops has already handled.
 	captioned int
 	checked   check.Interim
 	checkedAt int64 // the wall-clock time at which CheckIsDue last returned true
+	replay    *replay
 }
 
 // NewLive returns the run of a branch. The engine must already be at the branch's present.
 func NewLive(b *LiveBranch, running *live.Run) *Live {
+	r := b.emptyRun()
+	r.Engine, r.Narrator = running, b.narratorFor(running)
+	r.Snapshot()
+	r.Check()
+	return r
+}
+
+// emptyRun returns the branch's run without any event.
+func (b *LiveBranch) emptyRun() *Live {
 	script := b.script
 	run := &scenes.Run{
 		Scene: script.Scene, Variant: script.Variant, Seed: script.Seed, Settings: script.Settings, Config: script.Config,
 		Stops: b.LessonStops(),
 	}
-	r := &Live{Content: Content{Run: run, Opening: script.Opening, CaveatTexts: []string{}}, Branch: b, Engine: running}
+	r := &Live{Content: Content{Run: run, Opening: script.Opening, CaveatTexts: []string{}}, Branch: b}
 	if script.Scene.Sandbox {
 		r.SetUp = SetUp{Until: b.from.At, Actions: b.scripted}
 	}
-	r.Narrator = b.narratorFor(running)
-	r.Snapshot()
-	r.Check()
 	return r
 }
 
@@ -127,8 +135,8 @@ func (r *Live) ContinueAt(at live.Cursor) (*LiveBranch, *live.Run) {
 	if cmp.Or(cmp.Compare(b.from.At, at.At), cmp.Compare(b.from.Events, at.Events)) < 0 {
 		next.from = b.from
 	}
-	if r.Engine.IsPresent(at) {
-		next.inherited = r.Narrator
+	if !r.IsRewound() && r.Engine.IsPresent(at) {
+		next.inherited, next.departed = r.Narrator, r.departure()
 		return next, r.Engine
 	}
 	return next, next.replayTo(at)
@@ -140,17 +148,21 @@ func (r *Live) Snapshot() {
 	b.journal, b.present = slices.Clip(r.Engine.Journal), r.Engine.Present()
 	r.Trace, r.Hash, r.Journal, r.End = r.Engine.Trace(), r.Engine.Hash(), b.journal, b.present
 	r.WhatIf = nil // The other run has not grown.
-	r.narrate()
+	r.Narrator.CatchUp()
+	r.addStops()
 	if solved := r.Engine.Solved; solved != nil && solved.Event >= 0 {
 		r.Solved, r.Solver = solved.Event, r.Trace.Events[solved.Event].Node
 	}
 	r.Unchecked = true
 }
 
-// Check brings the findings up to date. It also doubles Horizon, the end of the time axis, when the run comes near it.
+// Check brings the findings up to date.
+func (r *Live) Check() { r.showChecks(r.Engine.Check()) }
+
+// showChecks lists the findings. It also doubles Horizon, the end of the time axis, when the run comes near it.
 // Doubling means that the axis is rarely rescaled.
-func (r *Live) Check() {
-	r.checked, r.Unchecked = r.Engine.Check(), false
+func (r *Live) showChecks(checked check.Interim) {
+	r.checked, r.Unchecked = checked, false
 	r.Findings, r.Linearizable, r.Outcome = r.checked.Findings, nil, r.checked.Outcome
 	// Fill in only part of the report. Listing every operation after each of the user's actions would be too slow.
 	r.Summary = scenes.Report{
@@ -166,8 +178,23 @@ func (r *Live) Check() {
 
 // CheckLinearizability adds the linearizability verdict, which Check leaves unknown because it can take long.
 func (r *Live) CheckLinearizability() {
-	r.Linearizable = r.Engine.Linearizable()
+	switch {
+	case !r.IsRewound():
+		r.Linearizable = r.Engine.Linearizable()
+	case r.Linearizable == nil:
+		monitor := check.NewMonitor()
+		monitor.Check(r.Trace)
+		r.Linearizable = monitor.Linearizable()
+	}
 	r.Summary.Linearizable = r.Linearizable
+}
+
+// Stopped returns why the run cannot go on, or nil if it can. A rewound run can, since it has done so before.
+func (r *Live) Stopped() error {
+	if r.IsRewound() {
+		return nil
+	}
+	return r.Engine.Stopped()
 }
 
 // CheckIsDue reports whether this frame should check the run, and assumes that the caller then does. While playing, a
@@ -224,7 +251,7 @@ func (r *Live) DescribePlace(out *protocol.State, p *player.Player) {
 	b := r.Branch
 	out.Live = &protocol.Live{Sandbox: r.Scene.Sandbox, Until: b.present.String(), PresentUs: b.present.At, Limit: live.Limit()}
 	out.Live.From = r.LeftScriptAt()
-	if err := r.Engine.Stopped(); err != nil {
+	if err := r.Stopped(); err != nil {
 		out.Live.Stopped = err.Error()
 	}
 	out.AtEnd = out.AtEnd && out.Live.Stopped != ""

@@ -25,10 +25,9 @@ func (b *LiveBranch) narratorFor(running *live.Run) *narration.Narrator {
 	})
 }
 
-// narrate adds a stop for each highlight (notable event) that the narrator has found since the last call. In a lesson,
+// addStops adds a stop for each highlight (notable event) that the narrator has found since the last call. In a lesson,
 // it leaves out those from before the user took over.
-func (r *Live) narrate() {
-	r.Narrator.CatchUp()
+func (r *Live) addStops() {
 	for _, h := range r.Narrator.Highlights()[r.captioned:] {
 		if r.Scene.Sandbox || int(h.Event) >= r.Branch.from.Events {
 			r.Stops = append(r.Stops, scenes.Stop{Event: h.End, Caption: h.Caption, Occurred: true})
@@ -37,7 +36,7 @@ func (r *Live) narrate() {
 	r.captioned = len(r.Narrator.Highlights())
 }
 
-// hasNewStop reports whether the engine has done something that narrate would add a stop for.
+// hasNewStop reports whether the engine has done something that addStops would add a stop for.
 func (r *Live) hasNewStop() bool {
 	r.Narrator.CatchUp()
 	return len(r.Narrator.Highlights()) > r.captioned

@@ -107,7 +107,7 @@ func (t *Tree) AddActions(script *Scripted, from live.Cursor, actions []scenes.A
 		from = live.Cursor{Events: len(script.Trace.Events), At: min(from.At, script.End.At)}
 	}
 	start, n := newLiveBranch(script, script.Journal, from), t.Current
-	running := start.replay()
+	running := start.replay(start.journal)
 	if !t.Scene.Sandbox {
 		// Run up to where the user took over, so that the trace has the events of the lesson's earlier stops.
 		running.ReachEvents(from.Events)

@@ -77,6 +77,9 @@ func (s *Session) actAt(cursor live.Cursor, command engine.Command, animate bool
 	if err := sim.Script().BreaksChallenge(cursor, command); err != nil {
 		return err
 	}
+	if cursor.At == s.Trace().End() { // The engine that is on its way to the present can take the command.
+		s.finishReplay()
+	}
 	next, running := sim.ContinueAt(cursor)
 	if err := running.Do(command); err != nil {
 		return err

@@ -32,14 +32,14 @@ func (s *Session) backToChange() {
 // stepToChange steps to the next notable event (a narration.Change), and runs the engine on to find one if necessary.
 func (s *Session) stepToChange(animate bool) {
 	s.Stop()
-	here, narrator := s.Event(), s.run.Data().Narrator
-	next, found := narrator.NextChange(here)
+	here := s.Event()
+	next, found := s.run.Data().Narrator.NextChange(here)
 	if !found {
 		s.grow(func(r *runs.Live) bool {
 			r.RunToChange(here)
 			return true
 		})
-		next, found = narrator.NextChange(here)
+		next, found = s.run.Data().Narrator.NextChange(here)
 	}
 	if !found {
 		next.End, s.notice = protocol.EventID(len(s.Trace().Events)), "For 10 s nothing changed."

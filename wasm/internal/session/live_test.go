@@ -168,7 +168,7 @@ func TestRandomActionsSeeksAndUndos(t *testing.T) {
 				require.NotEmpty(t, picture.Ops)
 				ran = ran || slices.ContainsFunc(v.Trace().Events, isReceipt)
 				require.Empty(t, check.Invariants(v.Trace()), v.SceneText())
-				require.True(t, !v.run.Data().Growing() || v.run.(*runs.Live).Engine.Stopped() == nil, v.SceneText())
+				require.True(t, !v.run.Data().Growing() || v.run.(*runs.Live).Stopped() == nil, v.SceneText())
 			}
 			if ran {
 				withMessages.Add(1)

@@ -46,6 +46,7 @@ func (s *Session) tryChange(change trace.Setting) error {
 	if r.LeftScriptAt() != "" {
 		return errors.New("you have acted before the cluster was set up: begin with a new cluster")
 	}
+	s.finishReplay()
 	actions := r.OwnActions()
 	if len(actions) > 0 {
 		s.grow(func(r *runs.Live) bool { return r.RunToTime(actions[len(actions)-1].At + whatif.Aftermath) })

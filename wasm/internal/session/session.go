@@ -100,6 +100,12 @@ func (s *Session) start(main runs.Source, o scenes.Options) {
 // enter switches to a branch at the same instant.
 func (s *Session) enter(n int) {
 	s.pacing = pacing{}
+	if r, isLive := s.run.(*runs.Live); isLive {
+		if earlier, isKept := r.Rewind(s.tree.Branches[n].Source); isKept {
+			s.enterWith(n, earlier)
+			return
+		}
+	}
 	s.enterWith(n, s.tree.Branches[n].Source.Open())
 }
 
@@ -144,7 +150,9 @@ func (s *Session) Tick(now int64) bool {
 	if s.original != nil && s.original.Tick(now) {
 		glided = true
 	}
-	if !s.advance(now) {
+	const eventsPerFrame = 3000 // They take about 30 ms in a browser.
+	waitsForEngine := !s.replay(eventsPerFrame) && s.player.Playing()
+	if waitsForEngine || !s.advance(now) {
 		return glided
 	}
 	solved := s.run.Data().Solved
@@ -180,6 +188,7 @@ func (s *Session) extend(to trace.Time) {
 // grow calls advance on a live run, and shows the new events if advance returns true. It does nothing for other runs.
 // The checks and the lanes are updated later, by review.
 func (s *Session) grow(advance func(*runs.Live) bool) bool {
+	s.finishReplay()
 	r, ok := s.run.(*runs.Live)
 	if !ok || !advance(r) {
 		return false
@@ -192,6 +201,26 @@ func (s *Session) grow(advance func(*runs.Live) bool) bool {
 	}
 	return true
 }
+
+// replay has the engine of a rewound run repeat about so many events. It reports whether the run can grow now.
+func (s *Session) replay(events int) bool {
+	r, isLive := s.run.(*runs.Live)
+	if !isLive || !r.IsRewound() {
+		return true
+	}
+	if !r.Replay(events) {
+		return false
+	}
+	s.player.Grow(s.playable())
+	s.Display.Grow()
+	s.Display.ShowChecks()
+	s.Display.Follow()
+	s.revision++
+	return true
+}
+
+// finishReplay gives a rewound run its engine, however long that takes.
+func (s *Session) finishReplay() { s.replay(live.MaxEvents + 1) }
 
 // review brings the checks, the lanes and the timeline up to date with a run that has grown.
 func (s *Session) review() {

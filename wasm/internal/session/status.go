@@ -46,7 +46,7 @@ func (s *Session) Status() Status {
 		out.Lesson = true
 	case *runs.Live:
 		out.Kind = screen.Live
-		out.AtEnd = out.AtEnd && r.Engine.Stopped() != nil
+		out.AtEnd = out.AtEnd && r.Stopped() != nil
 	case *runs.Drill:
 		out.Lesson = true
 		out.Kind = screen.Check

@@ -128,7 +128,7 @@ func (s *Session) Seek(to intent.Place) error {
 		return s.seekStop(int(to))
 	case intent.Event:
 		n := int(to)
-		grew := s.grow(func(r *runs.Live) bool { return r.RunToEvent(n) })
+		grew := n > len(s.Trace().Events) && s.grow(func(r *runs.Live) bool { return r.RunToEvent(n) })
 		if events := len(s.Trace().Events); n < 0 || n > events && !grew {
 			return fmt.Errorf("seek: there is no event %d; valid: 0 (the start) to %d", n, events)
 		}
@@ -136,7 +136,7 @@ func (s *Session) Seek(to intent.Place) error {
 		s.player.SeekEvent(protocol.EventID(n))
 	case intent.Instant:
 		at := trace.Time(to)
-		grew := s.grow(func(r *runs.Live) bool { return r.RunToTime(at) })
+		grew := at > s.Trace().End() && s.grow(func(r *runs.Live) bool { return r.RunToTime(at) })
 		if end := s.Display.End(); at < 0 || at > end && !grew {
 			return fmt.Errorf("seek: there is no instant %d µs; valid: 0 to %d", at, end)
 		}
