@@ -1,6 +1,8 @@
 package incident
 
 import (
+	"slices"
+
 	"tabletop/incident/internal/cure"
 	"tabletop/incident/internal/fit"
 	"tabletop/incident/internal/recorded"
@@ -63,6 +65,17 @@ const (
 // cluster that are relevant to the incident's cause. Each change is run with the seeds from 1 to seeds, or with more if
 // wrong answers are too rare to judge. The function progress, unless it is nil, receives the number of finished runs.
 func (in *Incident) Assess(seeds int, progress func(done, all int)) (*Assessment, error) {
+	return in.assess(seeds, progress, nil)
+}
+
+// AssessByRows is like Assess, for somebody who waits for the table. It tries the likeliest cure first, and passes the
+// assessment so far to onRow whenever the table has gained a row. It also leaves out the seeds that cannot change a row's
+// effect, so the row's figures may be medians of fewer runs.
+func (in *Incident) AssessByRows(seeds int, progress func(done, all int), onRow func(*Assessment)) (*Assessment, error) {
+	return in.assess(seeds, progress, onRow)
+}
+
+func (in *Incident) assess(seeds int, progress func(done, all int), onRow func(*Assessment)) (*Assessment, error) {
 	counter := &sample.Progress{Report: progress}
 	defer counter.Finish()
 	trial := cure.NewTrial(in.inner(), seeds, counter)
@@ -70,21 +83,33 @@ func (in *Incident) Assess(seeds int, progress func(done, all int)) (*Assessment
 	if err != nil || !a.Fit.Good() {
 		return a, err
 	}
-	a.Cures, err = trial.Run(a.judged)
+	a.Scope, a.Caveat = cure.Scope(a.in), cure.Caveat(a.in)
+	if onRow != nil {
+		trial.StopsEarly = true
+		trial.OnRow = func(cures []Cure) { onRow(a.withCures(cures)) }
+	}
+	cures, err := trial.Run(a.judged)
 	if err != nil {
 		return nil, err
 	}
-	a.Basis, a.Scope, a.Caveat = remedy.Basis(a.in, trial.Changes()), cure.Scope(a.in), cure.Caveat(a.in)
-	if len(a.Cures) == 1 {
+	a.Basis = remedy.Basis(a.in, trial.Changes())
+	if len(cures) == 1 {
 		a.WhyNoCure = remedy.WhyNone(a.in)
 	}
-	a.Cures[0].Change += " (simulated)"
+	return a.withCures(cures), nil
+}
+
+// withCures returns a copy of the assessment with a table.
+func (a *Assessment) withCures(cures []Cure) *Assessment {
+	out := *a
+	out.Cures = slices.Clone(cures)
+	out.Cures[0].Change += " (simulated)"
 	// If the clients are made up, the first row does not count recorded requests. It must then not be called "as
 	// recorded".
 	if a.Caveat != "" {
-		a.Cures[0].Change = "without a cure (simulated)"
+		out.Cures[0].Change = "without a cure (simulated)"
 	}
-	return a, nil
+	return &out
 }
 
 // Sources returns the notes that say what the scene takes from the logs, infers, assumes and leaves out. It returns nil

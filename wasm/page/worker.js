@@ -43,7 +43,7 @@ onmessage = async ({ data: { id, request, files } }) => {
       last = performance.now();
       postMessage({ id, done, all });
     };
-    const { text, trace } = answer(JSON.stringify(request), files ?? [], progress);
+    const { text, trace } = answer(JSON.stringify(request), files ?? [], progress, (part) => postMessage({ id, part }));
     postMessage({ id, answer: text, trace }, [trace.buffer]);
   } catch (error) {
     const why = exited ? "the worker crashed, perhaps because it ran out of memory" : String(error?.message ?? error);

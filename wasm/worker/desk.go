@@ -39,6 +39,8 @@ import (
 type desk struct {
 	made  *replay.Import
 	files []source.File // that it was made from
+	// sendPart sends the page a part of the answer that is being worked on, as JSON. It may be nil.
+	sendPart func(string)
 }
 
 func (d *desk) options(x workerproto.Request, progress func(done, all int64)) replay.Options {

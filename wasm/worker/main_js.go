@@ -14,6 +14,7 @@ import (
 func main() {
 	d := &desk{}
 	answer := js.FuncOf(func(_ js.Value, args []js.Value) any {
+		d.sendPart = func(part string) { args[3].Invoke(part) }
 		text, ndjson := d.guarded(args[0].String(), blobs(args[1]), func(done, all int64) { args[2].Invoke(float64(done), float64(all)) })
 		trace := js.Global().Get("Uint8Array").New(len(ndjson))
 		js.CopyBytesToJS(trace, ndjson)

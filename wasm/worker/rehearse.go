@@ -50,7 +50,11 @@ func (d *desk) rehearse(kind, request string, progress func(done, all int64)) (a
 	if kind == "rehearse" {
 		return scene(x, tell)
 	}
-	a, err := x.Incident.Assess(x.Incident.Runs(), tell)
+	a, err := x.Incident.AssessByRows(x.Incident.Runs(), tell, func(soFar *incident.Assessment) {
+		if d.sendPart != nil {
+			d.sendPart(encode(map[string]any{"assessment": soFar, "figures": soFar.Figures()}))
+		}
+	})
 	if err != nil {
 		return nil, err
 	}

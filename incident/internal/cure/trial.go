@@ -1,6 +1,7 @@
 package cure
 
 import (
+	"cmp"
 	"slices"
 
 	"tabletop/incident/internal/fit"
@@ -17,6 +18,11 @@ const MostRuns = 1000
 
 // Trial simulates the changes that are relevant to an incident.
 type Trial struct {
+	// StopsEarly ends the runs of a change when the remaining ones cannot change its verdict.
+	StopsEarly bool
+	// OnRow, unless it is nil, receives the table whenever it has gained a row. A row does not change afterwards.
+	OnRow func([]Cure)
+
 	in       *recorded.Incident
 	seeds    int
 	changes  []remedy.Change // The first one changes nothing, and is the baseline.
@@ -67,29 +73,53 @@ func (t *Trial) Run(judged *fit.Judged) ([]Cure, error) {
 		return nil, err
 	}
 	unchanged, simulator.Skipped = withRecordedRoles(unchanged)
-	cures := []Cure{t.withoutCure(t.in, unchanged, judged)}
-	cures[0].Why = comparison{in: t.in, was: cures[0]}.describeMainHarms()
-	for _, change := range t.changes[1:] {
-		runs, err := runsToJudge(simulator, change, runsOf(change, t.seeds))
+	was := t.withoutCure(t.in, unchanged, judged)
+	was.Why = comparison{in: t.in, was: was}.describeMainHarms()
+	cures := t.addRow(nil, was)
+	var others []*otherReading
+	for _, reading := range t.readings {
+		others = append(others, &otherReading{Reading: reading})
+	}
+	for _, change := range likeliestFirst(t.changes[1:]) {
+		c, isJudged, err := t.compare(simulator, was, change, runsOf(change, t.seeds))
 		if err != nil {
 			return nil, err
 		}
-		if len(runs) == 0 {
+		if !isJudged {
 			continue
 		}
-		c := comparison{in: t.in, was: cures[0], now: newCure(t.in, change, runs)}
 		verdict := c.judge()
 		c.now.Effect, c.now.Why = verdict.effect, c.explain(verdict)
-		cures = append(cures, c.now)
-	}
-	for _, reading := range t.readings {
-		err := t.confirm(cures, reading, judged)
-		if err != nil {
-			return nil, err
+		for _, other := range others {
+			if err := t.confirm(&c, other, judged); err != nil {
+				return nil, err
+			}
 		}
+		cures = t.addRow(cures, c.now)
 	}
-	slices.SortStableFunc(cures, func(a, b Cure) int { return a.Effect.rank() - b.Effect.rank() })
 	return cures, nil
+}
+
+// likeliestFirst returns the changes in the order in which they are tried. A change that removes the incident's cause or
+// its consequence helps far more often than other settings of elections do.
+func likeliestFirst(changes []remedy.Change) []remedy.Change {
+	ofElections := []string{remedy.CheckQuorum, remedy.PreVote, remedy.LongerTimeout, remedy.ShorterTimeout}
+	return slices.SortedStableFunc(slices.Values(changes), func(a, b remedy.Change) int {
+		return slices.Index(ofElections, a.ID) - slices.Index(ofElections, b.ID)
+	})
+}
+
+// addRow returns the table with one more row. It is sorted by effect, and then by the order of the trial's changes.
+func (t *Trial) addRow(cures []Cure, row Cure) []Cure {
+	position := func(c Cure) int {
+		return slices.IndexFunc(t.changes, func(change remedy.Change) bool { return change.ID == c.Variant })
+	}
+	cures = append(slices.Clone(cures), row)
+	slices.SortFunc(cures, func(a, b Cure) int { return cmp.Or(a.Effect.rank()-b.Effect.rank(), position(a)-position(b)) })
+	if t.OnRow != nil {
+		t.OnRow(cures)
+	}
+	return cures
 }
 
 // withRecordedRoles returns the runs of the unchanged cluster whose faults hit members in their recorded roles, and the
@@ -106,14 +136,28 @@ func withRecordedRoles(runs []sample.Run) (kept []sample.Run, skipped []uint64) 
 	return kept, skipped
 }
 
-// runsToJudge simulates a change, and returns the runs that play it as it is meant. Clients move away from the members
-// that failed in the recording, which says nothing in a run whose faults went by role to other members.
-func runsToJudge(simulator sample.Simulator, change remedy.Change, seeds int) ([]sample.Run, error) {
-	runs, err := simulator.Runs(change, "", seeds)
-	if change.ID == remedy.OtherMember {
-		runs = slices.DeleteFunc(runs, func(run sample.Run) bool { return run.Victims.OtherNames })
+// compare simulates a change, and compares it with the unchanged cluster. It returns false if no run plays the change as
+// it is meant.
+func (t *Trial) compare(simulator sample.Simulator, was Cure, change remedy.Change, seeds int) (comparison, bool, error) {
+	c := comparison{in: simulator.Incident, was: was}
+	runs, err := simulator.RunsUntil(change, "", seeds, func(runs []sample.Run, left int) bool {
+		return t.StopsEarly && c.isSettled(change, runsToJudge(change, runs), left)
+	})
+	runs = runsToJudge(change, runs)
+	if err != nil || len(runs) == 0 {
+		return c, false, err
 	}
-	return runs, err
+	c.now = newCure(c.in, change, runs)
+	return c, true, nil
+}
+
+// runsToJudge returns the runs that play a change as it is meant. Clients move away from the members that failed in the
+// recording, which says nothing in a run whose faults went by role to other members.
+func runsToJudge(change remedy.Change, runs []sample.Run) []sample.Run {
+	if change.ID != remedy.OtherMember {
+		return runs
+	}
+	return slices.DeleteFunc(slices.Clone(runs), func(run sample.Run) bool { return run.Victims.OtherNames })
 }
 
 // withoutCure returns the results of the unchanged cluster, which are the first row in the table of changes.
@@ -141,46 +185,56 @@ func (t *Trial) adaptToWrongAnswers(simulator sample.Simulator, runs []sample.Ru
 	return runs, nil
 }
 
-// confirm simulates the helpful changes again, under an alternative interpretation of the logs. If a change does not
-// help there, its entry in cures gets the effect Depends.
-func (t *Trial) confirm(cures []Cure, reading recorded.Reading, judged *fit.Judged) error {
-	if !slices.ContainsFunc(cures, func(c Cure) bool { return c.Effect.helps() }) {
-		return nil
-	}
-	in := reading.Incident
+// otherReading is an alternative interpretation of the logs. Its unchanged cluster is simulated when it is first needed.
+type otherReading struct {
+	recorded.Reading
+	simulator sample.Simulator
+	was       Cure
+	// isRelevant is false if the recording contradicts this interpretation, or it shows no harm.
+	isRelevant bool
+}
+
+func (t *Trial) simulateUnchanged(other *otherReading, judged *fit.Judged) error {
+	in := other.Incident
 	scene, err := scenefile.Parse(in, judged.Choice)
 	if err != nil {
 		return err
 	}
-	simulator := sample.Simulator{Incident: in, Scene: scene, Progress: t.progress}
-	runs, err := simulator.Runs(t.changes[0], judged.Goal, t.seedsOfReading())
+	other.simulator = sample.Simulator{Incident: in, Scene: scene, Progress: t.progress}
+	runs, err := other.simulator.Runs(t.changes[0], judged.Goal, t.seedsOfReading())
 	if err != nil {
 		return err
 	}
-	c := comparison{in: in, was: t.withoutCure(in, runs, judged)}
-	if reading.Kind.ChangesCause() && !judged.Admits(runs) || c.shown() == 0 {
+	other.was = t.withoutCure(in, runs, judged)
+	isContradicted := other.Kind.ChangesCause() && !judged.Admits(runs)
+	other.isRelevant = !isContradicted && comparison{in: in, was: other.was}.shown() != 0
+	return nil
+}
+
+// confirm simulates a helpful change again, under an alternative interpretation of the logs. If it does not help there,
+// main.now gets the effect Depends.
+func (t *Trial) confirm(main *comparison, other *otherReading, judged *fit.Judged) error {
+	change, isOffered := remedy.Find(remedy.Of(other.Incident), main.now.Variant)
+	if !isOffered || !main.now.Effect.helps() {
 		return nil
 	}
-	offered, main := remedy.Of(in), comparison{in: t.in, was: cures[0]}.mainHarms()
-	for i := range cures {
-		change, isOffered := remedy.Find(offered, cures[i].Variant)
-		if !isOffered || !cures[i].Effect.helps() {
-			continue
-		}
-		runs, err := runsToJudge(simulator, change, t.seedsOfReading())
-		if err != nil {
+	if other.simulator.Scene == nil {
+		if err := t.simulateUnchanged(other, judged); err != nil {
 			return err
 		}
-		if len(runs) == 0 {
-			continue
-		}
-		c.now = newCure(in, change, runs)
-		v := c.judge()
-		// Another harm may be the greatest under this reading, but the change still does what the table says.
-		stillReduces := v.effect == MissesHeadline && v.reduced&main != 0
-		if !v.effect.helps() && v.effect != TooRare && !stillReduces {
-			cures[i].Effect, cures[i].Why = Depends, cures[i].Why+" "+doubt(reading)
-		}
+	}
+	if !other.isRelevant {
+		return nil
+	}
+	c, isJudged, err := t.compare(other.simulator, other.was, change, t.seedsOfReading())
+	if !isJudged {
+		return err
+	}
+	v := c.judge()
+	// Another harm may be the greatest under this reading, but the change still does what the table says.
+	stillReduces := v.effect == MissesHeadline && v.reduced&main.mainHarms() != 0
+	if !v.effect.helps() && v.effect != TooRare && !stillReduces {
+		main.now.Effect, main.now.Why = Depends, main.now.Why+" "+doubt(other.Reading)
 	}
 	return nil
 }

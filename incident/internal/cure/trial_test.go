@@ -200,9 +200,10 @@ func TestALaterFaultOfAFollowerSparesTheNewLeader(t *testing.T) {
 	assert.Zero(t, judged.Fit.Departures.OtherRoles)
 
 	simulator := sample.Simulator{Incident: in, Scene: judged.Scene}
-	runs, err := runsToJudge(simulator, remedy.Change{ID: remedy.OtherMember}, 6)
+	change := remedy.Change{ID: remedy.OtherMember}
+	runs, err := simulator.Runs(change, "", 6)
 	require.NoError(t, err)
-	assert.Less(t, len(runs), 6, "in some runs the fault hits the member to which the clients move")
+	assert.Less(t, len(runsToJudge(change, runs)), 6, "in some runs the fault hits the member to which the clients move")
 }
 
 func TestSeedsWithOtherRolesJudgeNoCure(t *testing.T) {

@@ -30,6 +30,13 @@ type Simulator struct {
 // Runs simulates a change with the seeds from 1 to seeds. The goal is a condition in the syntax of scenes, and may be
 // empty.
 func (s Simulator) Runs(change remedy.Change, goal string, seeds int) ([]Run, error) {
+	return s.RunsUntil(change, goal, seeds, func([]Run, int) bool { return false })
+}
+
+// RunsUntil is like Runs, but ends as soon as suffice returns true for the runs so far and the number of seeds left.
+func (s Simulator) RunsUntil(
+	change remedy.Change, goal string, seeds int, suffice func(runs []Run, left int) bool,
+) ([]Run, error) {
 	play, err := s.Scene.Sequels(scenes.Options{Variant: change.ID}, goal)
 	if err != nil {
 		return nil, err
@@ -53,6 +60,10 @@ func (s Simulator) Runs(change remedy.Change, goal string, seeds int) ([]Run, er
 			Met:      played.Met(),
 		})
 		s.Progress.step()
+		if left := seeds - int(seed+1); suffice(runs, left) {
+			s.Progress.leaveOut(left)
+			break
+		}
 	}
 	return runs, nil
 }
@@ -83,16 +94,24 @@ func Affordable(in *recorded.Incident) int {
 type Progress struct {
 	Report    func(done, all int) // Report is called after each run, unless it is nil.
 	done, all int
+	reported  int // the value of done at the last report
 }
 
 // Expect sets how many more runs there will be at most.
 func (p *Progress) Expect(runs int) { p.all = p.done + runs }
+
+func (p *Progress) leaveOut(runs int) {
+	if p != nil {
+		p.done += runs
+	}
+}
 
 func (p *Progress) step() {
 	if p == nil {
 		return
 	}
 	p.done++
+	p.reported = p.done
 	if p.Report != nil {
 		p.Report(p.done, max(p.done, p.all))
 	}
@@ -100,8 +119,8 @@ func (p *Progress) step() {
 
 // Finish reports completion, in case fewer runs were needed than expected.
 func (p *Progress) Finish() {
-	if p.done < p.all {
-		p.done = p.all - 1
+	if p.reported < p.all {
+		p.done = max(p.done, p.all) - 1
 		p.step()
 	}
 }

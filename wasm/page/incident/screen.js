@@ -28,6 +28,8 @@ export class IncidentScreen {
   rendered = false;
   shown = "";
   shownStatus = "";
+  /** @type {Trial["rows"]} */
+  shownRows;
   /** @type {import("./evidence.js").Reader} */
   read = async (refs) => (await this.archive.desk?.ask({ type: "cited", refs }))?.answer;
 
@@ -108,10 +110,11 @@ export class IncidentScreen {
     const { trial } = this;
     if (!trial) return;
     this.sandbox.hidden = !trial.incident;
-    if (trial.status !== this.shownStatus) {
+    if (trial.status !== this.shownStatus || trial.rows !== this.shownRows) {
       fill(this.helps, ...cureSection(trial, (variant) => this.rehearsal.watch(trial, variant)));
     }
     this.shownStatus = trial.status;
+    this.shownRows = trial.rows;
   }
 
   /**

@@ -5,11 +5,11 @@ import { button } from "../lib/controls.js";
 import { el, paragraphs } from "../lib/dom.js";
 import { thousands } from "../lib/format.js";
 
-/** @import { Result, Trial } from "./trial.js" */
+/** @import { Result, Rows, Trial } from "./trial.js" */
 
 /**
- * Returns the section "What would have helped?" with its table of changes. While there is no table, the section shows
- * the simulation's progress, or the reason why there is none.
+ * Returns the section "What would have helped?" with its table of changes. While the simulation runs, it shows the
+ * progress and the rows so far. If there is no table, it says why.
  * @param {Trial} trial
  * @param {(variant: string) => void} watch
  */
@@ -18,8 +18,10 @@ export function cureSection(trial, watch) {
   /** @type {(...parts: (string | HTMLElement)[]) => HTMLElement} */
   const head = (...parts) => el("header", {}, el("h2", {}, "What would have helped?"), el("p", { role: "status" }, ...parts));
   if (trial.running) {
+    const table = trial.rows && cures(trial.rows, watch);
+    table?.setAttribute("aria-busy", "true");
     return [head("Simulating the incident and its cures. ", trial.progress, " ",
-      button("Cancel", () => trial.cancel(), { class: "link" }))];
+      button("Cancel", () => trial.cancel(), { class: "link" })), ...(table ? [table] : [])];
   }
   if (trial.status === "cancelled") {
     return [head("Cancelled. ", button("Simulate again", () => trial.again(), { class: "link" }))];
@@ -46,7 +48,7 @@ const procedure = (address) =>
     onclick: (/** @type {Event} */ event) => event.stopPropagation() }, "How to do it");
 
 /**
- * @param {Result} result
+ * @param {Rows} rows
  * @param {(variant: string) => void} watch
  */
 function cures({ assessment, figures }, watch) {

@@ -22,6 +22,7 @@ import { Desk } from "../runtime/archive.js";
  * @property {string} who says which real node each name in the saved scene stands for
  * @property {object} kept the result as a post-mortem keeps it
  */
+/** @typedef {Pick<Result, "assessment" | "figures">} Rows a table of cures, which may be incomplete */
 /** @typedef {{text: string, begins_us: number, ids: Record<string, string>}} Scene */
 /** @typedef {{number?: number, at_us?: number}} Choice an incident by its number in the report, or by the time of a finding */
 
@@ -33,6 +34,8 @@ export class Trial {
   why = ""; // The reason why the incident cannot be simulated, or "".
   /** @type {Result | undefined} */
   result;
+  /** @type {Rows | undefined} the cures that have been judged so far, while the simulation runs */
+  rows;
   /** @type {{Number: number} | undefined} */
   incident;
   /** @type {Desk | undefined} */
@@ -72,6 +75,9 @@ export class Trial {
       this.changed();
       this.result = (await this.desk.ask({ type: "assess", incident: this.incident }, [], (done = 0, all = 1) => {
         this.progress.value = done / all;
+      }, (/** @type {Rows} */ rows) => {
+        this.rows = rows;
+        this.changed();
       })).answer;
       this.status = "done";
       // Prepare the scene now, so that a click in the table of cures opens it at once. An error is ignored here,
@@ -82,6 +88,7 @@ export class Trial {
       this.status = cancelled ? "cancelled" : "refused";
       this.why = cancelled ? "" : message;
     }
+    this.rows = undefined;
     this.writeTicket();
     this.changed();
   }

@@ -113,9 +113,10 @@ export class Desk {
     this.next = 1;
     // in the bundle, import.meta.url is that of a script beside boot.js
     this.worker = new Worker(new URL("worker.js", import.meta.url), { type: "module", name: document.documentElement.dataset.programs });
-    this.worker.onmessage = ({ data: { id, answer, trace, done, all } }) => {
+    this.worker.onmessage = ({ data: { id, answer, trace, done, all, part } }) => {
       const waits = this.waiting.get(id);
       if (!waits) return;
+      if (part) return waits.onPart(JSON.parse(part));
       if (answer === undefined) return waits.progress(done, all);
       this.waiting.delete(id);
       waits.resolve({ text: answer, trace });
@@ -123,11 +124,11 @@ export class Desk {
     this.worker.onerror = (event) => this.end(new Error(`the worker failed: ${event.message ?? "it could not be loaded"}`));
   }
 
-  async ask(request, files = [], progress = (..._counts) => {}) {
+  async ask(request, files = [], progress = (..._counts) => {}, onPart = (_part) => {}) {
     if (this.ended) throw this.ended;
     const id = this.next++;
     const { text, trace } = await new Promise((resolve, reject) => {
-      this.waiting.set(id, { resolve, reject, progress });
+      this.waiting.set(id, { resolve, reject, progress, onPart });
       this.worker.postMessage({ id, request, files });
     });
     const answer = JSON.parse(text);
