@@ -2,6 +2,7 @@ package scenes
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -166,7 +167,11 @@ type Refusal struct {
 }
 
 // Run runs the scene to its end.
-func (s *Scene) Run(o Options) (*Run, error) {
+func (s *Scene) Run(o Options) (*Run, error) { return s.RunWhile(o, nil) }
+
+// RunWhile is like Run, but calls goesOn between the steps of the simulation, unless it is nil. The caller can do other
+// work there. If goesOn returns false, the run is given up with an error.
+func (s *Scene) RunWhile(o Options, goesOn func() bool) (*Run, error) {
 	if s.Kind == Recorded {
 		return nil, usage("%s is recorded: it is played from its logs", s.ID)
 	}
@@ -177,6 +182,7 @@ func (s *Scene) Run(o Options) (*Run, error) {
 	if err != nil {
 		return nil, err
 	}
+	r.goesOn = goesOn
 	if err := r.play(); err != nil {
 		return nil, err
 	}
@@ -227,6 +233,7 @@ type runner struct {
 	hunted        bool // nobody is there to be told or asked anything
 
 	endsAtVerdict bool
+	goesOn        func() bool // nil unless the run may be given up
 }
 
 // aftermath is how long a run goes on behind the last command given by hand.
@@ -475,6 +482,9 @@ func (r *runner) until(limit trace.Time, done func() bool) error {
 		}
 		if err := r.act(); err != nil {
 			return err
+		}
+		if r.goesOn != nil && !r.goesOn() {
+			return errors.New("the run was given up")
 		}
 		for b.Len() == asked {
 			if r.cluster.Now() > longest {

@@ -91,6 +91,10 @@ func (p *page) object() js.Value {
 	object.Set("lesson", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.navigator.Lesson()) }))
 	object.Set("catalogue", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.Library.Entries()) }))
 	object.Set("count", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.count()) }))
+	object.Set("moveHand", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		return p.showHand(p.navigator.MoveHand(args[0].String()))
+	}))
+	object.Set("followHand", js.FuncOf(func(js.Value, []js.Value) any { return p.followHand() }))
 	object.Set("lane", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		node, at := p.session.Display.Lane(float32(args[0].Float()), float32(args[1].Float()))
 		if node != "" {
@@ -180,6 +184,21 @@ func (p *page) count() bool {
 		p.wake()
 	}
 	return ran
+}
+
+// followHand works for a moment on the run at the position of a race's handle. Most lessons' runs are finished by then.
+func (p *page) followHand() string {
+	defer p.recover()
+	const sliceMicros = 25_000
+	end := now() + sliceMicros
+	return p.showHand(p.navigator.FollowHand(func() bool { return now() < end }))
+}
+
+func (p *page) showHand(hand protocol.Hand) string {
+	if hand.Changed {
+		p.wake()
+	}
+	return encode(hand)
 }
 
 // faceJSON names a font as style sheets do.

@@ -134,6 +134,7 @@ export function createApp(go, front, extra) {
   const text = new LearnText({ services, lines, quiz: lessonPane.quiz, glossary: lessonPane.glossary });
   const handsOn = new HandsOn({ simulator, act, refresh, toast, actions, share, text, inspect, openScene, search, menu });
   const bar = new LearnBar({ simulator, act, menu, tabs, share, toast });
+  const race = new RaceDiagram({ simulator, act, onDragged });
   const census = new Census({ simulator });
   const busy = () => archive.busy || rehearsal.trial?.running || search.dialog.open || sweep.sweep?.running;
 
@@ -150,7 +151,7 @@ export function createApp(go, front, extra) {
     new Transport({ act }), new LiveControls({ act }), new Timeline({ simulator, act }), new LogsPanel({ simulator, act, lines }),
     new WhatIf({ simulator, act, menu, refresh }),
     new DecisionPanel({ act }), new WakingButtons({ act, command: (line) => actions.command(line) }),
-    new CurePanel({ act }), new RaceDiagram({ act }),
+    new CurePanel({ act }), race,
     stage, lessonPane,
     new CaptionAndPicture({ writers: [new Caption(), text], frames }),
     handsOn, new Card(services), new Pictures({ simulator }), new ProgressBar({ act }),
@@ -179,6 +180,15 @@ export function createApp(go, front, extra) {
       refresh();
       return undefined;
     }
+  }
+
+  // onDragged does for a move of a race's handle what act does for an intent.
+  function onDragged(error) {
+    simulator.problem = "";
+    heard({ type: "drag" }, {});
+    if (error) toast.alert(error);
+    else toast.clear();
+    refresh();
   }
 
   // heard does the browser's part of an intent, whoever has sent it.
@@ -216,6 +226,7 @@ export function createApp(go, front, extra) {
   // state is window.tabletop.state. A frame that is still being painted holds back its words, and a script that reads the
   // state and then the page must find them in agreement.
   function state() {
+    race.follower.finish();
     frames.renderMotion();
     return simulator.state();
   }

@@ -392,6 +392,13 @@ export interface Guide {
   overdue: boolean;
 }
 
+export interface Hand {
+  changed: boolean;
+  behind: boolean;
+  recalled: boolean;
+  error?: string;
+}
+
 export interface Handle {
   label: string;
   value_text: string;

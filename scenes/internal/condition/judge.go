@@ -58,6 +58,7 @@ type Judge struct {
 	answers    answerCheck
 	leadership leadership
 	tablets    query.TabletReader
+	health     health
 }
 
 // Verdict judges a condition now. It counts only the answers to the script's last request.

@@ -3,6 +3,7 @@ package condition
 import (
 	"slices"
 
+	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 )
 
@@ -12,11 +13,17 @@ func isCopy(r query.TabletReplica) bool { return r.Status == query.ReplicaCopyin
 
 // tabletsNow returns the health of the least healthy tablet, and whether any replica is being copied.
 func (j *Judge) tabletsNow() (worst query.Health, copied bool) {
-	for _, tablet := range j.tablets.Read(j.Run.Trace()).All {
+	tablets, known := j.tablets.Read(j.Run.Trace()), &j.health
+	since := tablets.LastChange(j.last())
+	if known.tablets == len(tablets.All) && known.since == since {
+		return known.worst, known.copied
+	}
+	for _, tablet := range tablets.All {
 		status, _ := tablet.At(j.last())
 		worst = max(worst, status.Health)
 		copied = copied || slices.ContainsFunc(status.Replicas, isCopy)
 	}
+	*known = health{tablets: len(tablets.All), since: since, worst: worst, copied: copied}
 	return worst, copied
 }
 
@@ -80,4 +87,12 @@ func (j *Judge) insteadOfTablets(c *Condition) string {
 		return "all tablets are healthy"
 	}
 	return "the worst tablet is " + worst.String()
+}
+
+// health is the last result of tabletsNow. It holds until a tablet is added or changes.
+type health struct {
+	tablets int
+	since   trace.EventID
+	worst   query.Health
+	copied  bool
 }

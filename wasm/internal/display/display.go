@@ -32,6 +32,7 @@ type Display struct {
 	racersAt int // the stop whose racers can be clicked; 0 for none
 
 	race    racePicture
+	still   *Still // nil unless the stage shows a drawing of another run
 	planned plannedStep
 	motion  motion.Frame
 	lit     string // the words of the sentence at which the viewer points
@@ -173,8 +174,11 @@ func (d *Display) Show(r *runs.Content, p *player.Player) {
 func (d *Display) ShowChecks() {
 	d.model.Illegal = d.run.Illegal
 	// Making the lanes reads the whole trace, so it waits while the timeline is shown in their place.
-	if d.lanes == nil || !d.hasTimeline() {
+	switch {
+	case !d.hasTimeline():
 		d.lanes = view.NewLanes(d.run.Trace, d.model.Group, runs.StopTimes(d.run.Run))
+	case d.lanes == nil:
+		d.lanes = view.NewLanes(d.run.Trace.UpTo(trace.Extent{}), 0, nil)
 	}
 	if !d.run.Growing() {
 		return
@@ -261,6 +265,10 @@ func (d *Display) Arrange(stage draw.Point, lanes draw.Rect) {
 // Draw appends the stage and the lanes to a display list. A compared run is drawn in the right half.
 func (d *Display) Draw(l *draw.List) {
 	if d.isEmpty() {
+		return
+	}
+	if d.still != nil && d.Fits(d.still) {
+		appendList(l, &d.still.list)
 		return
 	}
 	if d.Learning() {

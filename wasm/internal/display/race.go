@@ -72,15 +72,9 @@ func (d *Display) drawStage(l *draw.List) {
 	if d.showsCluster() {
 		d.drawHalves(l)
 	}
-	if !d.ShowsRace() {
-		return
+	if d.ShowsRace() {
+		appendList(l, d.drawnRace())
 	}
-	race := d.drawnRace()
-	for _, op := range race.Ops {
-		op.First += len(l.Points)
-		l.Ops = append(l.Ops, op)
-	}
-	l.Points = append(l.Points, race.Points...)
 }
 
 // RaceTrack returns the area of the race diagram in which the viewer can drag the slider that moves one event in time.

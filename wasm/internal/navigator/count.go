@@ -91,7 +91,7 @@ func (n *Navigator) NextJob(running ...*protocol.Job) *protocol.Job {
 func (n *Navigator) Count(hasTime func() bool) bool {
 	shown := n.session.Run()
 	ran := n.counter.Run(n.demand(), hasTime) && n.keepTypical() == nil
-	n.keptPicture = n.session.Run() == shown && !n.showsPlots()
+	n.noteCounts(shown)
 	if !n.keptPicture {
 		n.stageRace()
 	}
@@ -105,8 +105,16 @@ func (n *Navigator) counted(job *protocol.Job) error {
 	}
 	shown := n.session.Run()
 	err := n.keepTypical()
-	n.keptPicture = n.session.Run() == shown && !n.showsPlots()
+	n.noteCounts(shown)
 	return err
+}
+
+// noteCounts notes whether new counts have changed the stage, which had the given run before.
+func (n *Navigator) noteCounts(shown *scenes.Run) {
+	n.keptPicture = n.session.Run() == shown && !n.showsPlots()
+	if !n.keptPicture {
+		clear(n.hand.seen)
+	}
 }
 
 // KeptPicture reports whether the last intent or batch of counted seeds left the stage unchanged, so that the page can

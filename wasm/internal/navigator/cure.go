@@ -31,7 +31,7 @@ func (n *Navigator) stageCure(to screen.Screen, animate bool) (screen.Screen, er
 	if err != nil {
 		return to, err
 	}
-	options.OriginalInFront = to.Original
+	options.OriginalInFront, options.Prepared = to.Original, n.hand.run
 	// A viewer who picks a seed is comparing still pictures, so that run is not animated.
 	options.Animate = animate && to.Seed == 0 && !isRace
 	t.pair, err = n.session.ShowPair(options)

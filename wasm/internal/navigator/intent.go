@@ -65,6 +65,13 @@ func (n *Navigator) Ask(source []byte) protocol.Reply {
 
 // Do carries out an intent.
 func (n *Navigator) Do(x protocol.Intent) protocol.Reply {
+	if x.Type != "counted" {
+		n.releaseHand()
+	}
+	return n.do(x)
+}
+
+func (n *Navigator) do(x protocol.Intent) protocol.Reply {
 	n.reply, n.keptPicture = protocol.Reply{}, false
 	answers := n.answers // A shallow copy is enough, because the map and slices are replaced and never modified.
 	task := n.task()

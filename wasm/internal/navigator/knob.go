@@ -43,7 +43,7 @@ func (n *Navigator) stageKnob(to screen.Screen) (screen.Screen, error) {
 	if err != nil {
 		return to, err
 	}
-	if err := n.session.ShowKnob(o); err != nil {
+	if err := n.session.ShowKnob(o, n.hand.run); err != nil {
 		return to, err
 	}
 	n.trial = t

@@ -45,7 +45,8 @@ type Navigator struct {
 	drillTrials map[drill.Answer]*scenes.Scene
 	counter     seedcache.Counter
 
-	race        *drag.Race        // the race of the scene whose knob was shown last
+	race        *drag.Race // the race of the scene whose knob was shown last
+	hand        hand
 	diagram     *view.RaceDiagram // the race diagram on the stage; nil for none
 	showsWaking bool              // whether the viewer has asked for the diagram of a live run's race
 	// replayed is the failing run that is shown to a viewer who chose the harmless order of two racing events.

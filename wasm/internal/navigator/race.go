@@ -54,11 +54,16 @@ func (n *Navigator) drag(value string) error {
 		n.answers.Handle = k.Setting(at).Value
 	}
 	to := screen.Screen{Kind: screen.Knob, Dragged: true}
-	if n.shown.Kind == screen.Cure && drag.Cures(n.scene(), n.shown.Variant) {
+	if n.dragsCure() {
 		to.Kind, to.Variant, to.Original = screen.Cure, n.shown.Variant, n.shown.Original
 	}
 	to.Often = n.shown.Often
 	return n.show(to, false)
+}
+
+// dragsCure reports whether the slider moves the two runs of the cure screen, and not the run of the knob screen.
+func (n *Navigator) dragsCure() bool {
+	return n.shown.Kind == screen.Cure && drag.Cures(n.scene(), n.shown.Variant)
 }
 
 // showOften shows or hides the diagram's plot of how often runs go wrong.

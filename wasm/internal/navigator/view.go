@@ -27,16 +27,26 @@ func (n *Navigator) withScreen(out protocol.State) protocol.State {
 		out.Leaving = n.trial.describeLesson()
 		out.Moving = n.session.Status().Moving
 	}
-	switch {
-	case n.shown.Kind == screen.Knob:
-		out.Knob = n.describeKnob()
-	case n.shown.Kind == screen.Cure:
-		out.Cure = n.describeCure()
-		n.withTalkCureCaptions(out.Cure)
-	case n.scene().IsDrill():
+	out.Knob, out.Cure = n.describeTrial()
+	if out.Knob == nil && out.Cure == nil && n.scene().IsDrill() {
 		out.Drill = n.describeDrill()
 	}
 	return out
+}
+
+// describeTrial describes the knob screen or the cure screen, if either is shown.
+func (n *Navigator) describeTrial() (*protocol.Knob, *protocol.Pair) {
+	switch s := n.recalled(); {
+	case s != nil:
+		return s.knob, s.cure
+	case n.shown.Kind == screen.Knob:
+		return n.describeKnob(), nil
+	case n.shown.Kind == screen.Cure:
+		cure := n.describeCure()
+		n.withTalkCureCaptions(cure)
+		return nil, cure
+	}
+	return nil, nil
 }
 
 // View returns what the page needs besides the state to render the screen.
@@ -67,6 +77,9 @@ func (n *Navigator) View() protocol.View {
 		References: n.session.Display.References(),
 		Checks:     n.describeChecks(),
 		Logs:       n.session.Display.Logs(),
+	}
+	if s := n.recalled(); s != nil {
+		out.Race, out.References = s.race, s.references
 	}
 	// The result of the learner's own command is shown. Step and Back continue from the stop that asked for a command.
 	if attempt := n.session.Attempt(); attempt != nil {

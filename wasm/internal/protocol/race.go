@@ -50,8 +50,7 @@ type RaceDiagram struct {
 	Dragged bool `json:"dragged"`
 }
 
-// Handle describes the slider in a race's diagram, with which the viewer moves one event in time. Dragging it sends the
-// intent "drag".
+// Handle describes the slider in a race's diagram, with which the viewer moves one event in time.
 type Handle struct {
 	Label     string   `json:"label"`      // the text that is written before the value
 	ValueText string   `json:"value_text"` // the current value and its outcome, as text
@@ -62,6 +61,15 @@ type Handle struct {
 	Down   bool      `json:"down"` // whether the time axis points down, as on a phone
 	Track  Box       `json:"track"`
 	Grip   Box       `json:"grip"`
+}
+
+// Hand says how far the picture has followed the viewer's hand at a race's handle.
+type Hand struct {
+	Changed bool `json:"changed"` // whether the call has changed the picture
+	Behind  bool `json:"behind"`  // whether the picture is still that of another position
+	// Recalled is true if the picture is one that was seen before, and its run has yet to be computed again.
+	Recalled bool   `json:"recalled"`
+	Error    string `json:"error,omitempty"`
 }
 
 // Box is a rectangle, measured in fractions of the stage's width and height.

@@ -35,10 +35,10 @@ func (s *Session) Return(b Bookmark) {
 }
 
 // ShowKnob reruns the open scene with the options o, for the screen with the scene's knob (a slider for one setting).
-// It goes to the stop that shows the setting's effect.
-func (s *Session) ShowKnob(o scenes.Options) error {
+// It goes to the stop that shows the setting's effect. If prepared has the run, that is taken; prepared may be nil.
+func (s *Session) ShowKnob(o scenes.Options, prepared *runs.Pending) error {
 	o.Details = true
-	run, err := runs.RunScript(s.tree.Scene, o)
+	run, err := prepared.RunScript(s.tree.Scene, o)
 	if err != nil {
 		return err
 	}
@@ -52,15 +52,16 @@ type PairOptions struct {
 	Original, Changed scenes.Options
 	OriginalInFront   bool // whether to show the original run if only one run fits
 	Animate           bool
+	Prepared          *runs.Pending // It may have the two runs already, and may be nil.
 }
 
 // ShowPair shows two runs of the open scene beside each other, each at the stop that explains its outcome.
 func (s *Session) ShowPair(o PairOptions) (compare.Pair, error) {
-	original, err := runs.RunScript(s.tree.Scene, o.Original)
+	original, err := o.Prepared.RunScript(s.tree.Scene, o.Original)
 	if err != nil {
 		return compare.Pair{}, err
 	}
-	changed, err := runs.RunScript(s.tree.Scene, o.Changed)
+	changed, err := o.Prepared.RunScript(s.tree.Scene, o.Changed)
 	if err != nil {
 		return compare.Pair{}, err
 	}

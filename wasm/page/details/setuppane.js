@@ -25,6 +25,11 @@ export class SetupPane {
     if (lesson.version === this.version && learning() === this.brief) return;
     this.version = lesson.version;
     this.brief = learning();
+    // An action makes a new version, but leaves the switches as they are.
+    const shown = JSON.stringify([this.brief, state.scene, state.live?.sandbox, lesson.file, lesson.trace, lesson.recorded,
+      lesson.variant, lesson.variants, lesson.settings, lesson.notes]);
+    if (shown === this.shown) return;
+    this.shown = shown;
     fill(this.pane,
       el("h2", {}, "Setup"),
       ...(lesson.trace ? this.finished(lesson) : this.switches(lesson, state.live?.sandbox)),

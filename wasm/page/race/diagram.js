@@ -2,10 +2,11 @@
 // button "How often?". The stage draws the diagram itself.
 
 import { button, element } from "../lib/controls.js";
+import { Follower } from "./follower.js";
 import { Slider } from "./handle.js";
 
-/** @import { Lesson, State, View } from "../protocol.js" */
-/** @import { Dispatch } from "../runtime/simulator.js" */
+/** @import { Hand, Lesson, State, View } from "../protocol.js" */
+/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 
 export class RaceDiagram {
   /** This element covers the stage, so that the nodes, which are not shown, cannot be clicked. */
@@ -16,10 +17,22 @@ export class RaceDiagram {
   });
   showsOften = false;
 
-  /** @param {{act: Dispatch}} needs */
-  constructor({ act }) {
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {Dispatch} needs.act
+   * @param {(error?: string) => void} needs.onDragged is called when the stage has the picture of another position
+   */
+  constructor({ simulator, act, onDragged }) {
     this.act = act;
-    this.slider = new Slider((value) => act({ type: "drag", value }));
+    /** @param {Hand} hand */
+    const onProgress = ({ changed, behind, error }) => {
+      if (changed) onDragged(error);
+      this.slider.markBehind(behind);
+    };
+    this.follower = new Follower({ simulator, onProgress });
+    /** @type {Slider} */
+    this.slider = new Slider((value) => this.follower.move(value));
     element("transport").prepend(this.often);
   }
 
@@ -36,6 +49,7 @@ export class RaceDiagram {
     this.often.hidden = !race?.can_show_often;
     this.often.setAttribute("aria-pressed", String(this.showsOften));
     this.slider.show(race?.handle ?? null, this.cover);
-    if (hadFocus && !focused?.getClientRects().length) element("step").focus();
+    const keepsFocus = focused === this.slider.box && race?.handle; // Asking for its place would lay the page out.
+    if (hadFocus && !keepsFocus && !focused?.getClientRects().length) element("step").focus();
   }
 }

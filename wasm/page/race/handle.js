@@ -48,6 +48,8 @@ export class Slider {
   held;
   /** @type {number | undefined} the position that the pointer has reached, until the next frame shows it */
   wanted;
+  /** @type {number | undefined} the position that was sent to the simulator, while the stage still shows another */
+  ahead;
 
   /** @param {(value: string) => unknown} drag */
   constructor(drag) {
@@ -74,12 +76,12 @@ export class Slider {
     const { handle } = this;
     if (event.button !== 0 || !handle) return;
     this.box.setPointerCapture(event.pointerId);
-    this.held = event.target === this.grip ? this.placeOf(event) - handle.places[handle.position] : 0;
+    this.held = event.target === this.grip ? this.placeOf(event) - handle.places[this.ahead ?? handle.position] : 0;
     this.follow(event);
   }
 
   /**
-   * Follows the pointer. It requests at most one run per frame, so that positions do not queue up when a run is slow.
+   * Follows the pointer. It sends at most one position per frame to the simulator.
    * @param {PointerEvent} event
    */
   follow(event) {
@@ -111,13 +113,34 @@ export class Slider {
     if (!handle || modified || !(event.key in moves)) return;
     event.preventDefault();
     const by = (handle.down ? movesDown : moves)[event.key];
-    this.moveTo(Math.max(0, Math.min(handle.values.length - 1, handle.position + by)));
+    this.moveTo(Math.max(0, Math.min(handle.values.length - 1, (this.ahead ?? handle.position) + by)));
   }
 
   /** @param {number} position */
   moveTo(position) {
     const { handle } = this;
-    if (handle && position !== handle.position) this.drag(handle.values[position]);
+    if (!handle || position === (this.ahead ?? handle.position)) return;
+    this.ahead = position;
+    this.drag(handle.values[position]);
+  }
+
+  /**
+   * While the stage is behind the hand, the grip is visible and stands where the hand is.
+   * @param {boolean} isBehind
+   */
+  markBehind(isBehind) {
+    if (!isBehind) this.ahead = undefined;
+    this.box.setAttribute("aria-busy", String(isBehind));
+    this.placeGrip();
+  }
+
+  placeGrip() {
+    const { handle } = this;
+    if (!handle) return;
+    const { grip, track, places, position } = handle;
+    const lead = places[this.ahead ?? position] - places[position];
+    const moved = handle.down ? { top: grip.top + lead * track.height } : { left: grip.left + lead * track.width };
+    place(this.grip, { ...grip, ...moved }, track);
   }
 
   /**
@@ -138,7 +161,7 @@ export class Slider {
     box.setAttribute("aria-valuenow", String(handle.position));
     box.setAttribute("aria-valuetext", handle.value_text);
     place(box, handle.track, { left: 0, top: 0, width: 1, height: 1 });
-    place(this.grip, handle.grip, handle.track);
+    this.placeGrip();
     if (!box.isConnected) parent.append(box);
   }
 }

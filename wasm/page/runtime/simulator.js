@@ -1,7 +1,7 @@
 // The page's interface to the Go program: it sends intents and queries, and returns the answers. It renders nothing.
 
-/** @import { Action, CatalogueEntry, Census, Completion, CourseResults, DiagramChoice, Inspection, Intent, Job, LegendEntry,
- *   Lesson, Link, Message, Reply, Shortcut, State, Target, Term, View } from "../protocol.js" */
+/** @import { Action, CatalogueEntry, Census, Completion, CourseResults, DiagramChoice, Hand, Inspection, Intent, Job,
+ *   LegendEntry, Lesson, Link, Message, Reply, Shortcut, State, Target, Term, View } from "../protocol.js" */
 
 /** @typedef {Record<string, (...args: (string | number)[]) => string>} Go the object that main_js.go exports */
 /**
@@ -22,7 +22,8 @@
  *   handout: string, guideWorks: boolean, roomBeside: [number, number], common: Shortcut[],
  *   requests: Shortcut[] | null, view: View, results: CourseResults, link: Link,
  *   address: string, sharedAddress: string, stopAddress: string, timelineTime: number, timelineText: string[],
- *   changes: import("../protocol.js").SettingChange[], countChange: boolean}} Answers
+ *   changes: import("../protocol.js").SettingChange[], countChange: boolean,
+ *   moveHand: Hand, followHand: Hand}} Answers
  */
 
 export class Simulator {

@@ -78,7 +78,13 @@ func BenchmarkKnob(b *testing.B) {
 				p.ready()
 				b.ReportMetric(peakMegabytes(b, browser), "MB-before")
 				p.run(chromedp.Evaluate(knobTimes, &times, awaited))
-				reportReactions(b, "drag", dragAlong(p, "Home", "ArrowRight"))
+				drags := dragAlong(p, "Home", "ArrowRight")
+				reportReactions(b, "drag", drags)
+				var handle []float64
+				for _, r := range drags {
+					handle = append(handle, r.First)
+				}
+				b.ReportMetric(middle(handle), "handle:ms")
 				reportReactions(b, "drag-back", dragAlong(p, "End", "ArrowLeft"))
 				b.ReportMetric(peakMegabytes(b, browser), "MB-peak")
 			}

@@ -16,6 +16,8 @@ type reaction struct {
 	// Painting is the part of Total in which the page waits for the processor to paint the stage, and copies the pixels.
 	// A machine with a graphics card does neither.
 	Painting float64
+	// First is the time to the first frame, without the painting. In a drag, that frame may only move the handle.
+	First float64
 }
 
 // reactionScript runs some statements on a page at rest, and measures the reaction. It does not wait for tabletop.do,
@@ -31,15 +33,19 @@ const reactionScript = `(async () => {
 		painting += performance.now() - began;
 	};
 	const began = performance.now(), done = %s;
-	await new Promise((painted) => requestAnimationFrame(() => {
+	const nextPaint = () => new Promise((painted) => requestAnimationFrame(() => {
 		const channel = new MessageChannel();
 		channel.port1.onmessage = painted;
 		channel.port2.postMessage(null);
 	}));
+	const isBehind = () => document.querySelector("#race-handle[aria-busy=true]");
+	await nextPaint();
+	const first = performance.now() - began - painting;
+	while (isBehind() || tabletopHost.frames.due) await nextPaint();
 	const total = performance.now() - began;
 	if (aside) delete aside.show;
 	await done;
-	return {total, painting};
+	return {first, total, painting};
 })()`
 
 // reactionTo evaluates an expression that stands for an input.

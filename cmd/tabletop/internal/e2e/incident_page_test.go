@@ -133,7 +133,7 @@ func TestUnusualLinesAreOnTheIncidentScreen(t *testing.T) {
 
 // BenchmarkIncidentTable is the time from dropping a recording of etcd to the table of its cures.
 func BenchmarkIncidentTable(b *testing.B) {
-	for _, name := range []string{"slow-leader-3.7", "flap-3.4"} {
+	for _, name := range []string{"slow-leader-3.7", "rejoin-3.7"} {
 		b.Run(name, func(b *testing.B) {
 			benchmarkCures(b, etcdRecording(b, name))
 		})

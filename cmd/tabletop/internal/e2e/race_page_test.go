@@ -148,3 +148,20 @@ func BenchmarkReorder(b *testing.B) {
 	}
 	b.ReportMetric(ms, "ms-reorder")
 }
+
+func TestTheHandleGoesAheadOfASlowRun(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=kudu-server-dies&screen=race&handle=0s", 1280, 720)
+	// No timer fires within this script, so only the first slice of the run is done. The clock jumps to end that slice.
+	p.run(chromedp.Evaluate(`var slider = document.querySelector("#race-handle"), now = performance.now, skipped = 0;
+		var gripAt = () => slider.querySelector(".grip").getBoundingClientRect().left, before = gripAt();
+		performance.now = () => now.call(performance) + (skipped += 10);
+		slider.dispatchEvent(new KeyboardEvent("keydown", {key: "End"}));
+		performance.now = () => now.call(performance) + skipped;
+		var meanwhile = {busy: slider.ariaBusy, shown: slider.ariaValueNow, at: gripAt()}; 0`, nil))
+	p.holds(`meanwhile.busy === "true" && meanwhile.shown === "0" && meanwhile.at > before + 500`)
+	p.until(`slider.ariaBusy === "false" && slider.ariaValueNow === slider.ariaValueMax`)
+	p.holds(`Math.abs(gripAt() - meanwhile.at) < 2`)
+	p.until(`location.hash.includes("handle=20s")`)
+	p.quiet()
+}

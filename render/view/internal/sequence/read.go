@@ -181,7 +181,7 @@ func (r *reader) readRacers() {
 // readElections marks each election that is won during the race, since a new leader is what makes an old leader's
 // answer stale.
 func (r *reader) readElections() {
-	for id := r.firstEvent(); id <= r.lastEvent(); id++ {
+	for id, last := r.firstEvent(), r.lastEvent(); id <= last; id++ {
 		if e := &r.Trace.Events[id]; e.Kind == trace.Elected && e.Group == r.Trace.MainGroup() {
 			text := r.Trace.Node(e.Node).Name + " is elected"
 			r.marks = append(r.marks, mark{lane: r.laneOf(id), at: r.timeOf(id), event: id, text: text, racer: noRacer})

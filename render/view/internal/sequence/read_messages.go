@@ -190,7 +190,7 @@ func (r *reader) replyTo(request trace.EventID) trace.EventID {
 	if read == trace.NoEvent {
 		return trace.NoEvent
 	}
-	for id := read + 1; id <= r.lastEvent(); id++ {
+	for id, last := read+1, r.lastEvent(); id <= last; id++ {
 		e := &t.Events[id]
 		answers := (e.Kind == trace.Answer || e.Kind == trace.Refusal) && e.Node == asked.Peer && e.Peer == asked.Node
 		if !answers {

@@ -1,0 +1,116 @@
+package navigator
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"tabletop/engine/sweeptest"
+	"tabletop/render/draw"
+	"tabletop/wasm/internal/protocol"
+)
+
+func noTime() bool { return false }
+
+// moveAndWait moves the hand, and works until the picture is that of its position. It returns the number of slices.
+func moveAndWait(n *Navigator, position string) (slices int) {
+	for hand := n.MoveHand(position); hand.Behind; hand = n.FollowHand(noTime) {
+		slices++
+	}
+	return slices
+}
+
+// raceShown returns the picture of a race, and the words that go with it.
+func raceShown(n *Navigator) []any {
+	var picture draw.List
+	n.session.Display.Draw(&picture)
+	for i, op := range picture.Ops { // An operation without points may have any First.
+		if op.Count == 0 {
+			picture.Ops[i].First = 0
+		}
+	}
+	view, place := n.View(), n.Place()
+	return []any{picture, view.Race, view.References, place.Knob, place.Cure}
+}
+
+func TestAPositionThatWasSeenIsShownWithoutARun(t *testing.T) {
+	for _, link := range []string{"kudu-3266&screen=race", "raft-election&screen=race", "kudu-3266&screen=race&cure=read-index"} {
+		n, plain := learning(t, link), learning(t, link)
+		values := n.View().Race.Handle.Values
+		first, second := values[1], values[len(values)-1]
+		assert.Positive(t, moveAndWait(n, first), link)
+		assert.Positive(t, moveAndWait(n, second), link)
+		staged := n.session.Run()
+
+		assert.Equal(t, protocol.Hand{Changed: true, Recalled: true}, n.MoveHand(first), link)
+		assert.Same(t, staged, n.session.Run(), link)
+		do(t, plain, dragTo(first))
+		assert.Equal(t, raceShown(plain), raceShown(n), link)
+
+		for n.FollowHand(noTime).Recalled {
+			assert.Same(t, staged, n.session.Run(), link)
+		}
+		assert.Equal(t, raceShown(plain), raceShown(n), link)
+		assert.Equal(t, plain.Place().TraceHash, n.Place().TraceHash, link)
+		assert.Equal(t, plain.Address(), n.Address(), link)
+	}
+}
+
+func TestPositionsThatTheHandHasLeftBehindAreNotRun(t *testing.T) {
+	n := learning(t, "soft-state&screen=race")
+	values := n.View().Race.Handle.Values
+	n.MoveHand(values[1])
+	require.True(t, n.FollowHand(noTime).Behind, "a run takes several slices")
+	for _, value := range values[2:10] {
+		assert.Equal(t, protocol.Hand{Behind: true}, n.MoveHand(value))
+	}
+	var shown []string
+	for hand := (protocol.Hand{Behind: true}); hand.Behind; {
+		if hand = n.FollowHand(noTime); hand.Changed {
+			shown = append(shown, n.Place().Knob.Value)
+		}
+	}
+	assert.Equal(t, []string{values[1], values[9]}, shown)
+}
+
+func TestAStageOfAnotherSizeIsNotGivenAnOldPicture(t *testing.T) {
+	n := learning(t, "kudu-3266&screen=race")
+	values := n.View().Race.Handle.Values
+	moveAndWait(n, values[1])
+	moveAndWait(n, values[2])
+	n.session.Display.Arrange(draw.Point{X: 700, Y: 500}, draw.Rect{})
+	assert.True(t, n.MoveHand(values[1]).Behind)
+}
+
+func TestAWrongPositionIsReportedAndEndsTheDrag(t *testing.T) {
+	n := learning(t, "kudu-3266&screen=race")
+	before := n.Place().TraceHash
+	n.MoveHand("1h")
+	hand := n.FollowHand(noTime)
+	assert.Contains(t, hand.Error, "want a time from 0s to")
+	assert.False(t, hand.Behind)
+	assert.Equal(t, before, n.Place().TraceHash)
+}
+
+func TestAnyIntentFindsTheRunAtWhichTheHandWasLast(t *testing.T) {
+	const link = "kudu-3266&screen=race"
+	n, plain := learning(t, link), learning(t, link)
+	values := n.View().Race.Handle.Values[:4]
+	sweeptest.Check(t, func(r *rapid.T) {
+		var last string
+		for range rapid.IntRange(1, 8).Draw(r, "moves") {
+			last = rapid.SampledFrom(values).Draw(r, "position")
+			n.MoveHand(last)
+			for range rapid.IntRange(0, 12).Draw(r, "slices") {
+				n.FollowHand(noTime)
+			}
+		}
+		hideCurve := protocol.Intent{Type: "often"}
+		do(t, n, hideCurve)
+		do(t, plain, dragTo(last), hideCurve)
+		require.Equal(r, plain.Place().TraceHash, n.Place().TraceHash)
+		require.Equal(r, raceShown(plain), raceShown(n))
+	})
+}
