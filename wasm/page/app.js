@@ -134,7 +134,7 @@ export function createApp(go, front, extra) {
   const text = new LearnText({ services, lines, quiz: lessonPane.quiz, glossary: lessonPane.glossary });
   const handsOn = new HandsOn({ simulator, act, refresh, toast, actions, share, text, inspect, openScene, search, menu });
   const bar = new LearnBar({ simulator, act, menu, tabs, share, toast });
-  const race = new RaceDiagram({ simulator, act, onDragged });
+  const race = new RaceDiagram({ simulator, act, onDragged, onAhead: () => addressBar.update(simulator.query("place")) });
   const census = new Census({ simulator });
   const busy = () => archive.busy || rehearsal.trial?.running || search.dialog.open || sweep.sweep?.running;
 

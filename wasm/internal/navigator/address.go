@@ -14,6 +14,9 @@ import (
 func (n *Navigator) Address() address.Address {
 	a := address.Address{Open: n.session.Opening(), Screen: n.shown, Answers: n.answers, Choice: n.choice}
 	a.Answers.Guesses = n.guessesByNumber()
+	if n.hand.wanted != "" { // The stage will show that position in a moment.
+		a.Screen, a.Answers.Handle = n.draggedScreen(), n.hand.wanted
+	}
 	// A knob or a cure shows another run. Name the lesson's own run, so that Back finds it after a reload.
 	if n.trial != nil {
 		a.Open = n.trial.opening
@@ -39,7 +42,7 @@ func (n *Navigator) guessesByNumber() map[int]int {
 // SharedAddress returns the address for somebody else, who is to make their own guesses.
 func (n *Navigator) SharedAddress() address.Address {
 	a := n.Address()
-	a.Answers = screen.Answers{Checks: n.answers.Checks, Handle: n.answers.Handle}
+	a.Answers = screen.Answers{Checks: n.answers.Checks, Handle: a.Answers.Handle}
 	// These screens exist only once the earlier questions are answered.
 	if n.shown.Kind.AsksDrill() && n.shown.Kind != screen.DrillCause {
 		a.Answers.Drill = n.answers.Drill

@@ -66,6 +66,8 @@ func TestPositionsThatTheHandHasLeftBehindAreNotRun(t *testing.T) {
 	for _, value := range values[2:10] {
 		assert.Equal(t, protocol.Hand{Behind: true}, n.MoveHand(value))
 	}
+	assert.Contains(t, n.Address().String(), "handle="+values[9], "a reload finds the handle where the hand is")
+	assert.Equal(t, values[9], n.SharedAddress().Answers.Handle)
 	var shown []string
 	for hand := (protocol.Hand{Behind: true}); hand.Behind; {
 		if hand = n.FollowHand(noTime); hand.Changed {

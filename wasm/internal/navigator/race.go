@@ -53,12 +53,16 @@ func (n *Navigator) drag(value string) error {
 		}
 		n.answers.Handle = k.Setting(at).Value
 	}
-	to := screen.Screen{Kind: screen.Knob, Dragged: true}
+	return n.show(n.draggedScreen(), false)
+}
+
+// draggedScreen returns the screen that a move of the slider leads to.
+func (n *Navigator) draggedScreen() screen.Screen {
+	to := screen.Screen{Kind: screen.Knob, Dragged: true, Often: n.shown.Often}
 	if n.dragsCure() {
 		to.Kind, to.Variant, to.Original = screen.Cure, n.shown.Variant, n.shown.Original
 	}
-	to.Often = n.shown.Often
-	return n.show(to, false)
+	return to
 }
 
 // dragsCure reports whether the slider moves the two runs of the cure screen, and not the run of the knob screen.

@@ -22,8 +22,9 @@ export class RaceDiagram {
    * @param {Simulator} needs.simulator
    * @param {Dispatch} needs.act
    * @param {(error?: string) => void} needs.onDragged is called when the stage has the picture of another position
+   * @param {() => void} needs.onAhead is called when the handle has moved, and the stage does not show that yet
    */
-  constructor({ simulator, act, onDragged }) {
+  constructor({ simulator, act, onDragged, onAhead }) {
     this.act = act;
     /** @param {Hand} hand */
     const onProgress = ({ changed, behind, error }) => {
@@ -32,7 +33,10 @@ export class RaceDiagram {
     };
     this.follower = new Follower({ simulator, onProgress });
     /** @type {Slider} */
-    this.slider = new Slider((value) => this.follower.move(value));
+    this.slider = new Slider((value) => {
+      this.follower.move(value);
+      if (this.slider.ahead !== undefined) onAhead();
+    });
     element("transport").prepend(this.often);
   }
 

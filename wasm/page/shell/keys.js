@@ -2,6 +2,7 @@
 
 import { element } from "../lib/controls.js";
 import { el } from "../lib/dom.js";
+import { learning } from "../lib/learning.js";
 import { legendList, legendTitle } from "../stage/legend.js";
 import { currentLayout } from "../lib/look.js";
 import { upcoming } from "../live/upcoming.js";
@@ -53,7 +54,11 @@ function table(needs, help, blank) {
   const { simulator, act, toast, tabs, actions, inspect, diagram, sweep, share } = needs;
   const { opener, presenter, lastStop, markLines } = needs;
   const send = (/** @type {Partial<Intent>} */ x) => () => act(x);
-  const toggle = () => act({ type: simulator.query("place").playing ? "stop" : "play" });
+  const toggle = () => {
+    const { playing, leaving } = simulator.query("place");
+    // A race or a cure shows another run than the lesson's, which the lesson's later captions would not describe.
+    if (playing || !leaving || !learning()) act({ type: playing ? "stop" : "play" });
+  };
   /** @type {(kind: string, by: number) => void} */
   const next = (kind, by) => jump({ simulator, act, toast, markLines }, kind, by);
   const escape = () =>

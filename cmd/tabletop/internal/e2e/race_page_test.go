@@ -158,10 +158,12 @@ func TestTheHandleGoesAheadOfASlowRun(t *testing.T) {
 		performance.now = () => now.call(performance) + (skipped += 10);
 		slider.dispatchEvent(new KeyboardEvent("keydown", {key: "End"}));
 		performance.now = () => now.call(performance) + skipped;
-		var meanwhile = {busy: slider.ariaBusy, shown: slider.ariaValueNow, at: gripAt()}; 0`, nil))
+		var meanwhile = {busy: slider.ariaBusy, shown: slider.ariaValueNow, at: gripAt(), link: location.hash}; 0`, nil))
 	p.holds(`meanwhile.busy === "true" && meanwhile.shown === "0" && meanwhile.at > before + 500`)
 	p.until(`slider.ariaBusy === "false" && slider.ariaValueNow === slider.ariaValueMax`)
 	p.holds(`Math.abs(gripAt() - meanwhile.at) < 2`)
-	p.until(`location.hash.includes("handle=20s")`)
+	p.holds(`meanwhile.link.includes("handle=20s")`)
+	p.typeInto("#race-handle", " ")
+	p.holds(`tabletop.state().screen === "knob" && !tabletop.state().playing`)
 	p.quiet()
 }
