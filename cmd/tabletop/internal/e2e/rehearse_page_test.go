@@ -76,7 +76,7 @@ func TestRehearsalAndSweep(t *testing.T) {
 	p.quiet()
 }
 
-// BenchmarkSweep sweeps 20 cells of 500 seeds. It also reports the page's longest stall.
+// BenchmarkSweep sweeps 24 cells of 500 seeds, and reports the time for 10,000 runs and the page's longest stall.
 func BenchmarkSweep(b *testing.B) {
 	p := person{openTab(b, startBrowser(b), sharedServer(b), "#scene=kudu-3266", 1280, 720), "mouse"}
 	p.ready()
@@ -90,7 +90,8 @@ func BenchmarkSweep(b *testing.B) {
 		p.press(`[data-key="Run"]`)
 		p.until(sweepDone)
 	}
-	require.Contains(b, p.text("#sweep-status"), "10,000 runs")
+	require.Contains(b, p.text("#sweep-status"), "12,000 runs")
+	b.ReportMetric(b.Elapsed().Seconds()/float64(b.N)*10_000/12_000, "s/10000-runs")
 	var longest float64
 	p.run(chromedp.Evaluate(`longest`, &longest))
 	b.ReportMetric(longest, "ms-longest-stall")
