@@ -106,6 +106,7 @@ func (f *firefox) until(expression string) {
 
 func (f *firefox) click(selector string) {
 	f.t.Helper()
+	f.evaluate(fmt.Sprintf(`document.querySelector(%q).scrollIntoView({block: "nearest"}), true`, selector))
 	box := fmt.Sprintf("document.querySelector(%q).getBoundingClientRect()", selector)
 	move := object{"type": "pointerMove", "x": f.evaluate("Math.round(" + box + ".x + 10)"),
 		"y": f.evaluate("Math.round(" + box + ".y + 10)")}

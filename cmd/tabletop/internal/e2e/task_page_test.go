@@ -30,7 +30,7 @@ func TestALearnersOwnMoveIsJudgedAndTheLessonGoesOn(t *testing.T) {
 
 	p.chooseOn("A", "Cut off")
 	p.sees("#caption.good", "A believes that it still leads")
-	p.sees("#note", "Step returns to the lesson's run")
+	p.sees("#note", "Step goes on with its solution")
 	p.press("#step")
 	p.until(`tabletop.state().step === 4`)
 	assert.Equal(t, hash, p.state().TraceHash)
