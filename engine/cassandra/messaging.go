@@ -107,5 +107,9 @@ func (n *node) sweep() {
 	n.scheduleSweep()
 	for _, c := range expired {
 		c.handle(response{from: c.to, expired: true, at: trace.NoEvent})
+		// A timeout can make a joining node exit. Its other callbacks are then lost with its memory.
+		if n.process.State() == trace.Crashed {
+			return
+		}
 	}
 }

@@ -179,6 +179,12 @@ func TestAnOutageIsAGraveTroubleWithItsCause(t *testing.T) {
 	}
 }
 
+func TestAJoiningNodeExitsWhileItsOtherRequestsTimeOut(t *testing.T) {
+	ring := slices.IndexFunc(playgrounds, func(p playground) bool { return p.scene == "sandbox-cassandra" })
+	s, _ := playgrounds[ring].improvise(t, 125)
+	assert.Contains(t, s.transcript(), "exit")
+}
+
 // checkTimer runs on to the timer about a server's replicas, if there is one, and checks that the predicted event
 // happens.
 func (s sandbox) checkTimer() {
