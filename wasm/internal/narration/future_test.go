@@ -146,6 +146,16 @@ func TestTroublesHoldAgainstTheFuture(t *testing.T) {
 	}
 }
 
+func TestNoWriteIsPromisedThroughANodeThatIsAboutToLearnOfAPendingReplica(t *testing.T) {
+	s := openSandbox(t, "cassandra-live")
+	s.play("split node1", "4s", "join node5", "2s", "crash node5", "crash node4", "partition node1 client", "7s")
+	s.play("heal")
+	for _, said := range s.TroublesAt(s.step.last) {
+		assert.False(t, said.Passes, "%+v", said)
+	}
+	assert.False(t, s.isOverSoon(s.bulletinAt(s.step.last).troubles[0]))
+}
+
 func TestTheFutureRefutesAPromiseThatLacksASpareServer(t *testing.T) {
 	s := openSandbox(t, "kudu-live", "considered-failed=25s")
 	s.play("crash ts-1", "5s")

@@ -185,6 +185,18 @@ func TestAJoiningNodeExitsWhileItsOtherRequestsTimeOut(t *testing.T) {
 	assert.Contains(t, s.transcript(), "exit")
 }
 
+func TestNothingIsPredictedOfAJoiningNodeThatExitsFirst(t *testing.T) {
+	s := openSandbox(t, "sandbox-cassandra")
+	s.play("3s", "join node5", "300ms", "crash node1", "30s", "split node5", "4s")
+	for range 20 {
+		if timer := s.presentTimer(); timer != nil {
+			assert.NotContains(t, timer.Text, "node5 counts")
+		}
+		s.play("1s")
+	}
+	assert.Contains(t, s.transcript(), "node5 exits")
+}
+
 // checkTimer runs on to the timer about a server's replicas, if there is one, and checks that the predicted event
 // happens.
 func (s sandbox) checkTimer() {

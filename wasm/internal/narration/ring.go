@@ -100,8 +100,21 @@ func (c *cluster) strandedCoordinators() (all []trace.NodeID) {
 
 // findsCoordinator reports whether a client that takes the nodes in turn is sure to come to one that can serve a key.
 func (c *cluster) findsCoordinator(g *group, client trace.NodeID) bool {
-	serves := func(node trace.NodeID) bool { return c.linked(client, node) && c.reachesMajority(g, node) }
+	serves := func(node trace.NodeID) bool {
+		return c.linked(client, node) && c.reachesMajority(g, node) && !c.mayLearnOtherReplicas(g, node)
+	}
 	return c.runs(client) && !c.nodes[client].keepsCoordinator && slices.ContainsFunc(c.coordinators(g), serves)
+}
+
+// mayLearnOtherReplicas reports whether a node hears of a peer whose ring has other replicas for a key. Gossip may then
+// change the quorum that the node needs.
+func (c *cluster) mayLearnOtherReplicas(g *group, node trace.NodeID) bool {
+	own := g.members[node].replicas
+	return slices.ContainsFunc(c.coordinators(g), func(peer trace.NodeID) bool {
+		other := g.members[peer].replicas
+		agrees := slices.Equal(own.natural, other.natural) && slices.Equal(own.pending, other.pending)
+		return !agrees && c.hearsOf(node, peer)
+	})
 }
 
 // suspicionTimers returns when nodes will count as down the peers of which they no longer hear, and when clients will
@@ -112,7 +125,8 @@ func (c *cluster) suspicionTimers(now trace.Time) (all []timer) {
 		if t.kind == leavingTimer {
 			staysUnheard = !c.reaches(t.master, t.server)
 		}
-		if t.at > now && c.runs(t.master) && staysUnheard {
+		mayExitFirst := c.nodes[t.master].ringStatus == vocab.StatusBoot
+		if t.at > now && c.runs(t.master) && !mayExitFirst && staysUnheard {
 			all = append(all, t)
 		}
 	}
