@@ -59,7 +59,7 @@ func (g *Picture) Paint() {
 	}
 	g.drawBackground()
 	g.drawMajorities()
-	g.drawWalls()
+	walls := g.drawWalls()
 	g.traffic.DrawFaultyWays()
 	for i := range g.Frame.Nodes {
 		g.drawNode(&g.Frame.Nodes[i])
@@ -80,6 +80,7 @@ func (g *Picture) Paint() {
 		g.states.Draw()
 		g.writeStatuses()
 	}
+	g.labelInferred(walls)
 	highlight.DrawChips(g.Frame, g.Board)
 	g.traffic.KeepClear = g.acceptors()
 	g.traffic.DrawMessages()

@@ -15,8 +15,9 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// drawWalls draws a wall for each network partition, and a dotted line where the learner is asked to make one.
-func (g *Picture) drawWalls() {
+// drawWalls draws a wall for each network partition, and a dotted line where the learner is asked to make one. It
+// returns the walls.
+func (g *Picture) drawWalls() []paint.Segment {
 	var split, toCut [][2]trace.NodeID
 	for _, f := range g.Frame.Faults {
 		// The compact layout may interleave the nodes of a partition's two sides, so no wall could separate them. There
@@ -38,15 +39,6 @@ func (g *Picture) drawWalls() {
 			g.Board.Drew(query.Subject{Kind: query.LinkSubject, Node: link[0], Peer: link[1]}, wall)
 		}
 	}
-	// A member that is cut off from all others has its own label, which says that this is inferred.
-	isCutOff := func(id trace.NodeID) bool {
-		n := g.Frame.Node(id)
-		_, cut := n.CutOff()
-		return cut && n.Started && n.Process == trace.Running
-	}
-	if len(borders) > 0 && g.Frame.FaultsInferred() && !slices.ContainsFunc(g.Plan.Members, isCutOff) {
-		g.labelInferred(borders[0])
-	}
 	for _, target := range g.CutOff {
 		for _, other := range g.Plan.Members {
 			if !slices.Contains(g.CutOff, other) && !g.Frame.Lens {
@@ -57,6 +49,7 @@ func (g *Picture) drawWalls() {
 	for _, b := range g.Plan.Borders(toCut) {
 		g.pen.Line(part.CutHere, part.Accent, b.From, b.To)
 	}
+	return borders
 }
 
 // openWall draws a gap in a wall wherever a client's message crosses it, since a wall separates only the members.
@@ -76,15 +69,27 @@ func (g *Picture) openWall(wall paint.Segment) {
 	}
 }
 
-// labelInferred labels a wall as inferred from the logs, near the wall's upper end.
-func (g *Picture) labelInferred(along paint.Segment) {
-	if along.To.Y < along.From.Y {
-		along.From, along.To = along.To, along.From
+// labelInferred says that the walls are inferred from the logs, at the first place on them that has room.
+func (g *Picture) labelInferred(walls []paint.Segment) {
+	// A member that is cut off from all others has its own label, which says that this is inferred.
+	isCutOff := func(id trace.NodeID) bool {
+		n := g.Frame.Node(id)
+		_, cut := n.CutOff()
+		return cut && n.Started && n.Process == trace.Running
+	}
+	if len(walls) == 0 || !g.Frame.FaultsInferred() || slices.ContainsFunc(g.Plan.Members, isCutOff) {
+		return
 	}
 	style := part.Label(part.Plain).Centred()
-	at, width := paint.Between(along.From, along.To, 0.15), style.Width(eventtext.InferredCut)+12
-	box := draw.Box(g.pen.Within(at.X-width/2, width), at.Y-part.LineHeight/2, width, part.LineHeight)
-	g.pen.WriteOver(box, style, eventtext.InferredCut)
+	width := style.Width(eventtext.InferredCut) + 12
+	var places []draw.Rect
+	for _, share := range []float32{0.5, 0.25, 0.75, 0, 1} {
+		for _, wall := range walls {
+			at := paint.Between(wall.From, wall.To, share)
+			places = append(places, draw.Box(g.pen.Within(at.X-width/2, width), at.Y-part.LineHeight/2, width, part.LineHeight))
+		}
+	}
+	g.pen.WriteOver(places[max(0, slices.IndexFunc(places, g.pen.Free))], style, eventtext.InferredCut)
 }
 
 // sideAnnotation returns a label such as "Reaches only A, B" for a node on the minority side of a partition. It is used

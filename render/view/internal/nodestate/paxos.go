@@ -46,7 +46,9 @@ func (p *Painter) DrawRing() {
 	}
 	// If members are left out, the line would join nodes that are not neighbours.
 	if p.Plan.LeftOut == 0 && len(line) > 2 {
-		p.Pen.Line(part.Link, part.Quiet, append(line, line[0])...)
+		line = append(line, line[0])
+		p.Pen.Line(part.Link, part.Quiet, line...)
+		p.Pen.Avoid(line...)
 	}
 	for i, q := range r.Quorums {
 		var points []draw.Point

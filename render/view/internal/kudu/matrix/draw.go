@@ -357,11 +357,16 @@ func (m *Matrix) drawCell(p *part.Pen, in Instant, c *column, row int) {
 	}
 	box := m.box(c, row)
 	if count != c.count && m.Rows[row].Server != 0 && m.pitch >= mergedPitch {
+		const belowCrown = 8 // The crown stands on the corner next to the count.
 		label := strconv.Itoa(count)
 		wide := part.Label(part.Quiet).Width(label)
 		size := max(8, min(box.Dx(), m.pitch-wide-10))
 		box = draw.Box(paint.Round(paint.Centre(box).X-(size+3+wide)/2), paint.Round(paint.Centre(box).Y-size/2), size, size)
-		p.Write(draw.Box(box.Max.X+3, m.Rows[row].Box.Min.Y, wide+1, m.Rows[row].Box.Dy()), part.Label(part.Quiet), label)
+		line := draw.Box(box.Max.X+3, m.Rows[row].Box.Min.Y, wide+1, m.Rows[row].Box.Dy())
+		if mark == legend.ReplicaLeads {
+			line.Min.Y += min(belowCrown, max(0, line.Dy()-part.LineHeight))
+		}
+		p.Write(line, part.Label(part.Quiet), label)
 	}
 	drawReplica(p, mark, box, m.markOf(c))
 }
