@@ -61,6 +61,10 @@ func TestTheCuresThatStepShowsAreThoseThatTheCountsConfirm(t *testing.T) {
 			do(t, n, protocol.Intent{Type: "cure", Variant: variant})
 			countAll(t, n)
 			counted := impact.Of(n.countsOf(n.scene().DefaultVariant).Bad(), n.countsOf(variant).Bad(), compare.PairRuns)
+			isTooRare := counted == impact.Unclear || counted == impact.NotNeeded
+			if isTooRare && slices.Contains(n.cures(), variant) {
+				counted = impactOnARareFailure(t, n.scene(), variant)
+			}
 			if counted == impact.Cures {
 				cures++
 			}
@@ -69,6 +73,16 @@ func TestTheCuresThatStepShowsAreThoseThatTheCountsConfirm(t *testing.T) {
 		}
 	}
 	assert.Positive(t, cures)
+}
+
+// impactOnARareFailure counts ten times the page's seeds.
+func impactOnARareFailure(t *testing.T, sc *scenes.Scene, variant string) impact.Impact {
+	const runs = 10 * compare.PairRuns
+	without, err := compare.Count(sc, scenes.Options{}, 1, runs)
+	require.NoError(t, err)
+	with, err := compare.Count(sc, scenes.Options{Variant: variant}, 1, runs)
+	require.NoError(t, err)
+	return impact.Of(without.Bad(), with.Bad(), runs)
 }
 
 func TestWorkersShareTheSeedsAndFinishInAnyOrder(t *testing.T) {
