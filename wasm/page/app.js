@@ -189,6 +189,7 @@ export function createApp(go, front, extra) {
     if (error) toast.alert(error);
     else toast.clear();
     refresh();
+    frames.catchUp(); // A position that was seen changes the picture and its words, but not the run.
   }
 
   // heard does the browser's part of an intent, whoever has sent it.

@@ -167,3 +167,18 @@ func TestTheHandleGoesAheadOfASlowRun(t *testing.T) {
 	p.holds(`tabletop.state().screen === "knob" && !tabletop.state().playing`)
 	p.quiet()
 }
+
+func TestAPositionThatWasSeenIsPaintedTogetherWithItsWords(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=kudu-3266&screen=race", 1280, 720)
+	p.run(chromedp.Evaluate(`var slider = document.querySelector("#race-handle"), {frames: stage} = tabletopHost;
+		var press = (key) => slider.dispatchEvent(new KeyboardEvent("keydown", {key})); 0`, nil))
+	for _, key := range []string{"Home", "ArrowRight", "ArrowRight"} {
+		p.run(chromedp.Evaluate(fmt.Sprintf(`press(%q)`, key), nil))
+		p.until(`slider.ariaBusy !== "true" && !stage.due`)
+	}
+	var isDue bool
+	p.run(chromedp.Evaluate(`press("ArrowLeft"); slider.ariaValueNow === "1" && stage.due`, &isDue))
+	require.True(t, isDue, "the stage must be painted before the browser paints the position's words")
+	p.quiet()
+}
