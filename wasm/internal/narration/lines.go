@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/reference"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -106,16 +107,27 @@ func (l *line) extend(more line) {
 	l.facts, l.subjects = slices.Concat(l.facts, more.facts), slices.Concat(l.subjects, more.subjects)
 }
 
+// lineAbout returns a line with its subjects. A phrase that only begins a sentence has a capital letter there.
+func lineAbout(text string, subjects []query.Subject) line {
+	for i, s := range subjects {
+		if s.Phrase != "" && !reference.In(text, s.Phrase) {
+			subjects[i].Phrase = capitalized(s.Phrase)
+		}
+	}
+	return line{text: text, subjects: subjects}
+}
+
 // lineOf tells a fact together with those that are like it.
 func (w wording) lineOf(f *fact, b *bulletin) line {
 	s := storyOf(f, b.facts)
-	l := line{text: w.sentence(s), subjects: w.subjects(s)}
+	l := lineAbout(w.sentence(s), w.subjects(s))
 	l.facts = append(story{f}, slices.DeleteFunc(slices.Clone(s), func(other *fact) bool { return other == f })...)
 	return l
 }
 
 func (w wording) lineOfTrouble(t trouble, b *bulletin) line {
-	l := line{text: w.effect(t), facts: t.waits, subjects: w.subjectsOfTrouble(t)}
+	l := lineAbout(w.effect(t), w.subjectsOfTrouble(t))
+	l.facts = t.waits
 	for _, f := range b.facts {
 		if f.isHarm() && f.kind != outage && t.isGrave() && slices.Contains(t.groups, f.group) {
 			l.facts = appendNew(slices.Clip(l.facts), f)

@@ -124,9 +124,6 @@ func (w wording) replicas(s story) (all []query.Subject) {
 	}
 	for i := range all {
 		all[i].Phrase = w.groups(s.groups())
-		if s[0].kind == copied { // The tablets begin this sentence.
-			all[i].Phrase = capitalized(all[i].Phrase)
-		}
 	}
 	return all
 }
