@@ -6,6 +6,7 @@ import (
 	"bufio"
 	"context"
 	"io"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -18,6 +19,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop"
 	"tabletop/cmd/tabletop/internal/site"
 	"tabletop/scenes"
 )
@@ -61,8 +63,9 @@ func TestMain(m *testing.M) {
 
 // buildOnce compiles the command and its page, so that parallel tests find both.
 var buildOnce = sync.OnceValues(func() ([]byte, error) {
-	// Reading the folders makes go test's cache notice edits to the command. The import of package site already covers
-	// the page's sources.
+	// These two lines make go test's cache notice edits to the page and to the command. The cache compares the test's
+	// binary, from which the linker drops the embedded sources unless something reads them.
+	_, _ = fs.Stat(tabletop.Sources(), "index.html")
 	_, _ = filepath.Glob(root + "/cmd/tabletop/*/*.go")
 	if out, err := exec.Command("go", "build", "-buildvcs=false", "-o", work, root+"/cmd/tabletop").CombinedOutput(); err != nil {
 		return out, err
