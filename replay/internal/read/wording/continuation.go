@@ -67,7 +67,8 @@ func DecidingSteps(below []byte) (steps []string) {
 	return steps
 }
 
-var versionLines = regexp.MustCompile(`(?m)^(\w+ server version:)\r?\n(kudu \S+)`)
+// versionLines allows for the blanks and empty lines that are left of a prefix or of a collector's pieces.
+var versionLines = regexp.MustCompile(`(?m)^\s*(\w+ server version:)\s+(kudu \S+)`)
 
 // Version returns the lines that name the program and its version, below the list of flags with which Kudu starts.
 func Version(below []byte) (pieces []string) {
