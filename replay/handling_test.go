@@ -334,6 +334,16 @@ func TestLogsThatStartAtAnyLineDenyNothingAndContradictNothing(t *testing.T) {
 	})
 }
 
+func TestAMasterWhoseLogBeginsDuringItsFirstStartIsNotCutOff(t *testing.T) {
+	shortrun.Skip(t)
+	from := instant("2026-12-29T04:58:20.853Z")
+	var late []captured
+	for _, log := range ofNodes(recordedInput(t, "trials/kudu-operations/too-few").files, "m?") {
+		late = append(late, linesBetween(log, from, from.Add(10*time.Second)))
+	}
+	assert.Empty(t, reportOf(t, late).Incidents)
+}
+
 func TestLogsWithoutAnyStartDenyNothing(t *testing.T) {
 	eachRecording(t, func(t *testing.T, files []captured, whole report.Report) {
 		if len(whole.Restarts) > 0 {

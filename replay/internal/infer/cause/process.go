@@ -363,6 +363,12 @@ func (f *finder) showsStop(b *linkFailure) bool {
 	return !tooShortForRestart && !f.ran(b.closedBy, b)
 }
 
+// logBeginsAfterStop reports whether a node's log begins with its next process, before the peers saw that as up.
+func (f *finder) logBeginsAfterStop(n roster.NodeIndex, b *linkFailure) bool {
+	beginsMeanwhile := f.Node(n).HasLines && b.First < f.First(n) && f.First(n) < b.Until
+	return beginsMeanwhile && f.Last(n) > b.Until && f.StopBefore(n, b.Until) == nil
+}
+
 // unloggedStops finds the stops that only the logs of peers show. Either the node announced its shutdown to them, or
 // its machine closed or refused their connections:
 //
@@ -381,6 +387,10 @@ func (f *finder) unloggedStops() {
 		}
 		if b.announced && f.Wrote(n, corrected.Span{From: b.First, To: b.Until}) && f.Last(n) <= b.Until {
 			span.From.Off = f.Last(n).Sub(b.First) // A node goes on logging while it shuts down.
+		}
+		if b.announced && f.logBeginsAfterStop(n, &b) {
+			span.To = claim.Moment{At: f.First(n), Bound: claim.Upper}
+			f.addAbsent(n, b.First, b.Until)
 		}
 		if b.Open {
 			span = claim.Unended(span.From, b.Until)

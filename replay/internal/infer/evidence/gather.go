@@ -330,7 +330,7 @@ func (g *gatherer) gather() {
 	for _, c := range g.campaigns {
 		f := c.start
 		for _, v := range c.voters {
-			if l := (Link{f.Node, v}); g.logsRaft[v] && g.Covers(v, f.At) && g.unread(l, f) {
+			if l := (Link{f.Node, v}); g.logsRaft[v] && g.Covers(v, f.At) && g.unread(l, f) && !g.joinsLater(v, f) {
 				g.Losses = append(g.Losses, Loss{
 					Link: l, Sign: UnreadCall, Ref: f.Ref, Voters: c.voters,
 					At: f.At, Begun: f.At, Since: f.At,
@@ -352,6 +352,18 @@ func (g *gatherer) gather() {
 			p.aheadVotes = append(p.aheadVotes, f)
 		}
 	}
+}
+
+var firstRoles = Where(func(f *timeline.Fact) bool { return f.Says(text.RoleIs) && f.Statement.Term == 0 })
+
+// joinsLater reports whether a voter's log begins during its first start, and the voter takes its first role in a
+// campaign's group only after that campaign. Until then it reads no request.
+func (g *gatherer) joinsLater(voter roster.NodeIndex, campaign *timeline.Fact) bool {
+	if _, startIsLogged := g.Start(voter, campaign.At); startIsLogged {
+		return false
+	}
+	inGroup := func(f *timeline.Fact) bool { return f.Statement.Group == campaign.Statement.Group }
+	return g.Stated(voter, firstRoles).Within(campaign.At, g.First(voter)+threshold.StartupTime).Find(inGroup) != nil
 }
 
 // unread reports whether a vote request seems to have been lost: no line shows that the voter heard from the candidate

@@ -6,6 +6,7 @@ import (
 	"tabletop/replay/internal/infer/election"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/internal/read/wording"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/text"
 )
@@ -107,13 +108,18 @@ const detectorLoadTime = 10_000_000
 //
 //	Not marking nodes down due to local pause of <length> > …
 func (s *silence) mayBeStartup(v verdict) sign {
-	since, started := s.Start(s.node, s.hi)
-	if !started {
-		since = s.First(s.node)
-	}
 	began := v.start.likeliest()
-	fitsStart := began.Sub(since) < detectorLoadTime && s.hi.Sub(began) < threshold.StartupTime
-	if v.proof != byStatement || v.garbage || len(s.witnesses) > 0 || !fitsStart {
+	if v.proof != byStatement || v.garbage || s.hi.Sub(began) >= threshold.StartupTime {
+		return sign{}
+	}
+	since, started := s.Start(s.node, s.hi)
+	if check := s.lastStartupCheck(); !started || check.Sub(since) >= threshold.StartupTime {
+		since = max(s.First(s.node), check)
+	}
+	// Peers also miss a node that is starting.
+	ready := s.Ready(s.node, s.hi)
+	isStillStarting := !started && ready != nil && ready.At.Sub(s.hi) < threshold.StartupTime
+	if began.Sub(since) >= detectorLoadTime || len(s.witnesses) > 0 && !isStillStarting {
 		return sign{}
 	}
 	byDetector := false
@@ -129,6 +135,23 @@ func (s *silence) mayBeStartup(v verdict) sign {
 		return sign{}
 	}
 	return sign{doubt: Starting}
+}
+
+// lastStartupCheck returns when the node last warned about its setup before the end of the silence, or evidence.Dawn. In
+// a log that has only warnings, nothing else shows that a process has started.
+func (s *silence) lastStartupCheck() corrected.Time {
+	last := corrected.Time(evidence.Dawn)
+	for _, g := range s.Warnings.Groups {
+		if g.Node != s.node || !wording.IsStartupCheck(g.Template) {
+			continue
+		}
+		for _, burst := range g.Bursts {
+			if burst.From <= s.hi {
+				last = max(last, min(burst.To, s.hi))
+			}
+		}
+	}
+	return last
 }
 
 func takesPartInRing(f *timeline.Fact) bool {
