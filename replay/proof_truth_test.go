@@ -34,6 +34,7 @@ type trueFault struct {
 	from, to  time.Time
 	served    time.Time // This is when a restarted node accepted clients again, if the truth has that.
 	cut       int
+	lossy     bool // Only some packets were lost, so contact came and went.
 }
 
 // truthLine has the fields that the recording tools write into truth.ndjson.
@@ -51,8 +52,13 @@ func (l truthLine) nodes() []string {
 	return slices.Concat(strings.Fields(l.Node+" "+l.PortOf), l.Nodes, l.Between, l.Side, l.Others, slices.Concat(l.Links...))
 }
 
+// isAddedMaster reports whether a line is the first start of a master in a Kudu cluster whose tablet servers run.
+func isAddedMaster(l truthLine, started map[string]time.Time) bool {
+	return strings.HasPrefix(l.Node, "m") && started[l.Node].IsZero() && !started["t1"].IsZero()
+}
+
 func readTruth(t *testing.T, lines []byte) (all []trueFault) {
-	joined := map[string]time.Time{}
+	joined, started := map[string]time.Time{}, map[string]time.Time{}
 	for text := range bytes.Lines(lines) {
 		var l truthLine
 		require.NoError(t, json.Unmarshal(text, &l))
@@ -75,8 +81,14 @@ func readTruth(t *testing.T, lines []byte) (all []trueFault) {
 				all = append(all, trueFault{ofProcess: true, nodes: l.nodes(), from: l.TS, to: never})
 			}
 		case "cut", "loss", "slow-disk":
-			all = append(all, trueFault{nodes: l.nodes(), from: l.TS, to: never, cut: l.Cut})
+			all = append(all, trueFault{nodes: l.nodes(), from: l.TS, to: never, cut: l.Cut, lossy: l.Kind == "loss"})
 		case "start", "restart", "resume":
+			// "kudu master add" starts a new master and stops it again, before the recording tool starts it for good.
+			const longestAdding = 10 * time.Second
+			if isAddedMaster(l, started) {
+				all = append(all, trueFault{ofProcess: true, nodes: l.nodes(), from: l.TS.Add(-longestAdding), to: l.TS})
+			}
+			started[l.Node] = l.TS
 			undo(func(f trueFault) bool { return f.ofProcess && slices.Contains(f.nodes, l.Node) })
 		case "serving":
 			for i, f := range all {
@@ -131,7 +143,7 @@ func (j proofJudge) ends(k report.Cause) {
 	ofNetwork := k.Kind == report.CauseLink || k.Kind == report.CausePartition
 	for _, id := range k.Nodes {
 		during := j.faultsOf(id, instant(last.From), instant(last.To).Add(-time.Second))
-		wasUndone := func(f trueFault) bool { return !j.lastsToEnd(f) }
+		wasUndone := func(f trueFault) bool { return !j.lastsToEnd(f) || f.lossy }
 		stopsForGood := func(f trueFault) bool { return f.ofProcess && j.lastsToEnd(f) }
 		neverEnded := len(during) > 0 && !slices.ContainsFunc(during, wasUndone)
 		if !ofNetwork && k.Kind != report.CausePause {

@@ -30,6 +30,7 @@ var alwaysVaried = []string{
 	"cases/hashicorp/stop-vault",
 	"captures/etcd-faults/kill-pause-3.4",
 	"trials/kudu-1.18/crash-in-maintenance",
+	"trials/cassandra/rolling",
 }
 
 func isVaried(name string) bool {
@@ -216,7 +217,10 @@ func unsupportedClaims(t *testing.T, part, whole report.Report) (all []string) {
 		// Another log may show that a stated error or a slow disk was only the effect of a different fault.
 		stated := f.kind == report.CauseError || f.kind == report.CauseSlowDisk
 		definite := f.kind != report.CauseUnknown && latestID[f.node] != ""
-		if definite && !stated && !stoppedAtEnd && !slices.ContainsFunc(nodeFaults(whole), same) {
+		if !definite || stated || stoppedAtEnd {
+			continue
+		}
+		if !slices.ContainsFunc(nodeFaults(whole), same) && !wasReallyCutOff(t, f, whole) {
 			all = append(all, fmt.Sprint(f))
 		}
 	}
@@ -248,6 +252,22 @@ func unsupportedClaims(t *testing.T, part, whole report.Report) (all []string) {
 		}
 	}
 	return all
+}
+
+// wasReallyCutOff reports whether the truth of the recording that a test is named after bears out a partition. More logs
+// may show further faults at that time, and the report then no longer tells them apart.
+func wasReallyCutOff(t *testing.T, f nodeFault, whole report.Report) bool {
+	_, recording, _ := strings.Cut(t.Name(), "/")
+	lines, err := os.ReadFile(recordingFolder(recording) + "/truth.ndjson")
+	if err != nil || f.kind != report.CausePartition {
+		return false
+	}
+	judge := proofJudge{truth: readTruth(t, lines), names: map[string]string{}}
+	for _, n := range whole.Nodes {
+		judge.names[n.ID] = n.Name
+	}
+	isCut := func(done trueFault) bool { return done.cut != 0 }
+	return slices.ContainsFunc(judge.faultsOf(f.node, instant(f.From), instant(f.To)), isCut)
 }
 
 // lastLine returns when the logs of a report end.

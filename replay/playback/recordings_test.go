@@ -72,6 +72,9 @@ func truthOf(t *testing.T, dir string) (all []action) {
 	for line := range bytes.Lines(text) {
 		var d action
 		require.NoError(t, json.Unmarshal(line, &d))
+		if d.Kind == "restart" { // This is the word of the tool that records Cassandra.
+			d.Kind = "start"
+		}
 		all = append(all, d)
 	}
 	return all
