@@ -168,7 +168,7 @@ func viewSteps() (all []string) {
 		placed   = "route grouplayout kudu/matrix kudu/layout "
 		worded   = "machinetext eventtext frametext statetext "
 		painting = "canvas depict annotation subject nodestate payload traffic finding highlight clientcard " +
-			"group coordinator ringreplicas lanes timeline kudu sequence logged "
+			"group coordinator ringreplicas lanes timeline kudu sequence chart "
 		moving = "transition stepplan"
 	)
 	for name := range strings.FieldsSeq(tools + shown + placed + worded + painting + moving) {

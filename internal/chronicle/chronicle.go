@@ -6,6 +6,7 @@
 package chronicle
 
 import (
+	"encoding/json"
 	"math"
 
 	"tabletop/engine/trace"
@@ -31,6 +32,9 @@ type Chronicle struct {
 	Memories   []Memory       `json:"memories,omitempty"` // Memories is in order of time.
 	Events     []Event        `json:"events,omitempty"`   // Events is in order of time.
 	Stops      []Stop         `json:"stops,omitempty"`    // Stops is in order of time, and no two have the same time.
+
+	// Chart is the report's chart of the same time, in its JSON form. See Lanes.
+	Chart json.RawMessage `json:"chart,omitempty"`
 }
 
 // System decides how a cluster is drawn, and what its nodes are called.

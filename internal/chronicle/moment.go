@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 )
 
 // Moment is the cluster at one time. Both the sentences and the picture ask it, so that they agree.
@@ -216,4 +217,54 @@ func (m Moment) IsOutdated(e *Event) bool {
 		return leader != 0 && m.State(leader).From >= e.At
 	}
 	return false
+}
+
+// Object returns the table or the key that a client's request is about.
+func (e *Event) Object() string { return label.ParseOperation(e.Words).Object }
+
+// NextWrongAnswer returns the wrong answer that a client gets now or later, or nil. A story stops at an event or just after
+// it, so one from the time of the last stop counts too.
+func (m Moment) NextWrongAnswer() *Event {
+	since := m.At
+	for i, stop := range m.Stops {
+		if stop.At <= m.At && len(stop.Events) > 0 && (i+1 == len(m.Stops) || m.At < m.Stops[i+1].At) {
+			since = m.Events[stop.Events[0]].At
+		}
+	}
+	if i := slices.IndexFunc(m.Events, func(e Event) bool { return e.Kind == WrongAnswer && e.At >= since }); i >= 0 {
+		return &m.Events[i]
+	}
+	return nil
+}
+
+// Contradicted returns the last answer so far that is about the same table or key as the next wrong one, or nil.
+func (m Moment) Contradicted() *Event {
+	wrong := m.NextWrongAnswer()
+	for i := m.Happened() - 1; i >= 0 && wrong != nil; i-- {
+		if e := &m.Events[i]; e.Kind == Answer && e.At <= wrong.At && e.Object() == wrong.Object() {
+			return e
+		}
+	}
+	return nil
+}
+
+// HasFault reports whether anything is known to be wrong with a node at some time.
+func (n *Node) HasFault() bool {
+	return slices.ContainsFunc(n.Periods, func(p Period) bool { return p.Condition != Runs && p.Condition != Unknown })
+}
+
+// Bystander is the rank of a node to which nothing happens.
+const Bystander = 3
+
+// Rank says how much a node matters to the chronicle. A picture without room for all keeps those with lower ranks.
+func (c *Chronicle) Rank(n NodeRef) int {
+	switch {
+	case slices.ContainsFunc(c.Stops, func(s Stop) bool { return slices.Contains(s.Nodes, n) }):
+		return 0
+	case c.Node(n).HasFault():
+		return 1
+	case slices.ContainsFunc(c.Events, func(e Event) bool { return e.From == n || e.To == n }):
+		return 2
+	}
+	return Bystander
 }

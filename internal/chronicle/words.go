@@ -246,14 +246,14 @@ func (m Moment) IsHealthy() bool {
 func (m Moment) Clauses() (all []string) {
 	if harm := m.HarmClause(); harm != "" {
 		all = append(all, harm)
-	} else if leader := m.LeaderClause(); leader != "" && !m.isOnlyOfTablets() {
+	} else if leader := m.LeaderClause(); leader != "" && !m.IsOnlyOfTablets() {
 		all = append(all, leader)
 	}
 	if m.IsOfTablets() {
 		all = append(all, m.TabletClause())
 	}
 	all = append(append(all, m.SufferingClause()), m.FaultClauses()...)
-	if m.IsHealthy() && !m.isOnlyOfTablets() {
+	if m.IsHealthy() && !m.IsOnlyOfTablets() {
 		all = append(all, m.runningClause())
 	}
 	all = slices.DeleteFunc(all, func(clause string) bool { return clause == "" })
@@ -263,8 +263,8 @@ func (m Moment) Clauses() (all []string) {
 	return all
 }
 
-// isOnlyOfTablets reports whether tablets suffer at some time, while nothing happens to any master.
-func (c *Chronicle) isOnlyOfTablets() bool {
+// IsOnlyOfTablets reports whether tablets suffer at some time, while nothing happens to any master.
+func (c *Chronicle) IsOnlyOfTablets() bool {
 	isAway := func(p Period) bool { return p.Condition.IsAway() }
 	masterFails := func(n Node) bool { return !n.TabletServer && slices.ContainsFunc(n.Periods, isAway) }
 	return c.IsOfTablets() && !slices.ContainsFunc(c.Nodes, masterFails)

@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/chronicle"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/grouplayout"
 	kudulayout "tabletop/render/view/internal/kudu/layout"
@@ -65,7 +66,7 @@ func (m *Model) LearnScale(stage draw.Point) float32 {
 	const roomyMembers, leastWidth = 4, 480
 	scale, cluster := LearnScale(stage), m.cluster()
 	switch members := len(m.nodesOf(cluster, trace.Master, trace.Member)); {
-	case m.chronicle() != nil:
+	case m.logs() != nil:
 		return m.scaleOfLogs(stage)
 	case m.showsTimeline():
 		// The timeline chooses its own magnification from its number of rows.
@@ -96,16 +97,16 @@ func (m *Model) LearnLayout(size draw.Point) Layout {
 
 func (m *Model) layOut(size draw.Point, c choices) Layout {
 	l := Layout{Size: size, Phone: size.X <= paint.PhoneWidth, choices: c}
-	if !c.unfocused && m.chronicle() != nil {
-		m.layOutLogs(&l)
-		return l
+	area := withinMargin(size)
+	if l.ofLogs = m.logs() != nil; m.hasChart() {
+		area = m.placeChart(&l, area)
 	}
 	footnote := c.unfocused || m.Name != "" || m.lens() || m.inOtherClusters(c.cluster) > 0
 	if m.isKudu(c.cluster) {
-		m.layOutKudu(&l, footnote)
+		m.layOutKudu(&l, area, footnote)
 	} else {
 		members := m.nodesOf(c.cluster, trace.Master, trace.Member)
-		request := grouplayout.Request{Area: withinMargin(size), Members: members, Rank: m.rank, Footnote: footnote}
+		request := grouplayout.Request{Area: area, Members: members, Rank: m.rank, Footnote: footnote}
 		l.group = grouplayout.New(m.planRequest(request, c))
 		l.listGroup(m.Cursor.Trace())
 	}
@@ -121,6 +122,12 @@ func (m *Model) planRequest(r grouplayout.Request, c choices) grouplayout.Reques
 	state, f := m.State(), m.focus()
 	r.Clients, r.Crowd = m.clientsOnStage(c, grouplayout.MostClients)
 	switch {
+	case m.logs() != nil:
+		r.Small, r.Crowd = true, 0
+		r.Clients, r.ClientRoom = m.clientOfLogs(c.cluster)
+		if state.HasRing() {
+			r.Kind = grouplayout.Ring
+		}
 	case m.showsFinding():
 	case m.showsCoordinator() && !c.unfocused:
 		isCoordinator := func(n trace.NodeID) bool { return n == f.Nodes[0] }
@@ -199,7 +206,11 @@ func (m *Model) cluster() int {
 func (m *Model) nodesOf(cluster int, kinds ...trace.NodeKind) []trace.NodeID {
 	request := m.request()
 	notShown := func(n trace.NodeID) bool { return m.Cursor.Trace().Node(n).Cluster != cluster || request.LeavesOut(n) }
-	return slices.DeleteFunc(m.State().NodesOf(kinds...), notShown)
+	nodes := slices.DeleteFunc(m.State().NodesOf(kinds...), notShown)
+	if request.Logs != nil {
+		request.Logs.Sort(nodes)
+	}
+	return nodes
 }
 
 func (m *Model) inOtherClusters(cluster int) (nodes int) {
@@ -213,6 +224,11 @@ func (m *Model) inOtherClusters(cluster int) (nodes int) {
 
 // rank returns a member's priority for when not all members fit on the stage. Members with lower ranks are kept first.
 func (m *Model) rank(n trace.NodeID) int {
+	if logs := m.logs(); logs != nil && logs.Ref(n) != 0 {
+		return logs.Rank(logs.Ref(n))
+	} else if logs != nil {
+		return chronicle.Bystander + 1
+	}
 	state := m.State()
 	role, _, hasRole := state.Role(n, m.group())
 	process, started := state.Process(n)

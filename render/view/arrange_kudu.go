@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
 	kudulayout "tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/kudu/matrix"
@@ -35,6 +36,9 @@ func (m *Model) hasTabletServers(cluster int) bool {
 // outright or only while the servers are idle.
 func (m *Model) omitsServers() bool {
 	f := m.Focus
+	if m.logs() != nil {
+		return len(m.kept.logs.chosen.Servers) == 0
+	}
 	if f.Omit&query.OmitCatalog != 0 {
 		return true
 	}
@@ -65,23 +69,34 @@ func (m *Model) serversAndTablets(cluster int) (servers, tablets int) {
 	return servers, tablets
 }
 
-func (m *Model) layOutKudu(l *Layout, footnote bool) {
-	masters := m.nodesOf(l.cluster, trace.Master)
-	r := kudulayout.Request{Area: withinMargin(l.Size), Masters: masters, Footnote: footnote, Rank: m.rank}
+// kuduRequest completes the request for the layout of a Kudu cluster.
+func (m *Model) kuduRequest(r kudulayout.Request, c choices) kudulayout.Request {
+	r.Servers, r.Tablets = m.serversAndTablets(c.cluster)
+	if logs := m.logs(); logs != nil {
+		chosen := m.kept.logs.chosen
+		r.Logs = &kudulayout.Logs{Remembering: chosen.Remembering, MastersTalk: chosen.MastersTalk, TabletsSuffer: logs.IsOfTablets()}
+		r.Logs.ServersWidth = chosen.Width(m.Cursor.Trace())
+		r.Clients, r.Logs.HasClient = m.clientOfLogs(c.cluster)
+		return r
+	}
 	r.View = m.tabletsView()
 	r.CloseUp, r.DisksOnly = m.closeUp(), m.Opened == 0 && m.Focus.Diagram != query.MapDiagram
-	if r.CloseUp == nil && m.comparesDisks(masters) {
-		r.CloseUp, r.DisksOnly = masters, true
+	if r.CloseUp == nil && m.comparesDisks(r.Masters) {
+		r.CloseUp, r.DisksOnly = r.Masters, true
 	}
-	r.Servers, r.Tablets = m.serversAndTablets(l.cluster)
-	r.Clients, r.Crowd = m.clientsOnStage(l.choices, kudulayout.MostClients)
+	r.Clients, r.Crowd = m.clientsOnStage(c, kudulayout.MostClients)
 	writer := m.request().History.WritingClient()
 	r.Writing = writer != 0
 	// Keep the writing client on the stage, so that its arrows remain when another client acts.
 	if r.Writing && r.Crowd > 0 && !slices.Contains(r.Clients, writer) {
 		r.Clients = append(r.Clients, writer)
 	}
-	l.kudu = kudulayout.New(r)
+	return r
+}
+
+func (m *Model) layOutKudu(l *Layout, area draw.Rect, footnote bool) {
+	r := kudulayout.Request{Area: area, Masters: m.nodesOf(l.cluster, trace.Master), Footnote: footnote, Rank: m.rank}
+	l.kudu = kudulayout.New(m.kuduRequest(r, l.choices))
 	if arranged := m.matrixOf(*l); arranged != nil {
 		for _, row := range arranged.Rows {
 			if row.Server != 0 {
@@ -133,7 +148,7 @@ func (m *Model) showsTablets(l Layout) bool {
 
 func (m *Model) matrixInstant(l Layout) matrix.Instant {
 	t, event := m.Cursor.Trace(), m.Cursor.Event()
-	return matrix.Instant{
+	in := matrix.Instant{
 		State:    m.State(),
 		Now:      max(m.At, t.TimeOf(event)),
 		Wall:     m.Wall,
@@ -148,6 +163,10 @@ func (m *Model) matrixInstant(l Layout) matrix.Instant {
 		Timers:   m.Focus.Omit&query.OmitTimeouts == 0,
 		Faults:   query.LinkFaults(t, event),
 	}
+	if m.logs() != nil {
+		in.Chosen = m.kept.logs.chosen
+	}
+	return in
 }
 
 // matrixOf returns the grid of tablet servers by tablets for a Kudu layout, or nil if the layout has no tablet servers.

@@ -16,7 +16,7 @@ func (m *Model) HasDiagram() bool { return m.focus().Diagram != query.NoDiagram 
 // DiagramText describes the diagram in sentences, for screen readers. It returns nil if there is no diagram.
 func (m *Model) DiagramText(layout Layout) (lines []string) {
 	// Model.Sentences already describes the timeline and the picture of logs.
-	if m.showsTimeline() || layout.logged != nil {
+	if m.showsTimeline() || layout.ofLogs {
 		return nil
 	}
 	if m.HasDiagram() && m.focus().Diagram != query.TabletsDiagram {

@@ -23,10 +23,6 @@ import (
 // Stage draws the current frame of the cluster's picture into a display list.
 func (m *Model) Stage(l *draw.List, layout Layout) {
 	layout = m.suited(layout)
-	if layout.logged != nil {
-		m.paintLogs(l, layout)
-		return
-	}
 	if m.showsTimeline() {
 		m.memory().named = nil
 		m.paintTimeline(l, layout)
@@ -39,9 +35,6 @@ func (m *Model) Stage(l *draw.List, layout Layout) {
 
 // Sentences returns what the stage shows as one sentence per node, open operation and message.
 func (m *Model) Sentences(layout Layout) []string {
-	if layout.logged != nil {
-		return m.sentencesOfLogs()
-	}
 	if m.showsTimeline() {
 		return m.timelineSoFar().Sentences()
 	}
@@ -99,6 +92,10 @@ func (m *Model) paint(l *draw.List, layout Layout) {
 		k.named = highlight.Named(f, &k.board, picture, m.Lit)
 	}
 	m.writeFootnote(layout)
+	if layout.chart != nil {
+		// The stops of a recorded lesson are not in its trace. Its questions would be answered by the chart's future.
+		layout.chart.Paint(&k.pen, f.Moment().At, f.Trace().Header.Lesson == nil)
+	}
 	switch {
 	case layout.kudu != nil:
 		picture := &kudu.Picture{Frame: f, World: &k.world, Layout: layout.kudu, Routes: &k.routes, Board: &k.board,

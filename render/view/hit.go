@@ -23,14 +23,6 @@ const hitRadius = 22
 func (m *Model) Hit(layout Layout, at draw.Point) Target {
 	layout = m.suited(layout)
 	hit, nearest := Target{Message: trace.NoEvent}, float32(1e9)
-	if layout.logged != nil {
-		for _, spot := range layout.logged.Spots {
-			if spot.Box.Contains(at) {
-				hit.Node = m.Cursor.Trace().Lookup(m.chronicle().Node(spot.Node).ID)
-			}
-		}
-		return hit
-	}
 	for _, p := range layout.Places {
 		if d := paint.Distance(p.At, at); layout.hits(p, at) && d < nearest {
 			hit.Node, nearest = p.Node, d
@@ -40,7 +32,7 @@ func (m *Model) Hit(layout Layout, at draw.Point) Target {
 		return Target{Message: trace.NoEvent}
 	}
 	m.Stage(&draw.List{}, layout) // a message stands where the words leave room for it
-	if thing, found := m.kept.board.Under(at); found && thing.Kind == query.MessageSubject && hit.Node == 0 {
+	if thing, found := m.kept.board.Under(at); found && isSent(thing) && hit.Node == 0 {
 		return Target{Message: thing.Event}
 	}
 	if _, onWall := m.wallAt(at, part.WallWidth/2); onWall && layout.kudu != nil { // LinkAt tells which
@@ -51,12 +43,15 @@ func (m *Model) Hit(layout Layout, at draw.Point) Target {
 	}
 	for _, trip := range m.kept.routes.Trips {
 		d, isRoutine := paint.Distance(trip.At, at), trip.Faint || trip.Shortcut
-		if d <= hitRadius && d < nearest && (!isRoutine || m.kept.frame.AllMessages) {
+		if d <= hitRadius && d < nearest && trip.Line == nil && (!isRoutine || m.kept.frame.AllMessages) {
 			hit, nearest = Target{Message: trip.Send}, d
 		}
 	}
 	return hit
 }
+
+// isSent reports whether an item of the picture is a message of the trace.
+func isSent(s query.Subject) bool { return s.Kind == query.MessageSubject && s.Event > trace.NoEvent }
 
 func (l *Layout) hits(p Place, at draw.Point) bool {
 	box := l.box(p)
@@ -91,9 +86,7 @@ func (m *Model) QueuedAt(layout Layout, at draw.Point) trace.EventID {
 // LinkAt returns the ends of the link under a point, zeros for none. A link can be hit where its line or its fault is
 // drawn, and between two masters.
 func (m *Model) LinkAt(layout Layout, at draw.Point) (a, b trace.NodeID) {
-	if layout = m.suited(layout); layout.logged != nil {
-		return 0, 0
-	}
+	layout = m.suited(layout)
 	m.read(layout)
 	m.place(layout)
 	for _, cut := range m.kept.routes.Cuts {

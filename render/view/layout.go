@@ -6,9 +6,9 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/chart"
 	"tabletop/render/view/internal/grouplayout"
 	kudulayout "tabletop/render/view/internal/kudu/layout"
-	"tabletop/render/view/internal/logged"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -47,10 +47,11 @@ type Layout struct {
 
 	choices
 	// One of these has the places.
-	logged *logged.Layout
-	group  *grouplayout.Plan
-	kudu   *kudulayout.Layout
+	group *grouplayout.Plan
+	kudu  *kudulayout.Layout
 
+	ofLogs  bool         // ofLogs is true if it is for a picture that is drawn from a chronicle.
+	chart   *chart.Chart // chart is nil unless one stands below that picture.
 	foot    draw.Rect
 	leftOut int // members that have no place
 }
@@ -81,7 +82,7 @@ func unfocusedLayout(size draw.Point, t *trace.Trace, c choices) Layout {
 
 // suited fills in what a layout could not know without a model.
 func (m *Model) suited(l Layout) Layout {
-	isOfSamePicture := (l.logged != nil) == (m.chronicle() != nil)
+	isOfSamePicture := l.ofLogs == (m.logs() != nil) && (l.chart != nil) == m.hasChart()
 	if l.Pictured() && !l.unfocused && isOfSamePicture {
 		return l
 	}
@@ -89,7 +90,7 @@ func (m *Model) suited(l Layout) Layout {
 }
 
 // Pictured reports whether the layout has been made, which the zero value has not.
-func (l Layout) Pictured() bool { return l.group != nil || l.kudu != nil || l.logged != nil }
+func (l Layout) Pictured() bool { return l.group != nil || l.kudu != nil }
 
 // listGroup takes the places from the plan of a raft group or a ring.
 func (l *Layout) listGroup(t *trace.Trace) {

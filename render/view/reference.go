@@ -15,14 +15,11 @@ type Reference = reference.Reference
 
 // References returns how the phrases of the subjects look. A phrase whose subjects are not drawn is left out.
 func (m *Model) References(layout Layout) []Reference {
-	if layout.logged != nil {
-		return m.paintLogs(&draw.List{}, layout).References
-	}
-	if !slices.ContainsFunc(m.Focus.Subjects, hasPhrase) {
+	if !slices.ContainsFunc(m.Focus.Subjects, hasPhrase) && !layout.ofLogs {
 		return nil
 	}
 	m.Stage(&draw.List{}, layout)
-	return highlight.References(m.kept.named)
+	return append(highlight.References(m.kept.named), m.kept.board.References...)
 }
 
 func hasPhrase(s query.Subject) bool { return s.Phrase != "" }

@@ -8,7 +8,6 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/highlight"
-	"tabletop/render/view/internal/logged"
 	"tabletop/render/view/internal/stepplan"
 	"tabletop/render/view/internal/transition"
 	"tabletop/render/view/internal/viewmodel"
@@ -35,19 +34,11 @@ type Step struct {
 
 	namedAtEnd []highlight.Mark // namedAtEnd has the subjects with a phrase that the second picture draws.
 	references []Reference      // references is nil until it is asked for.
-
-	// logged is set instead of plan for the picture of logs. That step lasts at least leastMicros.
-	logged      *logged.Plan
-	leastMicros int64
 }
 
 // NewStep plans the motion between the pictures of two models of one trace, on a stage of the given size. The step
 // lasts at least as long as the sentence takes to read.
 func NewStep(from, to Model, size draw.Point, sentence string) *Step {
-	if to.chronicle() != nil {
-		return newStepOfLogs(from, to, size, sentence)
-	}
-	from.FromEvents = true
 	s := &Step{size: size, cursor: to.Cursor.Trace().Cursor()}
 	s.from, s.fromLayout = from.stop(size)
 	var layout Layout
@@ -122,18 +113,11 @@ func (m *Model) showsTime(layout Layout) bool {
 
 // Micros returns how long the step takes, in microseconds of wall time.
 func (s *Step) Micros() int64 {
-	if s.logged != nil {
-		return max(s.logged.Micros(), s.leastMicros)
-	}
 	return s.plan.Micros()
 }
 
 // Position returns where the run is so long after the step has begun.
 func (s *Step) Position(micros int64) (trace.EventID, trace.Time) {
-	if s.logged != nil {
-		m := s.modelOfLogs(micros)
-		return m.Cursor.Event(), m.At
-	}
 	phase, part := s.plan.At(micros)
 	at := phase.Position(s.cursor.Trace(), part)
 	return at.Event, at.At
@@ -142,9 +126,6 @@ func (s *Step) Position(micros int64) (trace.EventID, trace.Time) {
 // Model returns the model of a frame, to ask it what lies under a point. It is valid until the step is used for another
 // frame.
 func (s *Step) Model(micros int64) Model {
-	if s.logged != nil {
-		return s.modelOfLogs(micros)
-	}
 	return s.modelIn(s.plan.At(micros))
 }
 
@@ -164,13 +145,6 @@ func (s *Step) modelAt(at stepplan.Position, playback *viewmodel.Playback) Model
 
 // Draw adds the frame to a display list, in the pixels of the stage.
 func (s *Step) Draw(l *draw.List, micros int64) {
-	if s.logged != nil {
-		m, first := s.modelOfLogs(micros), len(l.Ops)
-		layout, scale := m.Fit(s.size)
-		m.Stage(l, layout)
-		l.Scale(first, scale)
-		return
-	}
 	phase, part := s.plan.At(micros)
 	if phase.Kind == stepplan.Hold || phase.Kind == stepplan.Change || phase.Kind == stepplan.Close {
 		s.transitionOf(phase).Draw(l, part)

@@ -30,7 +30,6 @@ import (
 	"tabletop/render/view/internal/kudu/content"
 	kudulayout "tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/kudu/matrix"
-	"tabletop/render/view/internal/logged"
 	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/viewmodel"
@@ -119,11 +118,9 @@ type Model struct {
 	Alone bool
 	// ReducedMotion puts every message in the middle of its way.
 	ReducedMotion bool
-	// FromEvents draws the trace's events even if its header has a chronicle of its logs, which the picture otherwise shows.
+	// FromEvents reads the nodes' states from the trace's events, even if its header has a chronicle of its logs.
 	FromEvents bool
 
-	// played is set in the frames of a Step through logs.
-	played *logged.Frame
 	// playback is set in the frames of a Step.
 	playback *viewmodel.Playback
 	// kept is memory for the next frame. A model and its copies are therefore used one at a time.
@@ -147,7 +144,7 @@ type kept struct {
 	board   canvas.Board
 	marks   []highlight.Mark
 	named   []highlight.Mark
-	logs    keptChronicle
+	logs    keptLogs
 }
 
 // memory returns the room that earlier frames made.
@@ -187,10 +184,14 @@ func (m *Model) request() viewmodel.Request {
 		Lens:          m.lens(),
 		Illegal:       m.Illegal,
 		Logged:        m.Wall,
+		Logs:          m.logs(),
 		AllMessages:   m.AllMessages,
 		ReducedMotion: m.ReducedMotion,
 		Playback:      m.playback,
 		OrderIsAsked:  m.OrderIsAsked,
+	}
+	if r.Logs != nil {
+		r.Focus = m.focus()
 	}
 	r.Narrated = viewmodel.NarratedAt(r.State, orNone(m.Narrated))
 	if m.OneRequest && !r.Lens {
@@ -222,5 +223,9 @@ func (m *Model) focus() query.Focus {
 	if m.lens() {
 		return query.Focus{Diagram: query.BeliefsDiagram, Nodes: []trace.NodeID{m.Selected}}
 	}
-	return m.Focus
+	f := m.Focus
+	if m.logs() != nil { // The picture of logs keeps one arrangement at all stops.
+		f.Diagram, f.Tablet, f.View, f.CloseUp = query.NoDiagram, "", "", false
+	}
+	return f
 }

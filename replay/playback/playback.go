@@ -45,7 +45,7 @@ type Playback struct {
 // Incident returns the playback of s.Incidents[index], which must belong to the source's cluster. It pauses at the
 // numbered stops, to which talks and links refer.
 func (s Source) Incident(index int) Playback {
-	return s.playIncident(index, s.numbered(index), nil)
+	return s.playIncident(index, s.numbered(index), s.chronicleOf(index))
 }
 
 // Story is like Incident, but pauses at the five to eight stops of the incident's story, and numbers those. An incident
@@ -92,6 +92,10 @@ func (s Source) playIncident(index int, stops []insertion, c *chronicle.Chronicl
 	if s.Report != nil {
 		lesson.Account, folder = s.Report.Account(index).Stored(), s.Report.CommonFolder()
 		shortenPaths(lesson, folder)
+	}
+	if c != nil && s.Report != nil {
+		from, to := c.Times()
+		c.SetChart(s.Report.ChartBetween(s.Cluster, from, to))
 	}
 	if c != nil {
 		p.Trace.Header.Chronicles = forPicture(c, folder)

@@ -62,18 +62,12 @@ type plot struct {
 // chart builds the chart of the time around an incident: the logged leaders, the incident's harm and its faults. If the
 // incident is nil, the chart covers the whole logs. It returns nil if there is nothing to draw.
 func (r *Report) chart(cluster int, n *Incident) *Chart {
-	states := r.StatesOf(cluster)
-	if states == nil {
+	p := r.plotOf(cluster)
+	if p == nil {
 		return nil
 	}
-	p := plot{from: timeOf(states.From), to: timeOf(states.To), states: states, own: &States{}, writers: map[string]bool{}}
-	for _, f := range r.Files {
-		for _, id := range f.Nodes {
-			p.writers[id] = true
-		}
-	}
 	if n != nil {
-		p.own = cmp.Or(n.States, states) // A trace of an earlier release does not say which states are the incident's.
+		p.own = cmp.Or(n.States, p.states) // A trace of an earlier release does not say which states are the incident's.
 		from, to := timeOf(n.From), timeOf(n.To)
 		margin := max(10*time.Second, to.Sub(from)/4)
 		p.from = slices.MaxFunc([]time.Time{p.from, from.Add(-margin)}, time.Time.Compare)
@@ -82,7 +76,37 @@ func (r *Report) chart(cluster int, n *Incident) *Chart {
 	if p.to.Sub(p.from) < time.Second {
 		return nil
 	}
-	lanes := slices.Concat(p.serviceLanes(n), p.tableLanes(), []Lane{p.copyLane(r.Copies, n)}, p.nodeLanes())
+	return p.chart(r.Copies, n)
+}
+
+// ChartBetween returns the chart of a cluster's leaders, harm and faults between two times, whichever incidents they
+// belong to. It returns nil if there is nothing to draw.
+func (r *Report) ChartBetween(cluster int, from, to time.Time) *Chart {
+	p := r.plotOf(cluster)
+	if p == nil || !from.Before(to) {
+		return nil
+	}
+	p.from, p.to, p.own = from, to, p.states
+	return p.chart(r.Copies, nil)
+}
+
+// plotOf returns a plot of a cluster's whole logs, without harm and faults. It returns nil if the cluster has no states.
+func (r *Report) plotOf(cluster int) *plot {
+	states := r.StatesOf(cluster)
+	if states == nil {
+		return nil
+	}
+	p := &plot{from: timeOf(states.From), to: timeOf(states.To), states: states, own: &States{}, writers: map[string]bool{}}
+	for _, f := range r.Files {
+		for _, id := range f.Nodes {
+			p.writers[id] = true
+		}
+	}
+	return p
+}
+
+func (p *plot) chart(copies []Copy, n *Incident) *Chart {
+	lanes := slices.Concat(p.serviceLanes(n), p.tableLanes(), []Lane{p.copyLane(copies, n)}, p.nodeLanes())
 	lanes = slices.DeleteFunc(lanes, func(l Lane) bool { return len(l.Bars) == 0 })
 	if len(lanes) == 0 {
 		return nil

@@ -19,10 +19,10 @@ func (p *Pane) restsAtStop() bool {
 	return event == branch.Stops[n-1] && at == p.run.Trace.TimeOf(event)
 }
 
-// isAtSkippedStop reports whether the player rests at a stop that a story passes over. The caption of such a stop was
-// written for the picture of the trace's events.
-func (p *Pane) isAtSkippedStop() bool {
-	return p.run.HasStory() && p.restsAtStop() && p.run.Stops[p.player.StopNumber()-1].Skipped
+// quotesOwnLines reports whether the player rests at a stop whose lines are not those of the chronicle, which has only a
+// story's.
+func (p *Pane) quotesOwnLines() bool {
+	return p.picture.step == nil && p.restsAtStop() && (!p.run.HasStory() || p.run.Stops[p.player.StopNumber()-1].Skipped)
 }
 
 // Logs returns the chart's cursor and the lines below the picture of logs, or nil if the stage shows something else.
@@ -50,8 +50,8 @@ func (d *Display) Logs() *protocol.LogsPanel {
 	if d.picture.step == nil && !d.restsAtStop() && d.player.At() > 0 {
 		out.Between = trace.Visible(logs.Description)
 	}
-	if stop := d.player.StopNumber(); d.picture.step == nil && d.restsAtStop() && !d.run.HasStory() {
-		logs.Lines, logs.Lit = d.run.QuotedAt(stop)
+	if d.quotesOwnLines() {
+		logs.Lines, logs.Lit = d.run.QuotedAt(d.player.StopNumber())
 	}
 	for i, line := range logs.Lines {
 		writer := line.Writer

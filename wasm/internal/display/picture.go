@@ -77,7 +77,7 @@ func (d *Display) pictureModel(p *Pane) *view.Model {
 	p.picture.model = p.model
 	m, n := &p.picture.model, p.player.StopInSight()
 	m.AllMessages, m.LeastLabel = !d.Learning(), d.leastLabel
-	m.FromEvents = d.chosen != nil || p.isAtSkippedStop()
+	m.FromEvents = d.chosen != nil
 	if d.Learning() { // The caption says what is shown, so the picture needs no name.
 		m.Name, m.Narrated = "", p.narratedRequest()
 	}

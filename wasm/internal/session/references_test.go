@@ -101,13 +101,12 @@ func TestTheStopsOfKudusLogsShowWhatTheySay(t *testing.T) {
 		do(t, s, protocol.Intent{Type: "seek", Step: new(i + 1), ByPosition: true})
 		return drawnWords(s)
 	}
-	assert.Contains(t, wordsAt("trials/kudu-cuts/heartbeats-cut", "t3 could not reach m3"), "no answer")
+	assert.Contains(t, wordsAt("trials/kudu-cuts/heartbeats-cut", "t3 could not reach m3"), "cut, inferred")
 	assert.Contains(t, wordsAt("trials/kudu/pause", "t1, t2 and t4 missed the leader t3, and asked for votes in 5 tablets"), "t3")
 
 	campaign := wordsAt("trials/kudu-cuts/leader-isolated", "m3 times out")
 	assert.Contains(t, strings.Join(campaign, " "), "m3 asks for pre-votes")
-	tables := slices.DeleteFunc(campaign, func(words string) bool { return words != "orders" })
-	assert.Len(t, tables, 2, "above its tablets, and in the memory of the leader that is cut off")
+	assert.Contains(t, campaign, "orders", "the leader that is cut off keeps its memory")
 	assert.NotContains(t, wordsAt("trials/kudu-cuts/leader-isolated", "m1 is elected"), "candidate", "m3 has voted for m1")
 }
 

@@ -3,6 +3,7 @@ package annotation
 
 import (
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/part"
 )
@@ -24,6 +25,14 @@ type Figure struct {
 
 // Of returns the annotation for a tag.
 func Of(tag part.Tag, shorter ...string) Annotation { return Annotation{Tag: tag, Shorter: shorter} }
+
+// OfAll returns the annotations for some tags.
+func OfAll(tags ...depict.Worded) (all []Annotation) {
+	for _, w := range tags {
+		all = append(all, Of(w.Tag, w.Shorter...))
+	}
+	return all
+}
 
 func (a Annotation) size() draw.Point {
 	switch {

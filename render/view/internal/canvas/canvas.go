@@ -9,6 +9,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/reference"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/part"
@@ -25,8 +26,12 @@ type Board struct {
 
 	// AtStop is true if the subjects are to stand out.
 	AtStop bool
+	// BelowLabels is the layer just below the messages' labels, or 0 until those are drawn.
+	BelowLabels part.Layer
 	// Unread records where each inbox was drawn.
 	Unread []Unread
+	// References has the words that a story's caption may use for what was drawn. A lesson names its own.
+	References []reference.Reference
 
 	slots map[Slot]draw.Point
 	drawn []drawn
@@ -82,6 +87,15 @@ type drawn struct {
 // clicked.
 func (b *Board) Drew(item query.Subject, shape part.Shape) {
 	b.drawn = append(b.drawn, drawn{item, shape})
+}
+
+// Refer records some words by which a story's caption may refer to a shape.
+func (b *Board) Refer(shape part.Shape, phrases ...string) {
+	for _, words := range phrases {
+		if !slices.ContainsFunc(b.References, func(r reference.Reference) bool { return r.Words == words }) {
+			b.References = append(b.References, shape.Reference(words))
+		}
+	}
 }
 
 // DrewIn is like Drew, for an item that has no outline of its own.

@@ -33,6 +33,9 @@ type Place struct {
 // Draw draws a client's card with some rows, and returns its shape.
 func Draw(b *canvas.Board, c *viewmodel.Client, place Place, rows []Row) part.Shape {
 	name := eventtext.Caller(c)
+	if ofLines, ok := ofChronicle(c); ok {
+		name, rows, place.Crowd = "Client", ofLines, 0
+	}
 	card := part.Client{Names: []string{name}, Life: depict.Process(c.Process)}
 	if c.Frame.Finding() {
 		card.Life, rows = part.Runs, nil
@@ -53,6 +56,9 @@ func Draw(b *canvas.Board, c *viewmodel.Client, place Place, rows []Row) part.Sh
 		for _, s := range row.Subjects {
 			if !told[i].Box.Empty() {
 				b.Drew(s, told[i])
+			}
+			if row.Tone == part.Alarm && c.Frame.Logs != nil {
+				b.Refer(told[i], "a wrong answer", "has timed out", "has failed")
 			}
 		}
 	}

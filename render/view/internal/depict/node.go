@@ -3,8 +3,11 @@
 package depict
 
 import (
+	"strings"
+
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/chronicle"
 	"tabletop/render/view/internal/machinetext"
 	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/viewmodel"
@@ -42,7 +45,26 @@ func Node(n *viewmodel.Node) part.Node {
 		disc.PowerCut = disc.Crashed && n.PowerCut
 		disc.SlowDisk, disc.ClockOff, disc.Synced = machine.SlowDisk(), machine.ClockOff(), n.Disk.Progress(n.Frame.Now())
 	}
+	if n.Logged != nil {
+		disc.SlowDisk = n.Logged.Condition == chronicle.SlowDisk
+	}
 	return disc
+}
+
+// IsLong reports whether a name, such as an address, is too long for a disc. It then stands beside the disc.
+func IsLong(name string, radius float32) bool {
+	const alwaysFits = 4
+	return len([]rune(name)) > alwaysFits && part.Label(part.Plain).Width(name) > 1.5*radius
+}
+
+// InDisc returns what a disc has of a name. The long names of a cluster's nodes usually differ in the number at their end.
+func InDisc(name string, radius float32) string {
+	const mostDigits = 3
+	number := name[len(strings.TrimRight(name, "0123456789")):]
+	if !IsLong(name, radius) || number == "" {
+		return name
+	}
+	return number[max(0, len(number)-mostDigits):]
 }
 
 // Trouble returns the tag that says that a node is paused or down. It reports false for one that runs.

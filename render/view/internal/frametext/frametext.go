@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/chronicle"
 	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/paint"
@@ -16,11 +17,16 @@ import (
 // Sentences returns one sentence for each node, client operation, faulty link and message in a frame.
 func Sentences(f *viewmodel.Frame, routes *route.Routes) (all []string) {
 	t := f.Trace()
+	if f.Chronicled() {
+		all = chronicled(f.Moment())
+	}
 	for i := range f.Nodes {
-		all = append(all, node(&f.Nodes[i]))
+		if n := &f.Nodes[i]; n.Logged == nil {
+			all = append(all, node(n))
+		}
 	}
 	for i := range f.Clients {
-		if c := &f.Clients[i]; c.Invoke != trace.NoEvent && !c.Stranger() {
+		if c := &f.Clients[i]; c.Invoke != trace.NoEvent && !c.Stranger() && (f.Logs == nil || f.AllMessages) {
 			all = append(all, client(c))
 		}
 		all = append(all, writers(&f.Clients[i])...)
@@ -28,7 +34,7 @@ func Sentences(f *viewmodel.Frame, routes *route.Routes) (all []string) {
 	for _, fault := range f.Faults {
 		// Describe a link that is cut because its node is cut off. The picture may draw that as a wall, and then the
 		// loop over routes.Cuts below would miss it.
-		if fault.AroundNode && fault.Severed && !f.Finding() {
+		if fault.AroundNode && fault.Severed && !f.Finding() && !f.Chronicled() {
 			all = append(all, link(t, fault))
 		}
 	}
@@ -43,12 +49,25 @@ func Sentences(f *viewmodel.Frame, routes *route.Routes) (all []string) {
 	return all
 }
 
+// chronicled describes the nodes in the words of their chronicle.
+func chronicled(now chronicle.Moment) []string {
+	all := []string{now.Description()}
+	if unknown := now.Where(func(n chronicle.NodeRef) bool { return now.State(n).Condition == chronicle.Unknown }); len(unknown) > 0 {
+		all = append(all, "The state of "+now.Names(unknown)+" is unknown.")
+	}
+	return all
+}
+
 func link(t *trace.Trace, f viewmodel.Fault) string {
 	return "The link between " + eventtext.Name(t, f.A) + " and " + eventtext.Name(t, f.B) + ": " + eventtext.Fault(t, f) + "."
 }
 
 func message(f *viewmodel.Frame, m *viewmodel.Message) string {
 	t, text := f.Trace(), m.Text
+	if m.Line != nil {
+		ends := eventtext.Name(t, m.Event.Node) + " to " + eventtext.Name(t, m.Event.Peer)
+		return "From " + ends + ": " + eventtext.Line(f.Logs.Chronicle, m.Line) + "."
+	}
 	if vocab.KindOf(t, m.Event) == vocab.EmptyReport {
 		text = "heartbeat with an empty report"
 	}

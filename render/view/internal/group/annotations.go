@@ -53,6 +53,19 @@ func (g *Picture) raftAnnotations(n *viewmodel.Node) []annotation.Annotation {
 	return all
 }
 
+// loggedAnnotations returns the labels beside a member or a node of a ring whose state comes from a chronicle.
+func loggedAnnotations(n *viewmodel.Node) []annotation.Annotation {
+	all := annotation.OfAll(depict.LoggedTroubles(n)...)
+	if n.Stale() {
+		all = append(all, annotation.Of(depict.Stale()))
+	}
+	all = append(all, waitingRequests(n)...)
+	if n.TermKnown && n.Term > 0 || n.Leads() {
+		all = append(all, roleAnnotations(n)[0])
+	}
+	return append(all, annotation.OfAll(depict.InferredLeadership(n)...)...)
+}
+
 // waitingRequests returns a label for the requests that a node holds, with the time for which the oldest has waited.
 func waitingRequests(n *viewmodel.Node) []annotation.Annotation {
 	oldest, count := n.HeldRequests()
@@ -106,7 +119,7 @@ func roleAnnotations(n *viewmodel.Node) (all []annotation.Annotation) {
 	}
 	if n.Role == trace.Leader {
 		term.Words = "leads " + term.Words
-		return []annotation.Annotation{annotation.Of(term)}
+		return []annotation.Annotation{annotation.Of(term, paint.TermWords(uint64(n.Term)))}
 	}
 	// Before the first election, a term would be one more word that nothing explains.
 	hasTerm := n.Term > 0 || n.Frame.Focus.Diagram != query.ElectionDiagram

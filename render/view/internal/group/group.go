@@ -73,6 +73,7 @@ func (g *Picture) Paint() {
 		g.writeStatuses()
 	}
 	g.labelInferred(walls)
+	highlight.DrawTags(g.Board, g.Plan.Area, depict.Harm(g.Frame))
 	highlight.DrawChips(g.Frame, g.Board)
 	g.traffic.KeepClear = g.acceptors()
 	g.traffic.DrawMessages()

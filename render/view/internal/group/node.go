@@ -12,6 +12,9 @@ import (
 // drawNode draws a node's disc, without its annotations or its state.
 func (g *Picture) drawNode(n *viewmodel.Node) {
 	spot, disc := g.Plan.Spot(n.ID), depict.Node(n)
+	if g.Plan.Small {
+		disc.Name = depict.InDisc(n.Name, spot.Radius)
+	}
 	timed := query.Subject{Kind: query.TimeoutSubject, Node: n.ID}
 	switch lease, holdsLease := leaseOf(n); {
 	case g.Frame.Finding() || n.Stranger():

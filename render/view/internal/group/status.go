@@ -10,6 +10,7 @@ import (
 	"tabletop/internal/coordination"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/annotation"
+	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/nodestate"
@@ -31,8 +32,13 @@ func (g *Picture) writeStatuses() {
 	}
 	for i := range f.Nodes {
 		n, spot := &f.Nodes[i], *g.Plan.Spot(f.Nodes[i].ID)
-		all := g.raftAnnotations(n)
-		if g.Plan.Kind == grouplayout.Ring {
+		var all []annotation.Annotation
+		switch {
+		case n.Logged != nil:
+			all = loggedAnnotations(n)
+		case g.Plan.Kind != grouplayout.Ring:
+			all = g.raftAnnotations(n)
+		default:
 			all, spot.Status = g.ringAnnotations(n, ring, g.hintAnnotations(n, hints)), g.ringStatus(spot)
 			g.Board.DrewIn(g.states.Seen(ring, n.ID), paint.Inset(spot.Status, 1))
 		}
@@ -44,7 +50,8 @@ func (g *Picture) writeStatuses() {
 			all = []annotation.Annotation{muted(eventtext.Opinion(n))}
 		}
 		named := append([]annotation.Annotation{strong(n.Name)}, all...)
-		if g.namesCard(spot) && annotation.Fit(spot.Status, named) {
+		isNameCut := g.Plan.Small && depict.IsLong(n.Name, spot.Radius)
+		if isNameCut || g.namesCard(spot) && annotation.Fit(spot.Status, named) {
 			all = named
 		}
 		rest := annotation.Set(g.pen, spot.Status, spot.Align, all)
@@ -72,7 +79,7 @@ func (g *Picture) namesCard(spot grouplayout.Spot) bool {
 // closer to the node.
 func (g *Picture) ringStatus(spot grouplayout.Spot) draw.Rect {
 	status := spot.Status
-	if g.states.DrewAcceptor(spot.Node) || g.Plan.Compact {
+	if g.states.DrewAcceptor(spot.Node) || g.Plan.Compact || g.Plan.Small {
 		return status
 	}
 	top := min(status.Min.Y, spot.Panel.Min.Y)

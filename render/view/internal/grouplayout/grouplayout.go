@@ -61,7 +61,10 @@ type Request struct {
 	WideState bool
 	// LargeNodes gives three members of the Bare arrangement the whole stage, if there are no clients.
 	LargeNodes bool
-	Values     Values
+	// Small puts members without state, of a Bare arrangement or a Ring, around an ellipse that fits a low area. The chart
+	// below a picture of logs leaves no more than that.
+	Small  bool
+	Values Values
 	// Rings reserves space for two pictures of the token ring above the cards of the Replicas arrangement. Each shows
 	// the ring as one node sees it.
 	Rings bool
@@ -70,6 +73,8 @@ type Request struct {
 	Threads bool
 	// Crowd is the total number of clients if a single client is drawn in place of them all. Otherwise it is 0.
 	Crowd int
+	// ClientRoom keeps a client's room in the Small arrangement, so that no member moves when a client appears.
+	ClientRoom bool
 
 	Footnote bool // Footnote reserves a line below the picture.
 	// Rank decides which members to keep if not all fit. Members with lower ranks are kept first.
@@ -113,6 +118,7 @@ type Plan struct {
 	Walls draw.Rect
 
 	router *route.Router
+	turn   float32 // turn moves all members along the ring, by this part of the distance between two of them.
 }
 
 // Lengths are in pixels.
@@ -162,6 +168,8 @@ func empty(r Request) *Plan {
 // too small for that.
 func (p *Plan) arrange() bool {
 	switch {
+	case p.Small && p.small():
+		return true
 	case len(p.Members) == 0 || len(p.Members) > mostInRows:
 		return false
 	case p.Kind == Coordinator:

@@ -12,7 +12,7 @@ import (
 // left.
 func (p *Plan) OnRing(place float32) draw.Point {
 	n := float64(len(p.Members))
-	sin, cos := math.Sincos(2 * math.Pi * (float64(place) - 0.5) / n)
+	sin, cos := math.Sincos(2 * math.Pi * (float64(place+p.turn) - 0.5) / n)
 	return p.Middle.Add(float32(sin)*p.Radii.X, -float32(cos)*p.Radii.Y)
 }
 

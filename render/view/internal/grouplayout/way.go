@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/viewmodel"
 )
@@ -59,6 +60,9 @@ func (p *Plan) Paths() *route.Router {
 		if !s.Band.Empty() && !p.Gliding {
 			r.Blocks = append(r.Blocks, s.Band)
 		}
+		if p.Small && len(clients) > 0 { // A client's paths come from outside, where the statuses are.
+			r.Blocks = append(r.Blocks, paint.Inset(s.Status, 4))
+		}
 		r.Ends = append(r.Ends, end)
 	}
 	// A row of cards below the free space is listed from right to left, which is clockwise.
@@ -99,7 +103,7 @@ func (p *Plan) CutAt(fault viewmodel.Fault) (part float32, marked bool) {
 		return 0.7, true
 	case fault.Wall:
 		return 0.5, false
-	case p.Kind == Ring:
+	case p.Kind == Ring && !p.Small:
 		return 0.78, true
 	}
 	return p.clearOfOtherLinks(fault), true

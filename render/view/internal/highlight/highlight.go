@@ -60,7 +60,11 @@ func Point(f *viewmodel.Frame, b *canvas.Board, picture Picture, targets []trace
 		outline(shape)
 	}
 	for _, mark := range marks {
-		if len(targets) == 0 {
+		switch {
+		case len(targets) > 0:
+		case mark.Kind == query.NodeSubject && b.BelowLabels > 0: // A label may lie across the edge of a card.
+			b.Pen.Into(b.BelowLabels, func() { outline(mark.Shape) })
+		default:
 			outline(mark.Shape)
 		}
 	}

@@ -64,7 +64,8 @@ func (s *shelf) addDisk(m content.Master) {
 func (s *shelf) addTables(tables []content.Table) {
 	unlisted := 0
 	for _, table := range tables {
-		if s.detail == countsOnly && len(tables) > 1 && !s.Board.About(s.cell(vocab.Table.Key(table.Name))) {
+		isNeeded := table.Name == s.followed || s.Board.About(s.cell(vocab.Table.Key(table.Name)))
+		if s.detail == countsOnly && len(tables) > 1 && !isNeeded {
 			unlisted++
 		} else {
 			s.addTable(table)
@@ -123,7 +124,8 @@ func requestItem(id string) part.Value {
 // tableItem returns a table on a shelf. The table that the run is about has a colour, unless colours stand for tablets.
 func (s *shelf) tableItem(name string) part.Value {
 	item := part.Value{Words: name, State: part.Held, Stretch: true, NewLine: s.detail == inFull}
-	if s.Matrix == nil && s.Frame.History.Follows(name) {
+	isFollowed := name == s.followed || s.Frame.Logs == nil && s.Frame.History.Follows(name)
+	if s.Matrix == nil && isFollowed {
 		item.Tone = part.Data(2)
 	}
 	item.Tight = item.Width() > s.width

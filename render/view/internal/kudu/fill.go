@@ -33,6 +33,8 @@ type shelf struct {
 	closed bool // closed is true if the shelf shows only a summary, centred vertically.
 	detail detail
 	width  float32
+	// followed is the table that a story is about, or "".
+	followed string
 
 	arrangement arrangement // Only a close-up has an arrangement and sections.
 	sections    []section

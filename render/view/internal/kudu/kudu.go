@@ -51,6 +51,10 @@ func (k *Picture) Paint() {
 	k.traffic = &traffic.Painter{Frame: k.Frame, Board: k.Board, Routes: k.Routes, Payload: k.payload}
 	flows := finding.Of(k.Frame, k.Layout.Paths())
 	writers := k.writerArrows()
+	if k.Frame.Chronicled() {
+		k.Instant.Troubles = k.loggedTroubles()
+	}
+	k.surroundFailingMasters()
 	k.drawWalls()
 	k.drawGates(writers)
 	k.moveCutsClearOf(writers)
@@ -75,6 +79,7 @@ func (k *Picture) Paint() {
 	k.drawLineToCut()
 	k.traffic.DrawCuts()
 	k.drawElection()
+	k.drawHarm()
 	for _, m := range k.World.Masters {
 		k.drawBesideMaster(m)
 	}

@@ -21,6 +21,7 @@ import (
 func (k *Picture) drawMasters() {
 	for _, m := range k.World.Masters {
 		place, disc := k.Layout.Master(m.ID), depict.Node(m.Node)
+		disc.Name = depict.InDisc(m.Name, place.Radius)
 		k.Board.Drew(query.Subject{Kind: query.NodeSubject, Node: m.ID}, k.pen.Card(place.Box, disc.Life))
 		// Draw the election timer only if the stop points at it, or if the leader's heartbeats have stopped. Otherwise
 		// it would be reset twice a second, and distract.
@@ -62,9 +63,8 @@ func (k *Picture) drawStatus(m content.Master, place *layout.Master) (rest []ann
 	if m.Started && m.Process != trace.Crashed {
 		tags = append(tags, k.role(m)...)
 	}
-	// The master's disc clips a long name, such as a host name, so repeat the name in full if it fits.
-	if name := part.Says(m.Name, part.Plain); name.Width() > 2*place.Radius && name.Width() <= place.Status.Dx() {
-		tags = append(tags, annotation.Of(name))
+	if name := part.Says(m.Name, part.Plain); depict.IsLong(m.Name, place.Radius) {
+		tags = slices.Insert(tags, 0, annotation.Of(name))
 	}
 	if place.Align == draw.Left {
 		return annotation.Set(k.pen, place.Status, place.Align, tags)
@@ -84,6 +84,9 @@ func (k *Picture) continueStatus(m content.Master, place *layout.Master, rest []
 
 // troubles returns the tags that say what has happened to a master's process.
 func (k *Picture) troubles(m content.Master) []annotation.Annotation {
+	if m.Logged != nil {
+		return annotation.OfAll(depict.LoggedTroubles(m.Node)...)
+	}
 	trouble, isAway := depict.Trouble(m.Node)
 	inferred := m.Inferred && isAway && !m.Doubtful && !m.ShutDown
 	var tag annotation.Annotation
@@ -110,11 +113,7 @@ func (k *Picture) troubles(m content.Master) []annotation.Annotation {
 		return nil
 	}
 	if inferred {
-		tag.Words += "?"
-		for i := range tag.Shorter {
-			tag.Shorter[i] += "?"
-		}
-		return []annotation.Annotation{tag, annotation.Of(part.Says("inferred", part.Quiet))}
+		return annotation.OfAll(depict.MarkedInferred(depict.Worded{Tag: tag.Tag, Shorter: tag.Shorter}))
 	}
 	return []annotation.Annotation{tag}
 }
@@ -127,15 +126,22 @@ func (k *Picture) role(m content.Master) (tags []annotation.Annotation) {
 		term.Words, term.Shorter = "leads "+termWords, []string{termWords}
 	}
 	switch leadsDuringElection := m.Leads() && k.World.Election.Candidate != 0; {
+	case m.Stale() && !m.TermKnown:
+		tags = append(tags, annotation.Of(depict.Stale()))
 	case k.Layout.View == query.CatalogView:
 		tags = append(tags, annotation.Of(part.Says("master, with its catalog", part.Plain), "master"))
-	case m.LostVote && k.World.Election.Candidate == 0:
+	case m.LostVote && m.Logged == nil && k.World.Election.Candidate == 0:
 		// Say "has no vote" only outside elections. During one, the label of the master's vote says it.
 		tags = append(tags, annotation.Of(part.Fact("has no vote", part.Alarm), "no vote"))
+	case m.Stale() && m.Logged != nil:
+		tags = append(tags, annotation.Of(depict.Stale()), annotation.Of(part.Fact(termWords, part.Plain)))
 	case m.Stale():
 		tags = append(tags, annotation.Of(depict.Stale()), term)
 	case m.TermKnown && m.Term > 0 && (!m.Closed || leadsDuringElection):
 		tags = append(tags, term)
+	}
+	if m.Logged != nil {
+		return append(tags, annotation.OfAll(depict.InferredLeadership(m.Node)...)...)
 	}
 	if wordings := k.believedLeader(m); wordings != nil {
 		tags = append(tags, annotation.Of(part.Says(wordings[0], part.Quiet), wordings[1:]...))

@@ -13,6 +13,10 @@ import (
 )
 
 func (s *shelf) addMemory(m content.Master) {
+	if m.Memory.Logged != nil {
+		s.addLoggedMemory(m)
+		return
+	}
 	s.placeholderInk = part.Quiet
 	switch {
 	case m.Process == trace.Crashed:

@@ -54,7 +54,7 @@ func (k *Picture) payload(m *viewmodel.Message) (carried payload.Payload) {
 func (k *Picture) aimReports() {
 	for i := range k.Routes.Trips {
 		trip := &k.Routes.Trips[i]
-		if trip.Form == viewmodel.Report && trip.HasArrow() && !k.Frame.Crowded {
+		if trip.Form == viewmodel.Report && trip.HasArrow() && trip.Line == nil && !k.Frame.Crowded {
 			k.Routes.Aim(trip, draw.Rect{}, k.slotOf(trip.Message))
 		}
 	}

@@ -15,6 +15,9 @@ import (
 
 // drawShelves draws a master's disk and its memory.
 func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
+	if place.Size == layout.MemoryOnly && !place.Memory.Empty() {
+		k.drawMemoryAlone(m, place.Memory)
+	}
 	if place.Disk.Empty() || !m.Started {
 		return
 	}
@@ -41,6 +44,15 @@ func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
 	s = &shelf{Picture: k, node: m.ID, kind: trace.Memory, closed: m.Closed}
 	if _, hasSections := s.draw(box, memory, func() { s.addMemorySections(m) }, func() { s.addMemory(m) }); hasSections {
 		k.tasksDrawn = append(k.tasksDrawn, m.ID)
+	}
+}
+
+// drawMemoryAlone draws the memory of a master whose disk the logs do not show.
+func (k *Picture) drawMemoryAlone(m content.Master, box draw.Rect) {
+	s := &shelf{Picture: k, node: m.ID, kind: trace.Memory}
+	s.draw(box, depict.Memory(m.Process == trace.Crashed), nil, func() { s.addMemory(m) })
+	if m.Memory.Logged != nil {
+		s.referToMemory(m.Memory.Logged)
 	}
 }
 
@@ -71,6 +83,16 @@ func (s *shelf) draw(box draw.Rect, look part.Shelf, addSections, addItems func(
 
 // titleThatLeavesRoom returns the fullest heading that costs a shelf's contents none of their words.
 func (s *shelf) titleThatLeavesRoom(box draw.Rect, look part.Shelf, addItems func()) part.ShelfTitle {
+	// The memory of logs keeps one heading throughout. With tablet servers, it needs both its lines for tables and slots.
+	const leastForTitle = 56
+	if s.Layout.Master(s.node).Size == layout.MemoryOnly {
+		title, isHighEnough := part.IconOnCorner, box.Dy() >= leastForTitle+part.ValueHeight || s.Matrix == nil && box.Dy() >= leastForTitle
+		if isHighEnough && look.HasRoomForTitle(box) {
+			title = part.TitleAbove
+		}
+		s.fit(title.Inside(box), addItems)
+		return title
+	}
 	top, bottom := s.fit(part.NoTitle.Inside(box), addItems)
 	best, lines := max(s.detail, sharedLines), min(len(top)+len(bottom), linesIn(part.NoTitle.Inside(box)))
 	for title := titleFor(box, look); title < part.IconOnCorner; title++ {

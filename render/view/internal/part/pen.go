@@ -147,7 +147,8 @@ func (p *Pen) Hides(box draw.Rect) bool {
 		case draw.CircleOp:
 			return paint.Overlap(box, draw.Ring(op.At, op.Radius))
 		case draw.RectOp:
-			return op.Radius == MessageCorner && paint.Overlap(box, op.Rect)
+			isLabel := op.Radius == MessageCorner || op.Radius == TagHeight/2.0
+			return isLabel && paint.Overlap(box, op.Rect)
 		}
 		return false
 	})

@@ -17,6 +17,9 @@ const (
 	LineHeight, TightLine = 18, 15
 )
 
+// TextPadding is the least distance between words and the left or right edge of their box.
+const TextPadding = 6
+
 // Text is a way to set words.
 type Text struct {
 	font  draw.Font

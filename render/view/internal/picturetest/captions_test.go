@@ -36,7 +36,7 @@ func wordsOfStops() []stopWords {
 		{"one-to-three", 3, []string{"M2: no vote", "log entries", "empty"}, nil},
 		{"one-to-three", 4, []string{"M2 added"}, []string{"M2: no vote"}},
 		{"kudu-1353", 9, []string{"waits: rename orders"}, []string{"OK"}},
-		{"kudu-1353-recorded", 6, []string{"full reports sent", "t1: full report", "3 tables"}, nil},
+		{"kudu-1353-recorded", 6, []string{"reports sent", "t1: full report", "events orders users"}, nil},
 		{"failover", 6, []string{"then M2 said", "orders found"}, nil},
 		{"failover", 7, []string{"full report"}, []string{`\?`}},
 		{"failover", 9, []string{"invoices is created", "no invoices"}, nil},

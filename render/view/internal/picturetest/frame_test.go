@@ -3,6 +3,7 @@ package picturetest
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 	"testing"
 
@@ -11,6 +12,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/draw/drawtest"
 	"tabletop/render/view"
+	"tabletop/render/view/internal/paint"
 )
 
 // These are the sizes of the page's stage in a window of 1280×720, on an upright phone, and on a phone held sideways.
@@ -84,6 +86,34 @@ func (p *picture) covered() []string {
 		}
 	}
 	return all
+}
+
+// cramped returns a complaint for each text that is nearer than 6 px to the left or right edge of its box. A number in a
+// replica or a token is a symbol, and may fill it.
+func (p *picture) cramped() (all []string) {
+	const least, rounding, longestSymbol = 6, 0.6, 3
+	for i, op := range p.Ops {
+		if op.Kind != draw.TextOp || len([]rune(op.String)) <= longestSymbol {
+			continue
+		}
+		ink := drawtest.Ink(op)
+		for _, under := range slices.Backward(p.Ops[:i]) {
+			if under.Kind != draw.RectOp || !under.Rect.Contains(paint.Centre(ink)) || isUnseen(under) {
+				continue
+			}
+			if margin := min(ink.Min.X-under.Rect.Min.X, under.Rect.Max.X-ink.Max.X) * p.scale; margin < least-rounding*p.scale {
+				all = append(all, fmt.Sprintf("%q is %.1f px from its box's edge", op.String, margin))
+			}
+			break
+		}
+	}
+	return all
+}
+
+// isUnseen reports whether a box has no edge, because it only hides the lines on the stage or on a card.
+func isUnseen(box draw.Op) bool {
+	fill := box.Style.Fill
+	return box.Style.Stroke.Opacity == 0 && (fill.Token == draw.Background || fill.Token == draw.Panel || fill.Opacity < 255)
 }
 
 type frameKey struct {

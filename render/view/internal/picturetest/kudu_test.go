@@ -51,11 +51,13 @@ func TestEveryElectedMasterHasAMajorityOfBallots(t *testing.T) {
 func TestLogsShowALostMajorityOnlyOnceItIsLost(t *testing.T) {
 	l := recording(t, "../../../../replay/capturetest/_recorded/trials/kudu-operations/master-wiped-kill")
 	m := l.model()
+	m.AllMessages = true // This leaves out the chart, which tells what is to come.
 	assert.NotRegexp(t, "vote|No leader|empty", stageWords(l.toStop(m, 1)))
 	restarted := stageWords(l.toStop(m, 3))
-	assert.Regexp(t, `m1\|restarted\|(has )?no vote\|Disk\|empty`, restarted)
+	assert.Regexp(t, `empty disk`, restarted)
 	assert.NotContains(t, restarted, "No leader")
-	assert.Regexp(t, `its disk was lost.*votes for itself.*no answer.*No leader: 1 vote, 2 needed`, stageWords(l.toStop(m, 8)))
+	m.AllMessages = false
+	assert.Regexp(t, `its disk was lost.*votes for itself.*no answer.*No leader:.1 vote, 2 needed`, stageWords(l.toStop(m, 8)))
 }
 
 func TestAClientShowsTheLocationsThatItKeeps(t *testing.T) {

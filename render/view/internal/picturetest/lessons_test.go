@@ -113,7 +113,9 @@ func importLogs(t *testing.T, dir string) *replay.Import {
 		return err
 	})
 	require.NoError(t, err)
-	logs, err := replay.Read(files, formats.All())
+	o := formats.All()
+	o.Stops, o.ReportNames = true, true
+	logs, err := replay.Read(files, o)
 	require.NoError(t, err)
 	return logs
 }
@@ -122,6 +124,17 @@ func importLogs(t *testing.T, dir string) *replay.Import {
 func lessonOfTrace(id string, t *trace.Trace) *lesson {
 	run := &scenes.Run{Scene: &scenes.Scene{ID: id}}
 	return &lesson{Lesson: storyboard.Lesson{Run: run, Story: slide.Story{Trace: t}}}
+}
+
+// storyOf returns an incident as a lesson, with the stops of its story or with its numbered ones.
+func storyOf(id string, logs *replay.Import, incident int, numbered bool) *lesson {
+	play := storyboard.TellIncident
+	if numbered {
+		play = storyboard.PlayIncident
+	}
+	l := lessonOfTrace(fmt.Sprint(id, ", incident ", incident+1), play(logs, incident))
+	l.Story = slide.OfLesson(id, l.Story.Trace)
+	return l
 }
 
 func (l *lesson) name() string { return l.Run.Scene.ID + " " + l.Run.Variant.ID }

@@ -100,6 +100,8 @@ func (r *Routes) untangle() {
 			continue
 		}
 		r.divert(trip, r.Router.Avoiding(trip.Event.Node, trip.Event.Peer, trip.IsReply(), others))
+		// The lines of one stop are all alike, and the others say enough.
+		trip.Faint = trip.Line != nil && slices.ContainsFunc(others, trip.Way.Crosses)
 	}
 }
 

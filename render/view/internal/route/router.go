@@ -47,8 +47,8 @@ type End struct {
 	Outer Side
 }
 
-// Router finds the paths between nodes in the pictures of a cluster's events. An incident's story (package logged), a
-// race's diagram and the lanes draw their own. It follows these rules:
+// Router finds the paths between nodes in all pictures of a cluster. A race's diagram and the lanes draw their own. It
+// follows these rules:
 //
 //   - Peers talk on the outer side of their group, and all others on the inner side.
 //   - A request and its answer run side by side.

@@ -1,10 +1,10 @@
 // Package stepplan decides what is played between two positions of a run, and for how long. They are two stops of a
-// lesson, two numbered stops of an incident, or the ends of an exchange in a live run. Package logged plans the steps of
-// an incident's story.
+// lesson or of an incident, or the ends of an exchange in a live run.
 //
 // It starts from what the second stop points at. It finds the events that visibly change those subjects (changes.go),
 // follows their causes back to the messages that led to them (causes.go), and looks up where each new value came from
 // (effects.go). It then gives each of these its time, in the order of the trace (schedule.go). Nothing else gets any.
+// In logs that have a chronicle, lines.go chooses what to play.
 //
 // The package knows no kind of picture. To learn whether an event can be seen, it compares the pictures before and
 // after that event.
@@ -134,6 +134,11 @@ func New(s Step) Plan {
 		pictures: map[Position]*transition.Picture{},
 		ends:     map[trace.EventID]trace.EventID{},
 		effects:  map[span][]effect{},
+	}
+	if s.Logs != nil {
+		plan := p.scheduleLines()
+		plan.hurry(lessonPace, s.ReadingMicros)
+		return plan
 	}
 	if s.To.Event <= s.From.Event { // The stop only points at something else.
 		p.From.Position = s.To.Position

@@ -37,6 +37,9 @@ func callout(p *part.Pen, at, within draw.Rect, words string) {
 				box, remark = narrow, wrapped
 			}
 		}
+		if !p.Free(box) && p.Hides(box) { // The sentence says the same, and the picture's own words matter more.
+			return
+		}
 		if from, to := paint.Nearest(box, paint.Centre(at)), paint.Nearest(at, paint.Centre(box)); clearBetween(p, from, to) {
 			p.Line(part.Wire, part.Accent, from, to)
 		}

@@ -30,7 +30,7 @@ func (t *Painter) PlanArrows() {
 	planned := make([]bool, t.Routes.Count())
 	for i := range t.Routes.Trips {
 		trip := &t.Routes.Trips[i]
-		minor := trip.Wordless && f.AllMessages && !f.Features(trip.Send)
+		minor := trip.Wordless && f.AllMessages && trip.Line == nil && !f.Features(trip.Send)
 		if !trip.HasArrow() || minor || planned[trip.Route] && !f.IsSubject(trip.Send) {
 			continue
 		}
@@ -50,18 +50,27 @@ func (t *Painter) PlanArrows() {
 func (t *Painter) aimAnswer(trip *route.Trip) {
 	for i := range t.Frame.Clients {
 		c := &t.Frame.Clients[i]
-		if answers := trip.Event.Peer == c.ID && trip.IsReply() && c.Invoke < trip.Send && trip.Send < c.Return; !answers {
+		if trip.Event.Peer != c.ID || !trip.IsReply() {
 			continue
+		}
+		isLatest := c.Invoke < trip.Send && trip.Send < c.Return && t.Frame.Trace().Events[c.Return].Peer == trip.Event.Node
+		var lacked string
+		switch {
+		case trip.Line != nil && trip.Failed:
+			lacked = trip.Line.Object()
+		case trip.Line != nil:
+		case !isLatest || t.Frame.Node(trip.Event.Node).Kind == trace.TabletServer:
+			continue
+		case c.Wrong():
+			lacked = eventtext.Operation(t.Frame, c.Invoke).Object
 		}
 		var source draw.Rect
 		// An arrow from the table would pass through the sender's inbox.
-		if c.Wrong() && !t.showsInboxOf(trip.Event.Node) {
-			table := vocab.Table.Key(eventtext.Operation(t.Frame, c.Invoke).Object)
+		if lacked != "" && !t.showsInboxOf(trip.Event.Node) {
+			table := vocab.Table.Key(lacked)
 			source = t.Board.Only(query.Subject{Kind: query.CellSubject, Node: trip.Event.Node, Shelf: trace.Memory, Name: table})
 		}
-		if t.Frame.Trace().Events[c.Return].Peer == trip.Event.Node && t.Frame.Node(trip.Event.Node).Kind != trace.TabletServer {
-			t.Routes.Aim(trip, source, t.Board.Only(c.Answer()))
-		}
+		t.Routes.Aim(trip, source, t.Board.Only(c.Answer()))
 	}
 }
 
@@ -104,6 +113,9 @@ func (t *Painter) coversHead(box draw.Rect) bool {
 
 const crossRadius = 8
 
+// sentUntil is the part of its path that is solid for a message which only its sender has logged.
+const sentUntil = 0.75
+
 func (a arrow) crossAt() draw.Point {
 	at, _ := a.way.At(max(0, a.way.Length()-2*crossRadius))
 	return at
@@ -117,6 +129,9 @@ func (t *Painter) drawArrows() {
 			p.Line(part.Path, a.tone, a.way.UpTo(max(1, length-2*crossRadius))...)
 			p.Badge(part.Cross, a.crossAt(), crossRadius, part.Alarm)
 			continue
+		}
+		if a.trip != nil && a.trip.OnlySent {
+			a.gone = min(a.gone, sentUntil*length)
 		}
 		shaft := a.way.UpTo(max(1, length-part.HeadLength+1))
 		p.Line(part.Path, a.tone, shaft.UpTo(max(1, a.gone))...)

@@ -53,9 +53,7 @@ func (t *Painter) Settle(l Label, done float32, needed bool) (box draw.Rect, fou
 	if found || !needed {
 		return box, found
 	}
-	// Far from its arrow, a label would seem to be another node's. So it may rather lie over an empty part of a card.
-	hidesNothing := func(box draw.Rect) bool { return !p.Hides(box) && !t.coversHead(box) }
-	if box, found = t.bestOnWay(l, done, hidesNothing); found {
+	if box, found = t.overCards(l, done); found {
 		return box, true
 	}
 	at := l.along(0) // Near the middle of its path, the label could stand beside a third node and seem to be its words.
@@ -65,6 +63,12 @@ func (t *Painter) Settle(l Label, done float32, needed bool) (box draw.Rect, fou
 	}
 	p.Line(part.Wire, part.Accent, paint.Nearest(box, at), at)
 	return box, true
+}
+
+// overCards finds a box on a label's path that may lie over an empty part of a card. Far from its arrow, the label would
+// seem to be another node's.
+func (t *Painter) overCards(l Label, done float32) (box draw.Rect, found bool) {
+	return t.bestOnWay(l, done, func(box draw.Rect) bool { return !t.Board.Pen.Hides(box) && !t.coversHead(box) })
 }
 
 // bestOnWay returns the box on a label's path that is nearest to the preferred position, of those that are allowed.

@@ -44,7 +44,7 @@ func (t *Painter) ofInbox(trips []*route.Trip) (groups [][]*route.Trip) {
 	i := slices.IndexFunc(subjects, func(s query.Subject) bool { return s.Kind == query.InboxSubject })
 	isOneUnread := false
 	for _, trip := range trips {
-		if i >= 0 && involves(trip, subjects[i].Node) {
+		if i >= 0 && trip.Line == nil && involves(trip, subjects[i].Node) {
 			groups, isOneUnread = append(groups, []*route.Trip{trip}), isOneUnread || t.travels(trip)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/payload"
@@ -61,12 +62,13 @@ func tone(m *viewmodel.Message) part.Tone {
 // label passes over it.
 func (t *Painter) DrawMessages() {
 	f, p := t.Frame, t.Board.Pen
+	belowLabels := p.Layer()
 	t.drawRacers()
 	var labelled []*route.Trip
 	for i := range t.Routes.Trips {
 		trip := &t.Routes.Trips[i]
 		switch {
-		case trip.Faint && trip.Form != viewmodel.Answer:
+		case trip.Faint && trip.Form != viewmodel.Answer && trip.Line == nil:
 			p.Dot(trip.At, tone(trip.Message), true)
 		case trip.Faint, trip.Wordless && trip.Arrived:
 		case trip.Wordless:
@@ -93,7 +95,9 @@ func (t *Painter) DrawMessages() {
 			p.Dot(trip.At, tone(trip.Message), false)
 		}
 	}
+	top := p.Layer()
 	p.Into(t.layer, t.drawArrows)
+	t.Board.BelowLabels = belowLabels + p.Layer() - top
 	t.labelCuts()
 }
 
@@ -124,10 +128,19 @@ func rank(m *viewmodel.Message, selected trace.NodeID) int {
 	return 3
 }
 
+func (t *Painter) payload(trip *route.Trip) payload.Payload {
+	const widest, share = 170, 0.26
+	if trip.Line == nil {
+		return t.Payload(trip.Message)
+	}
+	room := min(widest, share*t.Board.Pen.Area.Dx())
+	return payload.Payload{Message: part.Message{Lines: part.Words(eventtext.Line(t.Frame.Logs.Chronicle, trip.Line), room)}}
+}
+
 // drawLabel draws the label of a message, and reports whether there was space for it.
 func (t *Painter) drawLabel(trip *route.Trip, number int) bool {
 	f, p := t.Frame, t.Board.Pen
-	carried := t.Payload(trip.Message)
+	carried := t.payload(trip)
 	if tone(trip.Message) == part.Alarm || carried.Tone == part.Plain {
 		carried.Tone = tone(trip.Message)
 	}
@@ -135,7 +148,8 @@ func (t *Painter) drawLabel(trip *route.Trip, number int) bool {
 	if trip.Count > 0 {
 		carried.Note = "sent " + trace.Counted(trip.Count, "time")
 	}
-	isLost := f.Lost(trip.Message) || trip.Blocked
+	// The arrow of a line ends in a cross instead, since the line does not say where its message was lost.
+	isLost := trip.Line == nil && (f.Lost(trip.Message) || trip.Blocked)
 	endsAtNode := f.Playback != nil && t.endsAtCrashedNode(trip) // Lost halfway, it would suggest a fault of the network.
 	isPastHalfway := !f.Still(trip.Message) && trip.Done > 0.5
 	if isLost && !endsAtNode && isPastHalfway && !f.IsSubject(trip.Send) {
@@ -158,6 +172,9 @@ func (t *Painter) drawLabel(trip *route.Trip, number int) bool {
 	// Record where the label is even while it moves, so that it can be highlighted. A message may still be moving when
 	// playback reaches the stop that points at it.
 	t.Board.Drew(trip.Subject(), shape)
+	if trip.Line != nil {
+		t.Board.Refer(shape, eventtext.Line(f.Logs.Chronicle, trip.Line))
+	}
 	return true
 }
 
@@ -188,6 +205,9 @@ func (t *Painter) place(trip *route.Trip, carried payload.Payload, endsShort boo
 		return label.around(p, slot), true
 	case f.Still(trip.Message):
 		box, found := t.Settle(label, t.restsAt(trip), t.Board.About(trip.Subject()))
+		if !found && trip.Line != nil && trip.Way.Length() > label.Size.X {
+			box, found = t.overCards(label, t.restsAt(trip))
+		}
 		p.Take(box)
 		return box, found
 	case endsShort:
@@ -204,6 +224,9 @@ func (t *Painter) place(trip *route.Trip, carried payload.Payload, endsShort boo
 // so that the arrow can be seen on either side of it.
 func (t *Painter) restsAt(trip *route.Trip) float32 {
 	const fromEnds = 0.35
+	if trip.Line != nil {
+		return 0.5
+	}
 	if t.Frame.AtStop() {
 		return fromEnds + (1-2*fromEnds)*trip.Done
 	}

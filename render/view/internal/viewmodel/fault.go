@@ -18,10 +18,13 @@ type Fault struct {
 }
 
 func (f *Frame) readFaults() {
-	t := f.Trace()
-	f.links = slices.DeleteFunc(query.LinkFaults(t, f.State.Event()), f.isStagedFault)
-	for _, link := range f.links {
-		f.Faults = append(f.Faults, Fault{LinkFault: link, Inferred: t.Events[link.Since].Prov == trace.Inferred})
+	if t := f.Trace(); f.Chronicled() {
+		f.readLoggedFaults()
+	} else {
+		f.links = slices.DeleteFunc(query.LinkFaults(t, f.State.Event()), f.isStagedFault)
+		for _, link := range f.links {
+			f.Faults = append(f.Faults, Fault{LinkFault: link, Inferred: t.Events[link.Since].Prov == trace.Inferred})
+		}
 	}
 	// A stop of an incident may point at a link that the trace does not cut, because only one of its ends complained.
 	for _, s := range f.Subjects() {
@@ -57,6 +60,9 @@ func (f *Frame) Severed(a, b trace.NodeID) bool {
 // Blocking returns the fault that stops a message, or nil. A filter drops a message only when it arrives, so filters
 // are matched against the message's text.
 func (f *Frame) Blocking(m *Message) *Fault {
+	if m.Line != nil { // The line itself says whether the message has failed.
+		return nil
+	}
 	for i := range f.Faults {
 		link := &f.Faults[i]
 		if !link.Links(m.Event.Node, m.Event.Peer) || !link.Blocks() {

@@ -20,6 +20,10 @@ func (f *Frame) readMessages() {
 		f.readPlayed()
 		return
 	}
+	if f.Logs != nil && !f.AllMessages {
+		f.readNamed()
+		return
+	}
 	t := f.Trace()
 	f.Crowded = f.AllMessages && f.inFlightCount() > crowdedAbove
 	for _, flight := range f.State.Flights() {
@@ -138,6 +142,11 @@ func (f *Frame) readArrived() {
 	if f.current != trace.NoEvent {
 		f.addArrived(f.current)
 	}
+	f.readNamed()
+}
+
+// readNamed adds the messages that the stop is about.
+func (f *Frame) readNamed() {
 	if !f.Unscripted() && f.State.Event() > f.About {
 		return
 	}
@@ -147,7 +156,7 @@ func (f *Frame) readArrived() {
 			f.addArrived(s.Event)
 		}
 	}
-	if send := query.MessageOf(t, f.About); len(f.Focus.Subjects) == 0 && send != trace.NoEvent && f.AtStop() {
+	if send := query.MessageOf(f.Trace(), f.About); len(f.Focus.Subjects) == 0 && send != trace.NoEvent && f.AtStop() {
 		f.addArrived(send)
 	}
 }

@@ -36,7 +36,9 @@ type Request struct {
 	Playback *Playback
 	Illegal  map[trace.EventID]bool
 	// Logged is true if the trace was imported from logs, and false if it was simulated.
-	Logged        bool
+	Logged bool
+	// Logs is set if the picture is drawn from the chronicle of those logs.
+	Logs          *Logs
 	AllMessages   bool
 	ReducedMotion bool
 	OrderIsAsked  bool // OrderIsAsked is true if a click on one of two racers lets it go first.
@@ -97,6 +99,7 @@ type Frame struct {
 	// Crowded is true if there are too many messages to give each a path and a label.
 	Crowded bool
 
+	lines    []Line
 	links    []query.LinkFault
 	index    []int // index maps a node's ID to the result of Index plus 1. It has 0 for a node that is not shown.
 	current  trace.EventID
@@ -120,6 +123,7 @@ func (f *Frame) Read(r Request, stage []trace.NodeID, gliding bool) {
 		gliding:  gliding,
 	}
 	clear(f.index)
+	f.lines = r.Lines()
 	if !r.Lens {
 		f.readFaults()
 	}
@@ -137,6 +141,9 @@ func (f *Frame) Read(r Request, stage []trace.NodeID, gliding bool) {
 	}
 	f.current = f.currentMessage()
 	f.readMessages()
+	if r.Chronicled() {
+		f.readLines()
+	}
 }
 
 // Index returns a node's position in Nodes followed by Clients. It reports false if the node is not in the picture.

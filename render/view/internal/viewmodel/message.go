@@ -8,6 +8,7 @@ import (
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/chronicle"
 )
 
 // Message is a message between two nodes that are both in the picture.
@@ -25,6 +26,11 @@ type Message struct {
 	Arrived  bool // The message has reached its receiver.
 	Wordless bool // The message is drawn without a label.
 	Failed   bool // The client's operation timed out at this message, or the message is a wrong answer.
+
+	// Line is set for a message that a chronicle tells of. Send and Event are then not in the trace.
+	Line     *chronicle.Event
+	OnlySent bool // Only the sender's log shows the message, so it does not quite arrive.
+	lost     bool
 }
 
 // Form is a coarse kind of message, which decides how the message is drawn.
@@ -65,6 +71,9 @@ func (m *Message) Subject() query.Subject {
 
 // Lost reports whether a message will not arrive.
 func (f *Frame) Lost(m *Message) bool {
+	if m.Line != nil {
+		return m.lost
+	}
 	end := f.Trace().Arrival(m.Send)
 	return end != trace.NoEvent && f.Trace().Events[end].Kind == trace.Drop
 }
@@ -113,6 +122,9 @@ func (f *Frame) Features(send trace.EventID) bool {
 func (f *Frame) SinglesOut(send trace.EventID) bool { return send == f.current || send == f.Inspected }
 
 func (f *Frame) prominence(send trace.EventID) query.Prominence {
+	if f.Logs != nil && !f.AllMessages && !f.IsSubject(send) { // The chronicle has chosen the messages that matter.
+		return query.Hidden
+	}
 	if f.AllMessages || send == f.Inspected || slices.Contains(f.featured, send) {
 		return query.Shown
 	}

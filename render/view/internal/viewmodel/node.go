@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/chronicle"
 	"tabletop/render/view/internal/cassandra"
 )
 
@@ -38,6 +39,8 @@ type Node struct {
 	Timeout float32
 	// Unread lists the send events of the messages that have arrived and wait to be read.
 	Unread []trace.EventID
+	// Logged is set if the node's process and role come from a chronicle.
+	Logged *LoggedNode
 }
 
 func (f *Frame) readNode(id trace.NodeID) Node {
@@ -60,6 +63,9 @@ func (f *Frame) readNode(id trace.NodeID) Node {
 	}
 	if n.Leads() && !f.Lens {
 		n.LaterTerm = uint32(f.State.LaterTerm(id, f.Group))
+	}
+	if f.Chronicled() {
+		n.readLogged()
 	}
 	return n
 }
@@ -141,7 +147,7 @@ func (n *Node) Runs() bool { return n.Started && n.Process == trace.Running }
 func (n *Node) Leads() bool { return n.Started && n.Role == trace.Leader && n.Process != trace.Crashed }
 
 // Stale reports whether the node believes that it leads, although a later leader was elected.
-func (n *Node) Stale() bool { return n.LaterTerm != 0 }
+func (n *Node) Stale() bool { return n.LaterTerm != 0 || n.Logged != nil && n.Logged.stale }
 
 // BelievedLeader returns the node that this node believes to be the leader. It reports false if it knows of none.
 func (n *Node) BelievedLeader() (trace.NodeID, bool) {
@@ -188,6 +194,9 @@ func (f *Frame) Misjudged() (nodes []trace.NodeID) {
 
 // CutOff reports whether the node can reach no other member, and since when.
 func (n *Node) CutOff() (since trace.Time, cut bool) {
+	if n.Frame.Chronicled() {
+		return n.Since, n.Logged != nil && n.Logged.Condition == chronicle.CutOff
+	}
 	return query.CutOff(n.Frame.Trace(), n.Frame.links, n.ID)
 }
 

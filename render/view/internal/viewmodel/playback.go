@@ -23,10 +23,16 @@ func (f *Frame) readPlayed() {
 	const slowEnough = 20_000
 	t := f.Trace()
 	for _, played := range f.Playback.Messages {
+		if _, isLine := lineOfSend(played.Send); isLine {
+			continue
+		}
 		f.featured = append(f.featured, played.Send)
 		if m := f.add(played.Send, played.Progress); m != nil {
 			m.Count = played.Count
 		}
+	}
+	if f.Logs != nil {
+		return
 	}
 	for _, flight := range f.State.Flights() {
 		receiver := f.Node(t.Events[flight.Send].Peer)

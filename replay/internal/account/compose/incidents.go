@@ -61,7 +61,7 @@ func (m *Composer) Conclude(r *report.Report, o Options) []report.Headline {
 	}
 	m.addIncidents(r, worst, m.newStopWriter(in, ofAllTime, o))
 	if o.Chronicles && m.LogLines != nil {
-		m.addChronicles(in, ofAllTime)
+		m.addChronicles(r, in, ofAllTime)
 	}
 	sum := &summary.Input{
 		Input:        in,

@@ -64,11 +64,13 @@ func (m *Composer) wordsOfStops() *words.Writer {
 }
 
 // addChronicles puts a chronicle of each cluster's whole logs into the header of the trace.
-func (m *Composer) addChronicles(in incidents.Input, all []*incidents.Incident) {
+func (m *Composer) addChronicles(r *report.Report, in incidents.Input, all []*incidents.Incident) {
 	teller := story.Teller{Input: m.turningInput(in, all), Words: m.wordsOfStops(), Lines: m.LogLines}
 	var chronicles []*chronicle.Chronicle
 	for cluster := range m.states {
 		if c := teller.Whole(cluster); c != nil {
+			from, to := c.Times()
+			c.SetChart(r.ChartBetween(cluster, from, to))
 			chronicles = append(chronicles, c)
 		}
 	}

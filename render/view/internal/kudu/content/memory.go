@@ -24,6 +24,8 @@ type Memory struct {
 	// master keeps such a record and the record has entries, or if the stop points at the record. Otherwise it is nil.
 	FullReports *FullReports
 	Lease       *query.Lease
+	// Logged is set instead of all but Tables and Lacks if the master's state comes from a chronicle.
+	Logged *LoggedMemory
 }
 
 // Server is what a master knows about one tablet server.
@@ -45,6 +47,9 @@ type FullReports struct {
 
 func (r masterReader) readMemory() Memory {
 	f := r.Frame
+	if r.Logged != nil {
+		return r.readLoggedMemory()
+	}
 	if r.Process == trace.Crashed || !r.Started {
 		return Memory{}
 	}

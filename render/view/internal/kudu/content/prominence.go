@@ -66,7 +66,7 @@ func CarriesRows(state query.State, send trace.EventID) bool {
 // column. A message that the stop or the viewer points at gets a normal arrow and a label instead.
 func WithinTablet(f *viewmodel.Frame, m *viewmodel.Message) bool {
 	isServer := func(n trace.NodeID) bool { return f.Trace().Node(n).Kind == trace.TabletServer }
-	lookedAt := f.IsSubject(m.Send) || f.SinglesOut(m.Send) || ShowsTabletLog(f.Focus)
+	lookedAt := m.Line != nil || f.IsSubject(m.Send) || f.SinglesOut(m.Send) || ShowsTabletLog(f.Focus)
 	return isServer(m.Event.Node) && isServer(m.Event.Peer) && !f.Crowded && !lookedAt
 }
 

@@ -62,6 +62,10 @@ func (w *World) Read(f *viewmodel.Frame, o Options) {
 	if f.Finding() || f.Lens {
 		return
 	}
+	if f.Logs != nil { // The chronicle has chosen the lines that explain the picture.
+		w.readLoggedElection(f)
+		return
+	}
 	w.keepCauseOfWrongAnswers()
 	showsRequest := f.FollowsChange() || slices.ContainsFunc(w.Clients, Client.showsRequest)
 	w.Election = readElection(f, showsRequest || len(w.recentReports()) > 0)

@@ -14,9 +14,10 @@ type Size uint8
 
 // The sizes of a master.
 const (
-	Usual   Size = iota
-	CloseUp      // The disk and the memory have room for headings and whole words.
-	Folded       // Only the master's name, its status and, if there is room, a summary of its disk are drawn.
+	Usual      Size = iota
+	CloseUp         // The disk and the memory have room for headings and whole words.
+	Folded          // Only the master's name, its status and, if there is room, a summary of its disk are drawn.
+	MemoryOnly      // The master is from logs, which show nothing of its disk. Its Memory may be empty, too.
 )
 
 // CloseUps returns the masters that are drawn in close-up.

@@ -36,6 +36,8 @@ type Request struct {
 	CloseUp []trace.NodeID
 	// DisksOnly gives the room of a close-up's memory to its disk.
 	DisksOnly bool
+	// Logs is set for a picture that is drawn from a chronicle.
+	Logs *Logs
 	// Rank decides which masters are drawn if not all of them fit. Lower ranks are kept first.
 	Rank func(trace.NodeID) int
 }
@@ -134,6 +136,10 @@ func New(r Request) *Layout {
 		l.Foot = draw.Box(r.Area.Min.X, r.Area.Max.Y+2, r.Area.Dx(), footHeight-2)
 	}
 	l.area = r.Area
+	if r.Logs != nil {
+		l.ofLogs(r)
+		return l
+	}
 	arranged := l.arrangeView(r)
 	if arranged {
 		return l

@@ -16,6 +16,10 @@ import (
 
 // DrawReplicas draws the columns, on the rows that DrawServers has drawn.
 func (m *Matrix) DrawReplicas(p *part.Pen, in Instant) {
+	if in.Chosen != nil {
+		m.drawChosenColumns(p, in)
+		return
+	}
 	var headingEnd float32
 	anyUnhealthy, free := false, m.area.Min.X-6
 	for i, t := range m.tables {
@@ -76,16 +80,19 @@ func (m *Matrix) DrawTitle(p *part.Pen, wordings ...string) {
 
 // Columns returns the area of the columns with their headings.
 func (m *Matrix) Columns() draw.Rect {
-	return draw.Rect{Min: m.Grid.Min.Add(0, -statusHeight-titleHeight), Max: m.Grid.Max}
+	return draw.Rect{Min: m.Grid.Min.Add(0, rowGap-m.headingsHeight()), Max: m.Grid.Max}
 }
 
 // margin returns a rectangle to the right of the columns, where the servers' names are.
 func (m *Matrix) margin(top, height float32) draw.Rect {
-	return draw.Box(m.Grid.Max.X+8, top, m.area.Max.X-m.Grid.Max.X-10, height)
+	return draw.Box(m.Grid.Max.X+5, top, m.area.Max.X-m.Grid.Max.X-5-part.TextPadding, height)
 }
 
 // absence returns labels that say why a server is out of service, the longest first. It returns nil for a working server.
 func absence(in Instant, server trace.NodeID) []string {
+	if trouble, found := in.Troubles[server]; found {
+		return trouble.Wordings
+	}
 	t, state := in.Trace(), in.Node(server)
 	process, known := in.Process(server)
 	word, since := "", state.Process.Source
@@ -120,6 +127,9 @@ func (in Instant) life(server trace.NodeID) part.Life {
 	if server == 0 {
 		return part.Runs
 	}
+	if trouble, found := in.Troubles[server]; found {
+		return trouble.Life
+	}
 	if process, _ := in.Process(server); process == trace.Paused {
 		return part.Paused
 	} else if absence(in, server) != nil && !in.onlyCutOff(server) {
@@ -144,15 +154,19 @@ func (m *Matrix) writeName(p *part.Pen, in Instant, r Row) {
 		return
 	}
 	name, away := in.Trace().Node(r.Server).Name, absence(in, r.Server)
+	tone := part.Alarm
+	if trouble, found := in.Troubles[r.Server]; found && trouble.Tone != part.Plain {
+		tone = trouble.Tone
+	}
 	switch middle := paint.Centre(head).Y; {
 	case away == nil:
 		p.Write(head, part.Name(part.Plain), name)
 	case head.Dy() >= 2*line:
 		p.Write(m.margin(middle-line, line), part.Name(part.Quiet), name)
-		p.Write(m.margin(middle, line), part.Strong(part.Alarm), away...)
+		p.Write(m.margin(middle, line), part.Strong(tone), away...)
 	default:
 		head.Min.X += p.Write(head, part.Name(part.Quiet), name) + 4
-		p.Write(head, part.Strong(part.Alarm), append(away, "✗", "")...)
+		p.Write(head, part.Strong(tone), append(slices.Clip(away), "✗", "")...)
 	}
 }
 
@@ -368,7 +382,11 @@ func (m *Matrix) drawCell(p *part.Pen, in Instant, c *column, row int) {
 		}
 		p.Write(line, part.Label(part.Quiet), label)
 	}
-	drawReplica(p, mark, box, m.markOf(c))
+	replica := m.markOf(c)
+	if mark == legend.ReplicaStopped && in.life(m.Rows[row].Server) == part.Paused {
+		replica.State = part.OnPausedServer
+	}
+	drawReplica(p, mark, box, replica)
 }
 
 // storingServer returns the server whose data a cell shows. If all servers are folded into one row, that is the

@@ -13,6 +13,9 @@ type hues struct {
 	first   map[string]int    // first maps a table's final name, after any renames, to the hue of its first tablet.
 	tableOf map[string]string // tableOf maps a tablet's id to the final name of its table.
 	count   int
+	// ofLogs has the marks of the tablets that logs name only by an id. They are numbered within their table, and have its
+	// colour.
+	ofLogs map[*query.TabletHistory]part.Replica
 }
 
 func huesOf(tablets *query.Tablets) hues {
@@ -33,7 +36,20 @@ func huesOf(tablets *query.Tablets) hues {
 		h.first[table] = h.count
 		h.count += sizes[table]
 	}
+	if h.count == 0 {
+		h.ofLogs = numbered(tablets)
+	}
 	return h
+}
+
+func numbered(tablets *query.Tablets) map[*query.TabletHistory]part.Replica {
+	marks := make(map[*query.TabletHistory]part.Replica, len(tablets.All))
+	for hue, table := range tablets.Tables() {
+		for i, t := range table.Tablets {
+			marks[t] = part.Replica{Number: i + 1, Hue: hue}
+		}
+	}
+	return marks
 }
 
 // Mark returns a tablet's colour and number, also before any server has a replica of it.

@@ -41,6 +41,10 @@ type Instant struct {
 	Faults content.Links
 	Copies []content.Copy
 	Wiped  []trace.NodeID // Wiped lists the servers that have lost their disk since they last started.
+
+	// Chosen is set for the matrix of a chronicle, and Troubles while the servers' states come from that.
+	Chosen   *Chosen
+	Troubles map[trace.NodeID]Trouble
 }
 
 // showsNumbers reports whether the replicas have their tablet's number, so that the columns need no heads.
@@ -63,6 +67,7 @@ type Matrix struct {
 	pitch       float32
 	rowOf       []int   // rowOf maps a node's ID to its row index plus 1. It has 0 for a folded server.
 	below       float32 // below is the y coordinate of the line of text under the rows.
+	leftOut     int     // leftOut counts the tablets of a chronicle that have no column.
 	key         cacheKey
 }
 
@@ -76,6 +81,7 @@ type Row struct {
 
 type cacheKey struct {
 	tablets        *query.Tablets
+	chosen         *Chosen
 	change, final  trace.EventID
 	nodes          int
 	area           draw.Rect
@@ -101,6 +107,7 @@ func Arrange(in Instant, area draw.Rect, before *Matrix) *Matrix {
 	tablets := in.AllTablets()
 	key := cacheKey{
 		tablets:   tablets,
+		chosen:    in.Chosen,
 		change:    tablets.LastChange(in.Event()),
 		final:     tablets.LastChange(trace.EventID(len(in.Trace().Events))),
 		nodes:     len(in.Trace().Nodes()),
@@ -119,7 +126,17 @@ func Arrange(in Instant, area draw.Rect, before *Matrix) *Matrix {
 	if before != nil && before.key == key {
 		return before
 	}
-	m := &Matrix{area: area, narrow: area.Dx() < narrowWidth, key: key, hues: huesOf(tablets)}
+	m := &Matrix{area: area, narrow: area.Dx() < narrowWidth, key: key}
+	if before != nil && in.Logged() && before.key.tablets == tablets {
+		m.hues = before.hues
+	} else {
+		m.hues = huesOf(tablets)
+	}
+	if in.Chosen != nil {
+		m.arrangeRows(in, nil)
+		m.arrangeChosenColumns(in)
+		return m
+	}
 	shown := m.tabletsAt(in)
 	m.arrangeRows(in, shown)
 	m.arrangeColumns(shown)
@@ -217,12 +234,20 @@ func undeletedReplicas(in Instant, t *query.TabletHistory) (replicas []query.Tab
 }
 
 func (m *Matrix) rowsRoom() float32 {
-	return m.area.Dy() - titleHeight - statusHeight - rowGap - m.footHeight()
+	return m.area.Dy() - m.headingsHeight() - m.footHeight()
+}
+
+// headingsHeight returns the height of the lines of text above the rows.
+func (m *Matrix) headingsHeight() float32 {
+	if c := m.key.chosen; c != nil && !c.suffer {
+		return statusHeight + rowGap
+	}
+	return titleHeight + statusHeight + rowGap
 }
 
 // footHeight returns the height of the line of text below the rows.
 func (m *Matrix) footHeight() float32 {
-	if m.countsAbove {
+	if m.countsAbove || m.key.chosen != nil {
 		return -rowGap
 	}
 	return belowHeight
@@ -237,6 +262,9 @@ func chooseServers(in Instant, tables []table, room int) (servers []trace.NodeID
 	servers = slices.DeleteFunc(in.NodesOf(trace.TabletServer), func(n trace.NodeID) bool {
 		return in.Trace().Node(n).Cluster != in.Cluster
 	})
+	if in.Chosen != nil {
+		return in.Chosen.chosenServers(servers, room)
+	}
 	if len(servers) <= room {
 		return servers, 0
 	}
@@ -280,10 +308,13 @@ func (m *Matrix) arrangeRows(in Instant, tables []table) {
 	if folded > 0 {
 		m.Rows = append(m.Rows, Row{Folded: folded})
 	}
-	head := paint.Round(min(max(62, nameWidth+12, m.area.Dx()*0.15), m.area.Dx()*0.45))
+	head := paint.Round(min(max(63, nameWidth+12, m.area.Dx()*0.15), m.area.Dx()*0.45))
+	if in.Chosen != nil {
+		head = paint.Round(min(in.Chosen.headWidth(in.Trace()), max(72, m.area.Dx()*0.36, m.area.Dx()-in.Chosen.gridWidth())))
+	}
 	pitch := paint.Round(max(leastRow, min(mostRow, m.rowsRoom()/float32(max(1, len(m.Rows))))) - 0.5)
 	spare := max(0, m.rowsRoom()-pitch*float32(len(m.Rows)))
-	top := m.area.Min.Y + paint.Round(spare/2) + titleHeight + statusHeight + rowGap
+	top := m.area.Min.Y + paint.Round(spare/2) + m.headingsHeight()
 	for i := range m.Rows {
 		box := draw.Box(m.area.Min.X, top+float32(i)*pitch, m.area.Dx(), pitch-rowGap)
 		m.Rows[i].Box, m.Rows[i].Head = box, draw.Box(box.Max.X-head, box.Min.Y, head, box.Dy())

@@ -36,6 +36,9 @@ func (m *Matrix) box(c *column, row int) draw.Rect {
 	if m.numbered {
 		width, height = min(40, m.pitch*0.76), min(34, max(within.Dy()*0.7, min(within.Dy()-2, 15)))
 	}
+	if m.key.chosen != nil {
+		width, height = m.pitch-max(2, m.pitch/7), min(28, max(16, within.Dy()-8))
+	}
 	if m.numbered && m.key.large {
 		width = min(104, m.pitch*0.72)
 	}
@@ -53,6 +56,10 @@ func (m *Matrix) box(c *column, row int) draw.Rect {
 func (m *Matrix) markOf(c *column) part.Replica {
 	if m.merged {
 		return part.Replica{}
+	}
+	if mark, found := m.hues.ofLogs[c.first.TabletHistory]; found {
+		mark.Blank = m.pitch < numberedPitch
+		return mark
 	}
 	return m.Mark(c.first.TabletName)
 }
@@ -93,6 +100,9 @@ func drawReplica(p *part.Pen, state legend.Mark, box draw.Rect, r part.Replica) 
 	p.Marks.Add(state)
 	p.Replica(box, r)
 	if state == legend.ReplicaLeads {
+		if r.Number > 0 && !r.Blank && box.Dx() < 2*part.ReplicaSize { // A crown of the usual size would touch the number.
+			box.Max.Y = box.Min.Y + min(box.Dy(), 1.1*(box.Dy()-14))
+		}
 		p.CrownOn(box, false)
 	}
 	return r

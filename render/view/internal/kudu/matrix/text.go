@@ -24,6 +24,9 @@ func (m *Matrix) Text(in Instant) []string {
 		}
 		lines = append(lines, m.beliefsText(in, r.Server)...)
 	}
+	if in.Chosen != nil { // The description of the stage has the chronicle's counts.
+		return lines
+	}
 	for _, t := range m.tables {
 		line := t.title(in) + ": " + t.status()[0]
 		if t.counts.Unavailable > 0 && t.counts.UnderReplicated > 0 {

@@ -1,0 +1,93 @@
+package chronicle
+
+import (
+	"encoding/json"
+	"time"
+
+	"tabletop/engine/trace"
+)
+
+// This file reads the chart of a chronicle. Package report chooses its bars, as it does for the chart of a brief.
+
+// Lane is a row of the chart.
+type Lane struct {
+	Name string
+	Bars []Bar
+}
+
+// Bar is a state that lasted for some time.
+type Bar struct {
+	Span
+	Label    string
+	Severity Severity
+	Leads    bool // Leads is true if the lane's node led during the bar, with or without a fault.
+}
+
+// Severity is the tone of a bar in the report.
+type Severity string
+
+// These are the severities that a picture tells apart.
+const (
+	Leading Severity = "leads"
+	Trouble Severity = "trouble" // The node or the tablet has a problem, but still serves clients.
+	Out     Severity = "out"
+	Harm    Severity = "harm"
+)
+
+// storedChart has the fields of report.Chart that a picture needs.
+type storedChart struct {
+	From, To time.Time
+	Lanes    []struct {
+		Name string
+		Bars []struct {
+			From, To int64
+			Label    string
+			Tone     Severity
+			Leads    bool
+		}
+	}
+}
+
+// chartWidth is report.ChartWidth, the unit in which the bars are stored.
+const chartWidth = 1000
+
+// SetChart stores a *report.Chart that covers the chronicle's time.
+func (c *Chronicle) SetChart(chart any) {
+	c.Chart, _ = json.Marshal(chart) // Marshalling plain data cannot fail.
+}
+
+// Lanes returns the rows of the chart. The first release of chronicles stored none, and so the chart of a post-mortem's
+// account stands in. The result is empty if neither can be read.
+func (c *Chronicle) Lanes(t *trace.Trace) (all []Lane) {
+	var stored struct{ Chart storedChart }
+	whole := Span{To: c.End}
+	if len(c.Chart) > 0 {
+		if json.Unmarshal(c.Chart, &stored.Chart) != nil {
+			return nil
+		}
+	} else {
+		if t.Header.Lesson == nil || json.Unmarshal(t.Header.Lesson.Account, &stored) != nil {
+			return nil
+		}
+		whole.From = trace.Time(stored.Chart.From.UnixMicro() - c.Began())
+		whole.To = trace.Time(stored.Chart.To.UnixMicro() - c.Began())
+	}
+	timeOf := func(position int64) trace.Time {
+		return whole.From + (whole.To-whole.From)*trace.Time(max(0, min(position, chartWidth)))/chartWidth
+	}
+	for _, row := range stored.Chart.Lanes {
+		lane := Lane{Name: row.Name}
+		for _, b := range row.Bars {
+			if span := (Span{From: timeOf(b.From), To: timeOf(b.To)}); span.To > 0 && span.From < c.End {
+				lane.Bars = append(lane.Bars, Bar{Span: span, Label: b.Label, Severity: b.Tone, Leads: b.Leads || b.Tone == Leading})
+			}
+		}
+		all = append(all, lane)
+	}
+	return all
+}
+
+// Times returns when the chronicle begins and ends.
+func (c *Chronicle) Times() (from, to time.Time) {
+	return time.UnixMicro(c.Began()).UTC(), time.UnixMicro(c.Began() + int64(c.End)).UTC()
+}

@@ -1,0 +1,90 @@
+package chart
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/internal/chronicle"
+)
+
+// These are the names that the report gives to lanes.
+const clientsLane, clusterLane, mastersLane, copiesLane = "clients", "cluster", "masters", "copies"
+
+// Fold makes the lanes of a report's chart few enough to stand below a picture. All leaders share the cluster's lane, and
+// all tables share one. The lanes with harm come first, and then those of the nodes that had a fault.
+func Fold(c *chronicle.Chronicle, lanes []chronicle.Lane) []chronicle.Lane {
+	tablets, cluster, clients := chronicle.Lane{Name: "Tablets"}, chronicle.Lane{Name: "Cluster"}, chronicle.Lane{Name: "Clients"}
+	if c.System == chronicle.Catalog {
+		cluster.Name = "Masters"
+	}
+	var nodes, tables []chronicle.Lane
+	for _, lane := range lanes {
+		switch isNode := func(n chronicle.Node) bool { return n.Name == lane.Name }; {
+		case slices.ContainsFunc(c.Nodes, isNode):
+			leads, faults := splitLeads(lane)
+			cluster.Bars, nodes = append(cluster.Bars, leads...), append(nodes, faults)
+		case lane.Name == clientsLane:
+			clients.Bars = lane.Bars
+		case lane.Name == clusterLane, lane.Name == mastersLane:
+			cluster.Bars = append(cluster.Bars, lane.Bars...)
+		case lane.Name != copiesLane && len(lane.Bars) > 0:
+			tables = append(tables, lane)
+		}
+	}
+	tablets.Bars = ofAllTables(tables)
+	// A stale leader's bar must not hide that of its successor, and no leader's bar may hide the harm.
+	slices.SortStableFunc(cluster.Bars, func(a, b chronicle.Bar) int {
+		return cmp.Or(weight(a)-weight(b), cmp.Compare(a.From, b.From))
+	})
+	if len(tablets.Bars) > 0 && !slices.ContainsFunc(cluster.Bars, isHarm) {
+		cluster.Bars = nil
+	}
+	all := append([]chronicle.Lane{tablets, cluster, clients}, nodes...)
+	return slices.DeleteFunc(all, func(l chronicle.Lane) bool { return len(l.Bars) == 0 })
+}
+
+func isHarm(b chronicle.Bar) bool { return b.Severity == chronicle.Harm }
+
+// weight orders the bars of a lane. A heavier one is drawn over a lighter one.
+func weight(b chronicle.Bar) int {
+	return slices.Index([]chronicle.Severity{chronicle.Trouble, chronicle.Out, chronicle.Harm}, b.Severity)
+}
+
+// splitLeads separates the times in which a node led from its faults.
+func splitLeads(node chronicle.Lane) (leads []chronicle.Bar, faults chronicle.Lane) {
+	faults.Name = node.Name
+	for _, b := range node.Bars {
+		if b.Severity != chronicle.Leading {
+			faults.Bars = append(faults.Bars, b)
+		}
+		if b.Leads {
+			leads = joined(leads, chronicle.Bar{Span: b.Span, Label: node.Name + " leads", Severity: chronicle.Leading})
+		}
+	}
+	return leads, faults
+}
+
+// ofAllTables joins the bars of several tables. Their labels lose their counts, which hold for one table only.
+func ofAllTables(tables []chronicle.Lane) (all []chronicle.Bar) {
+	var bars []chronicle.Bar
+	for _, table := range tables {
+		bars = append(bars, table.Bars...)
+	}
+	slices.SortStableFunc(bars, func(a, b chronicle.Bar) int { return cmp.Or(weight(a)-weight(b), cmp.Compare(a.From, b.From)) })
+	for _, b := range bars {
+		if b.Label = "under-replicated"; isHarm(b) {
+			b.Label = "unavailable"
+		}
+		all = joined(all, b)
+	}
+	return all
+}
+
+// joined appends a bar, or extends the last one if that says the same and touches it.
+func joined(bars []chronicle.Bar, b chronicle.Bar) []chronicle.Bar {
+	if last := len(bars) - 1; last >= 0 && bars[last].Label == b.Label && bars[last].To >= b.From {
+		bars[last].To = max(bars[last].To, b.To)
+		return bars
+	}
+	return append(bars, b)
+}

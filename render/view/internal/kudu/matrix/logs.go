@@ -1,0 +1,170 @@
+package matrix
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu/content"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
+)
+
+// This file has what differs in the matrix of a chronicle. Its rows and columns are chosen once for the whole chronicle,
+// and no columns are merged. The chronicle counts the unhealthy tablets, so the matrix does not.
+
+// Chosen has the rows and the columns of a chronicle's matrix, before it is known how many fit.
+type Chosen struct {
+	content.Cast
+	// tablets has those that exist at some time, the worst affected first.
+	tablets []*query.TabletHistory
+	tables  int
+	suffer  bool
+}
+
+// Trouble is how a server stands according to a chronicle. Its wordings go from the longest to the shortest.
+type Trouble struct {
+	Life     part.Life
+	Tone     part.Tone
+	Wordings []string
+}
+
+const (
+	leastLoggedPitch, mostLoggedPitch = 13, 34
+	troubleWidth                      = 116
+)
+
+// Choose returns what a chronicle's matrix may show.
+func Choose(state query.State, cast content.Cast, cluster int) *Chosen {
+	c := &Chosen{Cast: cast, suffer: cast.Logs.IsOfTablets()}
+	healths, tables := map[*query.TabletHistory]query.Health{}, map[string]bool{}
+	for _, table := range state.AllTablets().Tables() {
+		for _, h := range table.Tablets {
+			first, exists := h.At(cast.First)
+			health := first.Health
+			for _, s := range h.Statuses {
+				if cast.First < s.Since && s.Since <= cast.Last && len(s.Replicas) > 0 {
+					health, exists = max(health, s.Health), true
+				}
+			}
+			if exists && table.Cluster == cluster {
+				c.tablets, healths[h], tables[h.Table] = append(c.tablets, h), health, true
+			}
+		}
+	}
+	slices.SortStableFunc(c.tablets, func(a, b *query.TabletHistory) int { return cmp.Compare(healths[b], healths[a]) })
+	c.tables = len(tables)
+	return c
+}
+
+// Width returns the width at which all tablets have their full room.
+func (c *Chosen) Width(t *trace.Trace) float32 {
+	const forCounts = 270
+	if c.suffer {
+		return max(c.headWidth(t)+c.gridWidth(), forCounts)
+	}
+	return c.headWidth(t) + c.gridWidth()
+}
+
+func (c *Chosen) gridWidth() float32 {
+	const many = 12
+	if len(c.tablets) == 0 || !c.suffer && len(c.tablets) > many {
+		return part.TextPadding
+	}
+	return mostLoggedPitch*float32(len(c.tablets)) + tableGap*float32(c.tables)
+}
+
+func (c *Chosen) headWidth(t *trace.Trace) (width float32) {
+	const longestName, forUnknown = 130, 66
+	for _, n := range c.Servers {
+		width = max(width, min(longestName, part.Name(part.Plain).Width(t.Node(n).Name)+1))
+	}
+	if c.ServersFail {
+		return max(width, troubleWidth) + 2*part.TextPadding + 4
+	}
+	return max(width, forUnknown-part.TextPadding) + 2*part.TextPadding + 4
+}
+
+// chosenServers returns the servers that get one of some rows, in their order, and the number of the others.
+func (c *Chosen) chosenServers(all []trace.NodeID, rows int) (servers []trace.NodeID, folded int) {
+	servers = slices.Clone(c.Servers)
+	if len(all) > rows || len(all) > len(servers) {
+		servers = servers[:min(len(servers), rows-1)]
+	}
+	c.Logs.Sort(servers)
+	return servers, len(all) - len(servers)
+}
+
+// arrangeChosenColumns gives each tablet a column of its own. If not all fit, it keeps the worst affected. Healthy ones
+// are not worth crowding.
+func (m *Matrix) arrangeChosenColumns(in Instant) {
+	c, gap := in.Chosen, float32(tableGap/2)
+	room := m.Grid.Dx() - gap*float32(min(c.tables, 8))
+	kept := slices.Clone(c.tablets[:max(0, min(len(c.tablets), int(room/leastLoggedPitch)))])
+	if !c.suffer && numberedPitch*float32(len(c.tablets)) > room {
+		kept = nil
+	}
+	m.leftOut = len(c.tablets) - len(kept)
+	slices.SortStableFunc(kept, func(a, b *query.TabletHistory) int {
+		return cmp.Or(cmp.Compare(a.Table, b.Table), m.hues.ofLogs[a].Number-m.hues.ofLogs[b].Number)
+	})
+	m.pitch = min(mostLoggedPitch, room/float32(max(1, len(kept))))
+	x := m.Grid.Min.X
+	for i, h := range kept {
+		if i == 0 || h.Table != kept[i-1].Table {
+			if 0 < i && len(m.tables) < 8 {
+				x += gap
+			}
+			m.tables = append(m.tables, tableSpan{table: table{name: h.Table}, left: paint.Round(x)})
+		}
+		span := &m.tables[len(m.tables)-1]
+		if status, exists := h.At(in.Event()); exists {
+			one := &column{first: tablet{TabletHistory: h, TabletStatus: status}, cells: make([]cell, len(m.Rows)), left: x}
+			m.add(one, one.first)
+			span.columns = append(span.columns, one)
+		}
+		x += m.pitch
+		span.right = paint.Round(x)
+	}
+}
+
+// CountsLine returns the line on which a chronicle's counts of unhealthy tablets stand.
+func (m *Matrix) CountsLine() draw.Rect {
+	return draw.Box(m.area.Min.X, m.Grid.Min.Y-statusHeight-titleHeight, m.area.Dx()+3, titleHeight)
+}
+
+// drawChosenColumns is DrawReplicas for the matrix of a chronicle.
+func (m *Matrix) drawChosenColumns(p *part.Pen, in Instant) {
+	top, namesEnd := m.Grid.Min.Y-statusHeight, m.area.Min.X
+	for i, t := range m.tables {
+		text, right := part.Strong(part.Plain), m.area.Max.X
+		if i+1 < len(m.tables) {
+			right = m.tables[i+1].left - titleGap
+		}
+		left := max(t.left, (t.left+t.right-text.Width(t.name))/2)
+		if len(t.columns) > 0 {
+			namesEnd = left + p.Write(draw.Box(left, top, right-left, statusHeight), text, t.name)
+		}
+		for _, c := range t.columns {
+			if c.health == query.Unavailable {
+				p.Shade(draw.Box(c.left+1, m.Grid.Min.Y, m.pitch-2, m.Grid.Dy()), part.Alarm)
+			}
+			for row := range c.cells {
+				m.drawCell(p, in, c, row)
+			}
+			if c.health == query.Unavailable {
+				p.Badge(part.Cross, draw.Point{X: c.left + m.pitch/2, Y: m.below - rowGap + 1}, min(6, m.pitch/2.4), part.Alarm)
+			}
+		}
+	}
+	wordings := []string{"Servers", ""}
+	if shown := len(in.Chosen.tablets) - m.leftOut; shown > 0 && m.leftOut > 0 {
+		wordings = []string{"+" + trace.Counted(m.leftOut, "tablet"), fmt.Sprint("+", m.leftOut), ""}
+	}
+	rest := m.margin(top, statusHeight)
+	rest.Min.X = max(rest.Min.X, namesEnd+paint.WordGap)
+	p.Write(rest, part.Label(part.Quiet), wordings...)
+}

@@ -1,0 +1,202 @@
+package viewmodel
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
+	"tabletop/engine/trace/query"
+	"tabletop/internal/chronicle"
+)
+
+// This file reads the states of the nodes and links from the chronicle of a cluster's logs. The sentences of a story are
+// made from the same chronicle, so the two cannot disagree. The trace still supplies what a chronicle lacks, such as the
+// terms of followers, the masters' tables and the replicas.
+
+// Logs is a chronicle together with the trace that it is about.
+type Logs struct {
+	*chronicle.Chronicle
+	Offset trace.Time // Offset is the time of the trace at which the chronicle begins.
+
+	ids  []trace.NodeID      // ids is indexed by a chronicle.NodeRef.
+	refs []chronicle.NodeRef // refs is indexed by a trace.NodeID.
+}
+
+// ReadLogs returns the chronicle in a trace's header, or nil if it has none.
+func ReadLogs(t *trace.Trace) *Logs {
+	c := chronicle.Of(t)
+	if c == nil {
+		return nil
+	}
+	l := &Logs{Chronicle: c, Offset: c.Offset(t), ids: []trace.NodeID{0}}
+	l.refs = make([]chronicle.NodeRef, len(t.Nodes())+1)
+	for i, n := range c.Nodes {
+		id := t.Lookup(n.ID)
+		l.ids = append(l.ids, id)
+		if id != 0 {
+			l.refs[id] = chronicle.NodeRef(i + 1)
+		}
+	}
+	return l
+}
+
+// ID returns the trace's node for a node of the chronicle, or 0.
+func (l *Logs) ID(n chronicle.NodeRef) trace.NodeID { return l.ids[n] }
+
+// Ref returns the chronicle's node for a node of the trace, or 0.
+func (l *Logs) Ref(n trace.NodeID) chronicle.NodeRef { return l.refs[n] }
+
+// Sort puts nodes in the order of the chronicle, which is that of their names. Those that it lacks come last.
+func (l *Logs) Sort(nodes []trace.NodeID) {
+	place := func(n trace.NodeID) chronicle.NodeRef { return cmp.Or(l.refs[n], chronicle.NodeRef(len(l.ids))) }
+	slices.SortStableFunc(nodes, func(a, b trace.NodeID) int { return cmp.Compare(place(a), place(b)) })
+}
+
+// Moment returns the chronicle at the time shown. Call it only if Logs is set.
+func (r *Request) Moment() chronicle.Moment { return r.Logs.Moment(max(0, r.At-r.Logs.Offset)) }
+
+// Chronicled reports whether the frame's states come from a chronicle. With all messages shown, the viewer can leave the
+// time that it covers.
+func (r *Request) Chronicled() bool {
+	if r.Logs == nil {
+		return false
+	}
+	return !r.AllMessages || r.Logs.Offset <= r.At && r.At <= r.Logs.Offset+r.Logs.End
+}
+
+// StoryStop returns the stop of the chronicle's story at which the picture rests, or nil. A numbered stop may have the
+// same time, but then it comes before other events of that time, or a story passes over it.
+func (r *Request) StoryStop() *chronicle.Stop {
+	t, event := r.Trace(), r.State.Event()
+	isPassedOver := func(s trace.Stop) bool { return s.Event == event && s.Skipped }
+	if lesson := t.Header.Lesson; event != t.At(r.At) || lesson != nil && slices.ContainsFunc(lesson.Stops, isPassedOver) {
+		return nil
+	}
+	return r.Moment().Stop()
+}
+
+// AtNumberedStop reports whether the picture of an incident rests at a stop that is not of its story.
+func (f *Frame) AtNumberedStop() bool {
+	return f.AtStop() && len(f.Logs.Stops) > 0 && f.StoryStop() == nil
+}
+
+// LoggedNode is what a chronicle says about a node.
+type LoggedNode struct {
+	chronicle.Period
+	Ref    chronicle.NodeRef
+	HasLog bool
+	// Suffers lists how the node fails its clients although it runs.
+	Suffers []chronicle.OutageKind
+	// Wrote is its line in the picture, if no arrow or state shows what that line says. It may be nil.
+	Wrote *chronicle.Event
+
+	stale bool
+}
+
+// readLogged replaces the node's process and role by those of the chronicle.
+func (n *Node) readLogged() {
+	f := n.Frame
+	ref := f.Logs.Ref(n.ID)
+	if ref == 0 {
+		return
+	}
+	now := f.Moment()
+	if f.AtNumberedStop() {
+		now = n.asTheTraceDatesIt(now, ref)
+	}
+	period := now.State(ref)
+	n.Logged = &LoggedNode{Period: period, Ref: ref, HasLog: now.Node(ref).HasLog, stale: now.IsStale(ref)}
+	for _, kind := range []chronicle.OutageKind{chronicle.AnswersNoReads, chronicle.KnowsNoLeader} {
+		if slices.Contains(now.Suffering(kind), ref) {
+			n.Logged.Suffers = append(n.Logged.Suffers, kind)
+		}
+	}
+	n.Logged.Wrote, _ = f.LastLine(func(e *chronicle.Event) bool { return e.From == ref && IsRemark(e) })
+	n.readCondition(period)
+	n.readLoggedRole(now)
+}
+
+// asTheTraceDatesIt returns the nearest moment at which the chronicle agrees with the trace on whether the node runs. The
+// sentence of a numbered stop was written for the trace. That dates a crash at the node's last line, and the chronicle when
+// the others missed the node.
+func (n *Node) asTheTraceDatesIt(now chronicle.Moment, ref chronicle.NodeRef) chronicle.Moment {
+	periods, present := now.Node(ref).Periods, now.State(ref)
+	later := periods[slices.Index(periods, present)+1:]
+	switch {
+	case !n.Started:
+	case n.Process != trace.Running && !present.Condition.IsAway():
+		if i := slices.IndexFunc(later, func(p chronicle.Period) bool { return p.Condition.IsAway() }); i >= 0 {
+			return now.Moment(later[i].From)
+		}
+	case n.Process != trace.Running, present.Condition != chronicle.Paused:
+	case len(later) > 0 && later[0].From-now.At < now.At-present.From:
+		return now.Moment(later[0].From)
+	case present.From > 0:
+		return now.Moment(present.From - 1)
+	}
+	return now
+}
+
+func (n *Node) readCondition(p chronicle.Period) {
+	k := p.Condition
+	n.Started, n.Since, n.Inferred = true, n.Frame.Logs.Offset+p.From, p.Inferred
+	n.Process, n.ShutDown, n.Doubtful, n.PowerCut = trace.Running, false, false, false
+	switch {
+	case k == chronicle.Paused:
+		n.Process = trace.Paused
+	case k == chronicle.Crashed, k == chronicle.Exited:
+		n.Process = trace.Crashed
+	case k.HasEnded(), k == chronicle.Silent, k == chronicle.Removed, k == chronicle.Stopping:
+		n.Process, n.ShutDown = trace.Crashed, true
+	}
+}
+
+func (n *Node) readLoggedRole(now chronicle.Moment) {
+	ref, period := n.Logged.Ref, n.Logged.Period
+	if period.Condition == chronicle.Paused {
+		// A paused leader still believes that it leads, and becomes stale when another one is elected.
+		believed := n.Leads()
+		if period.From > 0 {
+			before := now.Moment(period.From - 1).State(ref)
+			believed, period.Term = before.Leads, before.Term
+		}
+		period.Leads = believed
+		n.Logged.stale = believed && now.Leader() != 0
+	}
+	isCurrent := period.Condition.TakesPart() || period.Condition == chronicle.CutOff
+	campaign, _ := n.Frame.LastLine(func(e *chronicle.Event) bool { return e.Kind == chronicle.Campaign && e.From == ref })
+	n.Role, n.LaterTerm, n.Timeout = trace.Follower, 0, -1
+	n.TermKnown = n.TermKnown && isCurrent && !n.IsBallot
+	switch {
+	case period.Leads:
+		n.Role, n.Term, n.TermKnown = trace.Leader, uint32(period.Term), period.Term > 0
+	case campaign != nil:
+		n.Role = trace.Candidate
+	}
+}
+
+// readLoggedFaults reads the cut links, and the walls around the nodes that are cut off.
+func (f *Frame) readLoggedFaults() {
+	now := f.Moment()
+	add := func(link query.LinkFault, inferred bool) {
+		link.Effect, link.Severed = fault.Cuts, true
+		if link.A != 0 && link.B != 0 {
+			f.links, f.Faults = append(f.links, link), append(f.Faults, Fault{LinkFault: link, Inferred: inferred})
+		}
+	}
+	for _, cut := range now.Present(now.Cuts) {
+		add(query.LinkFault{A: f.Logs.ID(cut.A), B: f.Logs.ID(cut.B), Since: trace.NoEvent}, cut.Inferred)
+	}
+	for i, side := range now.Sides() {
+		others := now.Where(func(n chronicle.NodeRef) bool { return !slices.Contains(side, n) })
+		for _, own := range side {
+			for _, other := range others {
+				// No event has made this wall. The links of one wall only need a Since of their own.
+				link := query.LinkFault{A: f.Logs.ID(own), B: f.Logs.ID(other), Since: trace.NoEvent - trace.EventID(i)}
+				link.AroundNode, link.Wall = true, true
+				add(link, false) // The node's own tag says whether that is inferred.
+			}
+		}
+	}
+}
