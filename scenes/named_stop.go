@@ -144,6 +144,7 @@ func (r *Run) WithNamedStops() *Run {
 		}
 	}
 	whole.noteMoves()
+	whole.noteUnmentioned()
 	return &whole
 }
 

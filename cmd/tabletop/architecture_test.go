@@ -108,7 +108,7 @@ func table() map[string]row {
 		"cmd/tabletop/internal/escape": {0, nil}, "cmd/tabletop/internal/runprint": {10, nil}, "cmd/tabletop/internal/replayprint": {11, nil},
 		"scenes/internal/stopsubject": {9, nil}, "scenes/internal/scriptwriter": {9, nil},
 		"scenes/storyboard": {10, nil}, "render/view/internal/picturetest": {0, nil},
-		"render/view/internal/viewmodel/frametest": {10, nil},
+		"render/view/internal/viewmodel/frametest": {10, nil}, "internal/picturecheck": {10, nil},
 
 		"internal/reference": {4, nil}, "wasm/internal/motion": {5, nil},
 

@@ -1,6 +1,8 @@
 package view
 
 import (
+	"slices"
+
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
@@ -56,6 +58,7 @@ func (m *Model) read(layout Layout) {
 		k.stage = append(k.stage, p.Node)
 	}
 	request.Flights = k.flights
+	request.Wanted = append([]trace.NodeID{m.Selected, m.Pointed}, m.Targets...)
 	k.frame.Read(request, k.stage, layout.group != nil && layout.group.Gliding)
 	if layout.kudu != nil {
 		options := content.Options{Opened: m.Opened, WithServers: !layout.kudu.Matrix.Empty(), CloseUp: layout.kudu.CloseUps()}
@@ -68,6 +71,7 @@ func (m *Model) read(layout Layout) {
 func (m *Model) place(layout Layout) {
 	k := m.kept
 	if layout.kudu != nil {
+		layout.kudu.ExpectAnswers(slices.ContainsFunc(k.world.Clients, content.Client.HasAnswers))
 		k.walls = layout.kudu.Walls(&k.frame)
 		ways := kudulayout.Ways{Layout: layout.kudu, Frame: &k.frame, Matrix: m.matrixOf(layout), Walls: k.walls}
 		k.routes.Place(&k.frame, ways)

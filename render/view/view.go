@@ -96,6 +96,9 @@ type Model struct {
 	Name string
 	// Hint stands muted behind the name, as "the same so far".
 	Hint string
+	// Followed reports whether the narration of a live run follows a message. If it is set, any other message is at most a
+	// dot, unless it is a subject or AllMessages is set.
+	Followed func(send trace.EventID) bool
 	// Flights are messages to be shown longer than they were under way.
 	Flights []player.Flight
 	// Illegal holds the Return events of answers that a checker found illegal.
@@ -187,6 +190,7 @@ func (m *Model) request() viewmodel.Request {
 		Logs:          m.logs(),
 		AllMessages:   m.AllMessages,
 		ReducedMotion: m.ReducedMotion,
+		Followed:      m.Followed,
 		Playback:      m.playback,
 		OrderIsAsked:  m.OrderIsAsked,
 	}

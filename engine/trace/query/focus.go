@@ -66,6 +66,8 @@ type Focus struct {
 	Subjects []Subject
 	// Played has further subjects, which are drawn during the step to the stop and need not remain in its picture.
 	Played []Subject
+	// Unmentioned lists the clients that the stop's words do not name. The picture leaves them out while they are idle.
+	Unmentioned []trace.NodeID
 	// Waiting has the requests to draw beside the servers that hold them.
 	Waiting []trace.WaitingRequest
 	// Dim is true if a scene asks to dim everything but the Subjects. The picture does not dim anything; it outlines

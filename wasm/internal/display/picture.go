@@ -97,7 +97,7 @@ func (d *Display) pictureModel(p *Pane) *view.Model {
 	}
 	m.Lit, m.OrderIsAsked = d.lit, n > 0 && n == d.racersAt
 	if d.Learning() && p.run.Narrator != nil && d.chosen == nil {
-		m.Focus.Subjects, m.Focus.Played = p.narratedSubjects(), nil
+		m.Focus.Subjects, m.Focus.Played, m.Followed = p.narratedSubjects(), nil, p.run.Narrator.Slows
 	}
 	wantsRace := d.asked != 0 || p.run.Scene.Challenge != nil
 	atRest := !p.player.Playing() && !p.player.Moving()

@@ -30,7 +30,7 @@ type Place struct {
 	Crowd     int // Crowd is the number of clients that this one stands for, or 0.
 }
 
-// Draw draws a client's card with some rows, and returns its shape.
+// Draw draws a client's card with some rows, and returns its shape. It leaves out an idle client that has nothing to show.
 func Draw(b *canvas.Board, c *viewmodel.Client, place Place, rows []Row) part.Shape {
 	name := eventtext.Caller(c)
 	if ofLines, ok := ofChronicle(c); ok {
@@ -39,6 +39,9 @@ func Draw(b *canvas.Board, c *viewmodel.Client, place Place, rows []Row) part.Sh
 	card := part.Client{Names: []string{name}, Life: depict.Process(c.Process)}
 	if c.Frame.Finding() {
 		card.Life, rows = part.Runs, nil
+	}
+	if len(rows) == 0 && c.IsIdle() {
+		return part.Shape{}
 	}
 	if place.Crowd > 0 {
 		rows = append([]Row{Remark("one of "+strconv.Itoa(place.Crowd)+" clients", part.Quiet)}, rows...)

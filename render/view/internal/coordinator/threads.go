@@ -167,7 +167,7 @@ func (c *Picture) drawStep(s step, box draw.Rect, pending bool) part.Shape {
 		surface.Tone = part.Alarm
 	}
 	shape := c.pen.Value(box, surface)
-	lines := text.Wrap(s.words, box.Dx()-6)
+	lines := text.Wrap(s.words, box.Dx()-2*part.TextPadding)
 	if len(lines) > 2 {
 		lines = text.Wrap(cmp.Or(s.short, s.words), box.Dx())
 	}

@@ -13,8 +13,8 @@ import (
 	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/grouplayout"
-	"tabletop/render/view/internal/nodestate"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/traffic"
 	"tabletop/render/view/internal/viewmodel"
 )
@@ -50,8 +50,11 @@ func (g *Picture) writeStatuses() {
 			all = []annotation.Annotation{muted(eventtext.Opinion(n))}
 		}
 		named := append([]annotation.Annotation{strong(n.Name)}, all...)
+		if !annotation.Fit(spot.Status, named) { // Notes, such as whom a follower follows, give way first.
+			named = slices.DeleteFunc(named, isNote)
+		}
 		isNameCut := g.Plan.Small && depict.IsLong(n.Name, spot.Radius)
-		if isNameCut || g.namesCard(spot) && annotation.Fit(spot.Status, named) {
+		if isNameCut || g.namesCard(spot, named) {
 			all = named
 		}
 		rest := annotation.Set(g.pen, spot.Status, spot.Align, all)
@@ -69,10 +72,14 @@ func (g *Picture) writeStatuses() {
 	}
 }
 
-// namesCard reports whether the tags in a member's card begin with its name. A narrow card needs the room for the others.
-func (g *Picture) namesCard(spot grouplayout.Spot) bool {
+func isNote(a annotation.Annotation) bool { return a.State == part.Bare && a.Tone == part.Quiet }
+
+// namesCard reports whether the tags in a member's card begin with its name. A narrow card stands right beside its node, and
+// may need the room for the others.
+func (g *Picture) namesCard(spot grouplayout.Spot, named []annotation.Annotation) bool {
 	const leastWidth = 250
-	return !g.Plan.Compact && spot.Band.Contains(spot.Status.Min) && spot.Status.Dx() >= leastWidth
+	isInCard := !g.Plan.Compact && spot.Band.Contains(spot.Status.Min)
+	return isInCard && (spot.Status.Dx() >= leastWidth || annotation.Fit(spot.Status, named))
 }
 
 // ringStatus returns the area for a ring node's annotations. If no Paxos state is drawn beside the node, the area moves
@@ -83,7 +90,7 @@ func (g *Picture) ringStatus(spot grouplayout.Spot) draw.Rect {
 		return status
 	}
 	top := min(status.Min.Y, spot.Panel.Min.Y)
-	bottom := max(status.Max.Y, min(spot.Panel.Max.Y, spot.Panel.Min.Y+nodestate.AcceptorHigh))
+	bottom := max(status.Max.Y, min(spot.Panel.Max.Y, spot.Panel.Min.Y+grouplayout.AcceptorHigh))
 	return draw.Box(status.Min.X, max(top, min(spot.At.Y-status.Dy()/2, bottom-status.Dy())), status.Dx(), status.Dy())
 }
 

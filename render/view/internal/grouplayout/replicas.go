@@ -16,15 +16,16 @@ const (
 	quorumRoom   = 42  // quorumRoom is the height above the cards for the quorums' outlines and labels.
 	shortCard    = 58  // A card of this height shows only the row's value.
 	roomyCard    = 132 // roomyCard is the height at which a replica's card can show the ballot below an accepted value.
-	tallCard     = 190
+	tallCard     = 204
 	leastForRing = 124
+	roomyRing    = 146
 )
 
 // replicas lays out the members as cards side by side, with the paths of their messages below. The clients go at the
 // two ends of the row, or above it on a narrow stage. The Legend area above the cards is for the pictures of the token
 // ring if Rings is set, and otherwise for the name of the Cassandra row.
 func (p *Plan) replicas() {
-	const leastLanes, mostLanes, mostForRing = 74, 130, 210
+	const leastLanes, mostLanes, mostForRing = 74, 110, 210
 	const clientsHigh, leastForEnds = pillHigh + 12, 560
 	above, legend, high := float32(quorumRoom), float32(line+10), float32(shortCard)
 	spare := p.Size.Y - above - leastLanes - shortCard
@@ -35,7 +36,8 @@ func (p *Plan) replicas() {
 	}
 	switch {
 	case p.Rings && spare >= leastForRing:
-		legend = min(spare, mostForRing)
+		high += max(0, min(spare-roomyRing, line)) // The cards are the subject, and so get the first of the spare room.
+		legend = min(spare+shortCard-high, mostForRing)
 	case p.Rings:
 		legend = 0
 	default:

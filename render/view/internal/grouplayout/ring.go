@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/part"
 )
 
 // OnRing returns the point at a position along the ring. Member i is at position i, counting clockwise from the upper
@@ -18,6 +19,18 @@ func (p *Plan) OnRing(place float32) draw.Point {
 
 // stateHeight is the height of a replica's status and Paxos state together.
 const stateHeight = 98
+
+// AcceptorHigh is the height of the card with a replica's Paxos state.
+const AcceptorHigh = 3*part.ValueHeight + 6
+
+// Acceptor returns the box of the card with a replica's Paxos state, in the Ring arrangement.
+func (s Spot) Acceptor() draw.Rect {
+	width := min(s.Panel.Dx(), 210)
+	if s.Align == draw.Right {
+		return draw.Box(s.Panel.Max.X-width, s.Panel.Min.Y, width, AcceptorHigh)
+	}
+	return draw.Box(s.Panel.Min.X, s.Panel.Min.Y, width, AcceptorHigh)
+}
 
 // ring puts the members on an ellipse, with their state outside it. It reports false if they do not fit.
 func (p *Plan) ring() bool {

@@ -60,6 +60,9 @@ func (p *Plan) Paths() *route.Router {
 		if !s.Band.Empty() && !p.Gliding {
 			r.Blocks = append(r.Blocks, s.Band)
 		}
+		if p.Kind == Ring && !p.Compact && !s.Panel.Empty() {
+			r.Blocks = append(r.Blocks, s.Acceptor())
+		}
 		if p.Small && len(clients) > 0 { // A client's paths come from outside, where the statuses are.
 			r.Blocks = append(r.Blocks, paint.Inset(s.Status, 4))
 		}

@@ -30,6 +30,9 @@ func (k *Picture) drawClient(c content.Client) {
 		rows = k.withLocations(c, rows)
 	}
 	card := clientcard.Draw(k.Board, c.Client, clientcard.Place{Box: place.Box, Room: place.Room, Crowd: k.Layout.Crowd}, rows)
+	if card.Box.Empty() {
+		return
+	}
 	memory := query.Subject{Kind: query.ShelfSubject, Node: c.ID, Shelf: trace.Memory}
 	for _, s := range []query.Subject{memory, c.Answer()} {
 		if _, drawn := k.Board.Where(s); !drawn && (s == memory || !c.HasOutcome) {

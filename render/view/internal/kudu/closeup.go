@@ -44,7 +44,9 @@ func (s *shelf) addDiskSections(m content.Master) {
 	s.addStoredTables(d)
 	comparesVoters := s.Frame.Focus.Diagram == query.MembersDiagram
 	if !comparesVoters {
-		s.addStoredTablets(d.Tables)
+		if !s.repeatsTablets() {
+			s.addStoredTablets(d.Tables)
+		}
 		s.addDetailsOfTables(d.Tables)
 	}
 	for _, server := range d.Servers {
@@ -67,6 +69,14 @@ func (s *shelf) addDiskSections(m content.Master) {
 		s.add(part.Kept(extent), s.cell(vocab.KeyLastEntry))
 	}
 	s.addSection("log entries", "log")
+}
+
+// repeatsTablets reports whether three or more disks are compared, at a stop that is not about a tablet on one. The grid
+// shows the tablets too, so the disks give that room to what differs.
+func (s *shelf) repeatsTablets() bool {
+	const many = 3
+	isAboutTablet := func(m content.Master) bool { return m.PointsAt(trace.Disk, vocab.Tablet) }
+	return s.Matrix != nil && len(s.Layout.CloseUps()) >= many && !slices.ContainsFunc(s.World.Masters, isAboutTablet)
 }
 
 // addLostSections lists what a wiped disk has lost, if the other disks list that in full.
@@ -161,7 +171,8 @@ func (s *shelf) addVoterSection(members []content.Voter) {
 			voters++
 		}
 	}
-	if voters == 0 || !s.Board.About(s.cell(vocab.KeyConfig)) {
+	isAboutVoters := func(subject query.Subject) bool { return subject.Name == vocab.KeyConfig }
+	if voters == 0 || !slices.ContainsFunc(s.Frame.Focus.Subjects, isAboutVoters) {
 		s.addSection("voters")
 		return
 	}
@@ -238,6 +249,10 @@ func (s *shelf) addRegistrations(m content.Master) {
 	if record.Count > 0 && record.OneTerm {
 		headings = []string{fmt.Sprintf("registered in term %d", record.Term), "registered"}
 	}
+	if record.Count > 0 && record.OneTerm && m.Leads() && record.Term < uint64(m.Term) { // That is why it asks for no report.
+		long := fmt.Sprintf("%s (now %d)", headings[0], m.Term)
+		headings = slices.Insert(headings, 0, long, fmt.Sprintf("from term %d (now %d)", record.Term, m.Term))
+	}
 	if s.arrangement >= tabled && s.width < wideShelf { // There is no room for the names.
 		count := emptySlot("none")
 		if record.Count > 0 {
@@ -255,7 +270,7 @@ func (s *shelf) addRegistrations(m content.Master) {
 		}
 		s.add(item, s.cell(vocab.Server.Key(server.Name)), subject)
 	}
-	s.addSection(headings...)
+	s.addRow(headings...)
 }
 
 // addAbout adds an item with the mark of its tablet. If there is only one tablet, a narrow memory can do without the mark.

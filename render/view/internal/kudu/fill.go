@@ -34,7 +34,8 @@ type shelf struct {
 	detail detail
 	width  float32
 	// followed is the table that a story is about, or "".
-	followed string
+	followed    string
+	serverCells []query.Subject
 
 	arrangement arrangement // Only a close-up has an arrangement and sections.
 	sections    []section
@@ -87,6 +88,9 @@ func (s *shelf) fit(area draw.Rect, collect func()) (top, bottom [][]entry) {
 	}
 	return top, bottom
 }
+
+// isNarrow reports whether the shelf is on a stage so small that its items give up their padding to stay in sight.
+func (s *shelf) isNarrow() bool { return s.pen.Area.Dx() < paint.PhoneWidth }
 
 func linesIn(area draw.Rect) int { return max(1, int(area.Dy()/leastPitch)) }
 

@@ -105,6 +105,8 @@ func (k *Picture) troubles(m content.Master) []annotation.Annotation {
 		tag, inferred = annotation.Of(part.Trouble("cut off", part.Alarm)), k.Frame.FaultsInferred()
 	case m.Restarted() && m.StartedEmpty():
 		tag = annotation.Of(part.Fact("new", part.Plain))
+	case m.Joined():
+		tag = annotation.Of(part.Trouble("just added", part.Accent), "new")
 	case m.Restarted():
 		tag = annotation.Of(part.Fact("restarted", part.Plain), "back")
 	case m.Role == trace.Candidate || m.Role == trace.PreCandidate || k.asksForVotes(m.ID):

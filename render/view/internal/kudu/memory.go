@@ -196,10 +196,16 @@ func (s *shelf) addLease(lease query.Lease) {
 // addServers adds a slot for each tablet server, which is blank until the server registers. If the slots need more than
 // two lines, it adds a count instead.
 func (s *shelf) addServers(servers []content.Server) {
+	const narrowestSlot = 20
+	if float32(len(servers))*narrowestSlot > 2*s.width {
+		s.countServers(servers)
+		return
+	}
 	var items []part.Value
 	var widest float32
+	isTight := s.isNarrow() || len(servers) > 4 // Their names matter more than their padding.
 	for _, server := range servers {
-		item := part.Value{Words: server.Name, State: part.Held, Stretch: true, Tight: true}
+		item := part.Value{Words: server.Name, State: part.Held, Stretch: true, Tight: isTight}
 		item.Struck = server.PresumedDown
 		if s.kind == trace.Memory {
 			item.Tone = part.Soft
@@ -235,10 +241,14 @@ func (s *shelf) addServers(servers []content.Server) {
 
 // countServers adds how many tablet servers the master believes to be alive, or how many have reported to a new leader.
 func (s *shelf) countServers(servers []content.Server) {
-	var cells []query.Subject
+	if s.serverCells == nil { // A shelf is fitted several times.
+		s.serverCells = make([]query.Subject, len(servers))
+		for i, server := range servers {
+			s.serverCells[i] = s.cell(vocab.Server.Key(server.Name))
+		}
+	}
 	alive, reported, owing := 0, 0, 0
 	for _, server := range servers {
-		cells = append(cells, s.cell(vocab.Server.Key(server.Name)))
 		if server.Known && !server.PresumedDown {
 			alive++
 		}
@@ -262,5 +272,5 @@ func (s *shelf) countServers(servers []content.Server) {
 		wordings = slices.Insert(wordings, 0, fmt.Sprintf("%d of %d servers", alive, len(servers)))
 	}
 	words := part.Strong(part.Plain).Fit(s.width, wordings...)
-	s.addBelow(part.Value{Words: words, Tone: part.Soft, NewLine: true, Stretch: true}, cells...)
+	s.addBelow(part.Value{Words: words, Tone: part.Soft, NewLine: true, Stretch: true}, s.serverCells...)
 }

@@ -34,12 +34,23 @@ func (s *shelf) addSection(headings ...string) {
 	entries := slices.Concat(s.top, s.bottom)
 	for i := range entries {
 		entries[i].NewLine, entries[i].Stretch = s.arrangement == listed, true
-		entries[i].Tight = s.arrangement != listed
+		entries[i].Tight = s.arrangement != listed && s.isNarrow()
 	}
 	if len(entries) > 0 {
 		s.sections = append(s.sections, section{headings: headings, entries: entries})
 	}
 	s.top, s.bottom = nil, nil
+}
+
+// addRow is like addSection, for items that are alike and so share a line in every arrangement.
+func (s *shelf) addRow(headings ...string) {
+	first := len(s.sections)
+	s.addSection(headings...)
+	for _, added := range s.sections[first:] {
+		for i := range added.entries {
+			added.entries[i].NewLine = false
+		}
+	}
 }
 
 // arrangeSections collects a shelf's sections, and finds the first arrangement in which they fit into an area. It returns

@@ -25,6 +25,11 @@ func (k *Picture) drawServers() {
 		cards = k.Matrix.DrawServers(k.pen, k.Instant)
 		k.drawTabletLogs()
 	default:
+		for _, s := range k.Frame.Subjects() {
+			if s.Kind == query.TabletSubject {
+				k.Instant.PointedAt = append(k.Instant.PointedAt, int(s.Index))
+			}
+		}
 		cards = k.Matrix.DrawServers(k.pen, k.Instant)
 		k.Matrix.DrawReplicas(k.pen, k.Instant)
 		k.registerTablets()

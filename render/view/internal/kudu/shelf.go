@@ -95,10 +95,12 @@ func (s *shelf) titleThatLeavesRoom(box draw.Rect, look part.Shelf, addItems fun
 	}
 	top, bottom := s.fit(part.NoTitle.Inside(box), addItems)
 	best, lines := max(s.detail, sharedLines), min(len(top)+len(bottom), linesIn(part.NoTitle.Inside(box)))
+	slots := len(s.bottom)
 	for title := titleFor(box, look); title < part.IconOnCorner; title++ {
 		top, bottom = s.fit(title.Inside(box), addItems)
 		fits := len(top)+len(bottom) <= linesIn(title.Inside(box)) || lines <= linesIn(title.Inside(box))
-		if s.detail <= best && fits && !slices.ContainsFunc(s.top, func(e entry) bool { return e.Width() > s.width }) {
+		keepsAll := s.detail <= best && len(s.bottom) >= slots
+		if keepsAll && fits && !slices.ContainsFunc(s.top, func(e entry) bool { return e.Width() > s.width }) {
 			return title
 		}
 	}

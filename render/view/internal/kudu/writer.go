@@ -69,6 +69,10 @@ func (k *Picture) drawWritersLine(w writerArrow) {
 	if w.State != viewmodel.Writing || !w.arrives {
 		line, mark = part.Ahead, legend.StuckWrites
 	}
+	// The servers' paths to the masters cannot avoid these lines, which therefore give way to a message.
+	if k.Routes.Crosses(w.way) {
+		line = part.Tie
+	}
 	k.pen.Marks.Add(mark)
 	k.pen.Line(line, tone, w.way[:len(w.way)-1]...)
 	k.pen.Avoid(w.way...)

@@ -87,7 +87,9 @@ func (p *Painter) fitting(all []column, room draw.Point) []column {
 	for first, last := 0, len(all)-1; first <= last; {
 		fit := slices.Clone(all[first : last+1])
 		if fit[0].index > 1 {
-			fit = slices.Insert(fit, 0, column{index: fit[0].index, earlier: true, box: rest})
+			box := rest
+			box.Max.X = max(box.Max.X, min(room.X/5, part.Strong(part.Quiet).Width(indexRange(1, fit[0].index-1))+2*part.TextPadding))
+			fit = slices.Insert(fit, 0, column{index: fit[0].index, earlier: true, box: box})
 		}
 		if last < len(all)-1 {
 			fit = append(fit, column{index: all[last].index + 1, later: true, box: rest})

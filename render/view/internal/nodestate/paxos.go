@@ -144,9 +144,6 @@ func (p *Painter) drawKey(r query.Ring) {
 	}
 }
 
-// AcceptorHigh is the height of the box that shows a replica's Paxos state.
-const AcceptorHigh = 3*part.ValueHeight + 6
-
 // DrewAcceptor reports whether the box with a node's Paxos state was drawn in this frame.
 func (p *Painter) DrewAcceptor(n trace.NodeID) bool {
 	_, drawn := p.Place(canvas.Slot{Node: n, Kind: canvas.RowSlot})
@@ -160,10 +157,7 @@ func (p *Painter) drawAcceptor(s grouplayout.Spot, n query.RingNode, key string)
 		p.drawLatest(s, n, key)
 		return
 	}
-	box := draw.Box(s.Panel.Min.X, s.Panel.Min.Y, min(s.Panel.Dx(), 210), AcceptorHigh)
-	if s.Align == draw.Right {
-		box = draw.Box(s.Panel.Max.X-box.Dx(), box.Min.Y, box.Dx(), box.Dy())
-	}
+	box := s.Acceptor()
 	if s.Tie != (draw.Point{}) {
 		out := paint.Direction(s.At, s.Tie)
 		p.Pen.Line(part.Tie, part.Quiet, s.At.Add(out.X*s.Radius, out.Y*s.Radius), s.Tie)

@@ -17,6 +17,8 @@ type Replica struct {
 	State  ReplicaState
 	// Blank leaves out the number, for a replica whose contents are drawn in its place.
 	Blank bool
+	// Loud gives a replica that serves a solid colour, because it is the subject.
+	Loud bool
 }
 
 // ReplicaState says how a replica stands.
@@ -65,6 +67,8 @@ func (p *Pen) Replica(box draw.Rect, r Replica) Shape {
 		shape.dashed = false
 		if r.Number == 0 { // A pale square without a number could not be told from an empty one.
 			style = filled(wireColor)
+		} else if r.Loud {
+			style, ink = p.surface(r.Tone(), Loud)
 		}
 	case OnPausedServer:
 		style, ink = p.surface(Quiet, Held)

@@ -100,7 +100,7 @@ func TestARoomCanReadEveryStop(t *testing.T) {
 			m.LeastLabel = view.RoomLabel * screen.Y
 			for stop := 1; stop <= len(l.Story.Stops); stop++ {
 				p := pictureOf(l.toStop(m, stop), l.presented(screen))
-				l.assertNone(t, stop, screen, tooSmall(&p.List, leastShare*screen.Y/p.scale), p.covered(), p.clipped(),
+				l.assertNone(t, stop, screen, tooSmall(&p.List, leastShare*screen.Y/p.Scale), p.Covered(), p.clipped(),
 					faintLines(&p.List), p.unmarked(m))
 			}
 		}
@@ -110,7 +110,7 @@ func TestARoomCanReadEveryStop(t *testing.T) {
 func TestTheChecksForARoomCatchWhatItCannotRead(t *testing.T) {
 	l := lessonNamed(t, "kudu-1353")
 	p := pictureOf(l.toStop(l.model(), 8), l.presented(draw.Point{X: 1024, Y: 768}))
-	assert.NotEmpty(t, tooSmall(&p.List, leastShare*768/p.scale))
+	assert.NotEmpty(t, tooSmall(&p.List, leastShare*768/p.Scale))
 	var faint draw.List
 	faint.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: 2}, draw.Point{}, draw.Point{X: 9})
 	assert.Len(t, faintLines(&faint), 2)
@@ -146,7 +146,7 @@ func TestDetailsHasTheSamePlacesAndSubjects(t *testing.T) {
 				if !l.Run.Scene.IsDrawnFromLines() { // The picture of logs lacks most messages, so Details draws the events.
 					assert.Equal(t, learn.Places, details.Places)
 				}
-				l.assertNone(t, stop, stage, details.covered(), details.unmarked(m))
+				l.assertNone(t, stop, stage, details.Covered(), details.unmarked(m))
 			}
 		}
 	}

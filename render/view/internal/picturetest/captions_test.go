@@ -160,7 +160,7 @@ func TestSandboxesAndChallengesBeginWithThePicture(t *testing.T) {
 		for _, stage := range []draw.Point{desktop, upright, across} {
 			p := pictureOf(m, stage)
 			assert.True(t, p.Pictured(), "%s, %v", l.name(), stage)
-			assert.Empty(t, p.covered(), "%s, %v", l.name(), stage)
+			assert.Empty(t, p.Covered(), "%s, %v", l.name(), stage)
 		}
 	}
 }
@@ -181,5 +181,23 @@ func TestAMessageBetweenMastersCoversNeither(t *testing.T) {
 	require.Positive(t, send)
 	m.About, m.Flights = nil, []player.Flight{{Send: send, Progress: 0.5}}
 	p := pictureOf(m, desktop)
-	assert.Empty(t, p.covered())
+	assert.Empty(t, p.Covered())
+}
+
+func TestAnIdleClientIsLeftOutUnlessTheCaptionNamesIt(t *testing.T) {
+	leftOut := 0
+	for _, l := range listedLessons(t) {
+		for i, stop := range l.Story.Stops {
+			p := l.frame(i+1, desktop)
+			for _, place := range p.Places {
+				isAtPlace := func(card draw.Rect) bool { return card.Contains(place.At) }
+				if place.Kind == trace.Client && !slices.ContainsFunc(p.Cards(), isAtPlace) {
+					leftOut++
+					name := strings.ToLower(l.Story.Trace.Node(place.Node).Name)
+					assert.NotContains(t, strings.ToLower(stop.Caption), name, "%s, stop %d", l.name(), i+1)
+				}
+			}
+		}
+	}
+	assert.Positive(t, leftOut)
 }

@@ -139,17 +139,17 @@ func (c *composition) add(p *picture, t *trace.Trace, focus query.Focus) (faults
 	}
 	key := fmt.Sprint(nodes, closeUpOf(focus))
 	if c.places == nil {
-		c.places, c.scale = map[string][]view.Place{}, p.scale
+		c.places, c.scale = map[string][]view.Place{}, p.Scale
 	}
 	samePlace := func(a, b view.Place) bool { return a.At == b.At && a.Radius == b.Radius }
-	if before, known := c.places[key]; p.scale != c.scale || known && !slices.EqualFunc(before, p.Places, samePlace) {
+	if before, known := c.places[key]; p.Scale != c.scale || known && !slices.EqualFunc(before, p.Places, samePlace) {
 		faults = append(faults, "a node has moved or changed its size")
 	}
 	c.places[key] = p.Places
 	seen := p.extent()
 	c.offset = c.offset.Add((seen.Min.X+seen.Max.X)/p.Size.X/2-0.5, (seen.Min.Y+seen.Max.Y)/p.Size.Y/2-0.5)
 	c.stops++
-	return slices.Concat(faults, p.inTheMargin(), p.covered(), p.crossed())
+	return slices.Concat(faults, p.inTheMargin(), p.Covered(), p.crossed())
 }
 
 func (c *composition) offCentre() []string {

@@ -1,18 +1,15 @@
 package picturetest
 
 import (
-	"fmt"
 	"math"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
+	"tabletop/internal/picturecheck"
 	"tabletop/render/draw"
-	"tabletop/render/draw/drawtest"
 	"tabletop/render/view"
-	"tabletop/render/view/internal/paint"
 )
 
 // These are the sizes of the page's stage in a window of 1280×720, on an upright phone, and on a phone held sideways.
@@ -26,15 +23,11 @@ var (
 var lowPhone = draw.Point{X: 390, Y: 432}
 
 // picture is one drawn frame with its layout. Its coordinates are those before magnification by scale.
-type picture struct {
-	draw.List
-	view.Layout
-	scale float32
-}
+type picture struct{ picturecheck.Frame }
 
 func pictureOf(m *view.Model, stage draw.Point) *picture {
 	p := &picture{}
-	p.Layout, p.scale = m.Fit(stage)
+	p.Layout, p.Scale = m.Fit(stage)
 	m.Stage(&p.List, p.Layout)
 	if len(p.Ops) == 0 {
 		// Most tests search a picture for defects, so a blank picture would pass them.
@@ -69,51 +62,6 @@ func (p *picture) assertSays(t *testing.T, phrases []string, where ...any) {
 
 func distance(a, b draw.Point) float32 {
 	return float32(math.Hypot(float64(a.X-b.X), float64(a.Y-b.Y)))
-}
-
-// covered returns a complaint for each text that overlaps another text, leaves the stage, or overlaps a node that it
-// does not label.
-func (p *picture) covered() []string {
-	all := drawtest.Unreadable(&p.List, p.Size)
-	for _, op := range p.texts() {
-		ink := drawtest.Ink(op)
-		for _, n := range p.Places {
-			nearest := draw.Point{X: max(ink.Min.X, min(n.At.X, ink.Max.X)), Y: max(ink.Min.Y, min(n.At.Y, ink.Max.Y))}
-			labelsNode := op.Text.Align == draw.Center && distance(op.At, n.At) < n.Radius
-			if !labelsNode && distance(nearest, n.At) < n.Radius {
-				all = append(all, fmt.Sprintf("%q on node %d", op.String, n.Node))
-			}
-		}
-	}
-	return all
-}
-
-// cramped returns a complaint for each text that is nearer than 6 px to the left or right edge of its box. A number in a
-// replica or a token is a symbol, and may fill it.
-func (p *picture) cramped() (all []string) {
-	const least, rounding, longestSymbol = 6, 0.6, 3
-	for i, op := range p.Ops {
-		if op.Kind != draw.TextOp || len([]rune(op.String)) <= longestSymbol {
-			continue
-		}
-		ink := drawtest.Ink(op)
-		for _, under := range slices.Backward(p.Ops[:i]) {
-			if under.Kind != draw.RectOp || !under.Rect.Contains(paint.Centre(ink)) || isUnseen(under) {
-				continue
-			}
-			if margin := min(ink.Min.X-under.Rect.Min.X, under.Rect.Max.X-ink.Max.X) * p.scale; margin < least-rounding*p.scale {
-				all = append(all, fmt.Sprintf("%q is %.1f px from its box's edge", op.String, margin))
-			}
-			break
-		}
-	}
-	return all
-}
-
-// isUnseen reports whether a box has no edge, because it only hides the lines on the stage or on a card.
-func isUnseen(box draw.Op) bool {
-	fill := box.Style.Fill
-	return box.Style.Stroke.Opacity == 0 && (fill.Token == draw.Background || fill.Token == draw.Panel || fill.Opacity < 255)
 }
 
 type frameKey struct {

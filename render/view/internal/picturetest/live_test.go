@@ -257,7 +257,7 @@ func TestALiveClusterStaysReadableThroughFaults(t *testing.T) {
 		for at := trace.Time(9_150_000); at < tr.End(); at += 370_000 {
 			seek(m, tr.At(at))
 			for _, stage := range liveStages {
-				assert.Empty(t, pictureOf(m, stage).covered(), "%v at %d on %v", settings, at, stage)
+				assert.Empty(t, pictureOf(m, stage).Covered(), "%v at %d on %v", settings, at, stage)
 			}
 		}
 	}

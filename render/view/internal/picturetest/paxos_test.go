@@ -49,7 +49,7 @@ func TestThePaxosLessonsAreReadableOnEveryStage(t *testing.T) {
 			for i := range l.Story.Stops {
 				m := l.toStop(l.model(), i+1)
 				for _, stage := range append(stages, draw.Point{X: desktop.X / 2, Y: desktop.Y}) {
-					assert.Empty(t, l.frame(i+1, stage).covered(), "%s, stop %d, %v", l.name(), i+1, stage)
+					assert.Empty(t, l.frame(i+1, stage).Covered(), "%s, stop %d, %v", l.name(), i+1, stage)
 					assert.Empty(t, l.frame(i+1, stage).unmarked(m), "%s, stop %d, %v", l.name(), i+1, stage)
 				}
 			}

@@ -26,9 +26,9 @@ func TestEveryStopIsReadable(t *testing.T) {
 		for i := range l.Story.Stops {
 			p := l.frame(i+1, desktop)
 			assert.True(t, p.Pictured(), "%s, stop %d", l.name(), i+1)
-			assert.Empty(t, p.covered(), "%s, stop %d", l.name(), i+1)
+			assert.Empty(t, p.Covered(), "%s, stop %d", l.name(), i+1)
 			for _, op := range p.texts() {
-				require.GreaterOrEqual(t, op.Text.Size*p.scale, float32(14), "%s, stop %d: %q", l.name(), i+1, op.String)
+				require.GreaterOrEqual(t, op.Text.Size*p.Scale, float32(14), "%s, stop %d: %q", l.name(), i+1, op.String)
 			}
 		}
 	}
@@ -42,7 +42,7 @@ func TestCoreLessonsAreReadableOnAPhoneAndBesideTheLanes(t *testing.T) {
 			for _, stage := range []draw.Point{upright, across, {X: desktop.X / 2, Y: desktop.Y}} {
 				p := l.frame(i+1, stage)
 				assert.True(t, p.Pictured(), "%s, stop %d, %v", id, i+1, stage)
-				assert.Empty(t, p.covered(), "%s, stop %d, %v", id, i+1, stage)
+				assert.Empty(t, p.Covered(), "%s, stop %d, %v", id, i+1, stage)
 			}
 		}
 	}

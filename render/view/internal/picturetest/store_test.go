@@ -36,7 +36,7 @@ func TestAStoreIsReadableOnEveryStage(t *testing.T) {
 			for _, stage := range []draw.Point{desktop, upright, across} {
 				p := l.frame(i+1, stage)
 				assert.True(t, p.Pictured(), "%s, stop %d, %v", members, i+1, stage)
-				assert.Empty(t, p.covered(), "%s, stop %d, %v", members, i+1, stage)
+				assert.Empty(t, p.Covered(), "%s, stop %d, %v", members, i+1, stage)
 			}
 		}
 	}
@@ -58,7 +58,7 @@ func TestAStoresStopsTellTheirPointWithoutTheCaption(t *testing.T) {
 		{"three", 6, []string{"read index?"}},
 		{"three", 7, []string{"still leader?"}},
 		{"three", 8, []string{"Its values", "x is 2"}},
-		{"three", 9, []string{"Clock at 50 %", "Disk will stall for 3 s", "Slow disk"}},
+		{"three", 9, []string{"Clock at 50 %", "Disk will stall for 3 s", "Slow disk: 200 ms a sync"}},
 		{"three", 10, []string{"Disk stalled: 2.9 s left", "not yet on disk"}},
 		{"three", 11, []string{"power cut 2 s ago", "suspended 2 s", "Clock stands still", "lacks 4"}},
 		{"three", 12, []string{"Clock 2 s behind"}},

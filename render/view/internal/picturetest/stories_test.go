@@ -3,12 +3,12 @@ package picturetest
 import (
 	"io/fs"
 	"path/filepath"
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/picturecheck"
 	"tabletop/internal/shortrun"
 	"tabletop/render/draw"
 )
@@ -32,11 +32,6 @@ func recordings(t *testing.T) (all []string) {
 
 const recorded = "../../../../scenes/recorded/"
 
-// flaws returns all that the checks of messages and words find in a picture.
-func (p *picture) flaws() []string {
-	return slices.Concat(p.crossings(), p.behindNodes(), p.coveredHeads(), p.strayLabels(), p.covered(), p.crossed(), p.cramped())
-}
-
 func TestEveryStopOfEveryStoryIsClear(t *testing.T) {
 	frames, arrows := 0, 0
 	for _, dir := range shortrun.Sample(recordings(t), 6) {
@@ -46,8 +41,8 @@ func TestEveryStopOfEveryStoryIsClear(t *testing.T) {
 				for stop := 1; stop <= len(l.Story.Stops); stop++ {
 					for _, stage := range []draw.Point{storyDesktop, storyPhone} {
 						p := l.frame(stop, stage)
-						l.assertNone(t, stop, stage, p.flaws())
-						frames, arrows = frames+1, arrows+len(p.arrows())
+						l.assertNone(t, stop, stage, p.Flaws(), p.crossed(), p.Cramped(picturecheck.Margin))
+						frames, arrows = frames+1, arrows+len(p.Arrows())
 					}
 				}
 			}

@@ -42,6 +42,8 @@ func (r *Picture) drawBallot(n *viewmodel.Node, field draw.Rect, family vocab.Fa
 		value.Index = ""
 		if below := draw.Box(box.Min.X, box.Max.Y, box.Dx(), part.LineHeight); below.Max.Y <= column.Max.Y {
 			r.pen.Write(below, part.Strong(part.Quiet).On(part.Quiet, part.Loud).Centred(), number)
+		} else {
+			r.pen.Write(draw.Box(box.Min.X, box.Min.Y-part.TightLine, box.Dx(), part.TightLine), part.Strong(part.Plain).Centred(), number)
 		}
 	}
 	r.Board.Drew(item, r.pen.Value(box, value))
@@ -52,7 +54,7 @@ func (r *Picture) drawBallot(n *viewmodel.Node, field draw.Rect, family vocab.Fa
 func (r *Picture) nameColumn(field draw.Rect, family vocab.Family) (ground float32) {
 	const lineHeight = part.LineHeight - 3
 	name, style := string(family[:len(family)-1]), part.Label(part.Quiet)
-	line := draw.Box(field.Min.X, field.Max.Y-lineHeight-1, field.Dx(), lineHeight)
+	line := draw.Box(field.Min.X, field.Max.Y-lineHeight-3, field.Dx(), lineHeight)
 	if style.Width("promised") <= field.Dx() {
 		r.pen.Write(line, style.Centred(), name)
 		return line.Min.Y - 1

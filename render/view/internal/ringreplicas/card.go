@@ -79,17 +79,18 @@ func (r *Picture) drawRow(n *viewmodel.Node, field draw.Rect) {
 	room := r.labelField(field, names.Column())
 	room = paint.Around(paint.Centre(room), room.Dx()-4, min(room.Dy()-4, highest))
 	r.Board.AddSlot(canvas.Slot{Node: n.ID, Kind: canvas.RowSlot}, paint.Centre(room))
-	r.drewCell(n, vocab.Row, field)
-	r.drewCell(n, vocab.Committed, field)
 	row, stored := query.Find(r.Frame.Trace(), n.State, trace.Disk, vocab.Row.Key(r.ring.Key))
 	value := part.Value{Words: "empty", Short: "–", State: part.Absent, Tight: true}
 	if stored {
 		value = depict.Proposed(names.Value(row.Text))
 	}
-	r.pen.Value(room, value)
-}
-
-func (r *Picture) drewCell(n *viewmodel.Node, family vocab.Family, field draw.Rect) {
-	cell := query.Subject{Kind: query.CellSubject, Node: n.ID, Shelf: trace.Disk, Name: family.Key(r.ring.Key)}
-	r.Board.DrewIn(cell, paint.Inset(field, 3))
+	cellOf := func(family vocab.Family) query.Subject {
+		return query.Subject{Kind: query.CellSubject, Node: n.ID, Shelf: trace.Disk, Name: family.Key(r.ring.Key)}
+	}
+	if r.Board.PointsAt(cellOf(vocab.Row)) || r.Board.PointsAt(cellOf(vocab.Committed)) {
+		value = value.AsSubject()
+	}
+	shape := r.pen.Value(room, value)
+	r.Board.Drew(cellOf(vocab.Row), shape)
+	r.Board.Drew(cellOf(vocab.Committed), shape)
 }

@@ -115,15 +115,24 @@ func (r *Picture) drawCircle(ring query.Ring, area draw.Rect) {
 	r.pen.Write(name, part.Label(part.Plain).Centred(), r.rowName()+"'s row", "the row")
 	for i, n := range nodes {
 		if n.Seen != "" && n.Seen != vocab.StatusLeft {
-			r.drawOnCircle(n.Node, at(turnOf(i)), slices.Contains(ring.Natural, n.Node))
+			r.drawOnCircle(ring.Viewer, n.Node, at(turnOf(i)), slices.Contains(ring.Natural, n.Node))
 		}
 	}
 }
 
-func (r *Picture) drawOnCircle(id trace.NodeID, at draw.Point, isReplica bool) {
+// drawOnCircle draws a node of a ring. The row's replicas are solid only if the stop is about what the viewer believes.
+func (r *Picture) drawOnCircle(viewer, id trace.NodeID, at draw.Point, isReplica bool) {
 	tag := part.Fact(eventtext.Name(r.Frame.Trace(), id), part.Plain)
-	if isReplica {
+	isAboutMemory := func(s query.Subject) bool { return s.Node == viewer && s.Shelf == trace.Memory }
+	box := paint.Around(at, max(nameWide, tag.Width()), nameHigh)
+	switch {
+	case !isReplica:
+		tag.Tone = part.Quiet
+		r.pen.Tag(box, tag)
+	case slices.ContainsFunc(r.Frame.Subjects(), isAboutMemory):
 		tag.Tone, tag.State = part.Soft, part.Loud
+		r.pen.Tag(box, tag)
+	default:
+		r.pen.Value(box, part.Value{Words: tag.Words, Tone: part.Soft, State: part.Held, Tight: true})
 	}
-	r.pen.Tag(paint.Around(at, nameWide, nameHigh), tag)
 }

@@ -77,7 +77,7 @@ func (q request) waypoints(o obstacle) (all []draw.Point) {
 	const beside, lanesBeside, above, lanesAbove, diagonal = 11, 56, 6, 22, math.Sqrt2 / 2
 	middle := paint.Centre(o.box)
 	for _, d := range []draw.Point{{X: -1, Y: -1}, {X: 1, Y: -1}, {X: 1, Y: 1}, {X: -1, Y: 1}} {
-		across, down := o.box.Dx()/2+beside+lanesBeside*q.lane(d), o.box.Dy()/2+above+lanesAbove*q.lane(d)
+		across, down := o.box.Dx()/2+beside+lanesBeside*q.spread*q.lane(d), o.box.Dy()/2+above+lanesAbove*q.spread*q.lane(d)
 		if !o.round {
 			all = append(all, middle.Add(d.X*across, d.Y*down))
 			continue
@@ -88,8 +88,18 @@ func (q request) waypoints(o obstacle) (all []draw.Point) {
 	return all
 }
 
-// detour returns the shortest path that avoids all obstacles and fences, or nil if there is none.
+// detour returns the shortest path that avoids all obstacles and fences, or nil if there is none. Where room is short, the
+// paths around an obstacle move closer together.
 func (r *Router) detour(q request) Way {
+	for _, q.spread = range []float32{1, 0.3, 0} {
+		if way := r.detourInLane(q); way != nil {
+			return way
+		}
+	}
+	return nil
+}
+
+func (r *Router) detourInLane(q request) Way {
 	obstacles := r.obstacles(q)
 	points := []draw.Point{q.from.out(headRoom + 3), q.to.out(headRoom + 3)}
 	for _, o := range obstacles {

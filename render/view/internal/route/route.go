@@ -59,9 +59,10 @@ func (r *Routes) Count() int { return len(r.ways) }
 
 // Place computes the routes of a frame, and reuses the slices of the previous frame.
 func (r *Routes) Place(f *viewmodel.Frame, m Map) {
-	places := len(f.Nodes) + len(f.Clients)
+	places, router := len(f.Nodes)+len(f.Clients), m.Paths()
+	router.learnFrom(r.Router)
 	*r = Routes{Trips: r.Trips[:0], Cuts: r.Cuts[:0], ways: r.ways[:0], lengths: r.lengths[:0], known: r.known[:0]}
-	r.Router = m.Paths()
+	r.Router = router
 	r.known = slices.Grow(r.known, 2*places*places)[:2*places*places]
 	clear(r.known)
 	for _, fault := range f.Faults {
@@ -79,6 +80,11 @@ func (r *Routes) Place(f *viewmodel.Frame, m Map) {
 
 // HasArrow reports whether the trip's path is drawn.
 func (t *Trip) HasArrow() bool { return !t.Faint && !t.Shortcut }
+
+// Crosses reports whether the arrow of any message crosses a path.
+func (r *Routes) Crosses(way Way) bool {
+	return slices.ContainsFunc(r.Trips, func(t Trip) bool { return t.HasArrow() && t.Way.Crosses(way) })
+}
 
 // othersThan returns the drawn paths of all other pairs of nodes.
 func (r *Routes) othersThan(trip *Trip) (others []Way) {

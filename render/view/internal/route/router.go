@@ -61,11 +61,36 @@ type Router struct {
 	Ends []End
 	// Blocks are further areas that paths avoid, such as a node's state.
 	Blocks []draw.Rect
-	Area   draw.Rect
+	// Dividers are lines that paths do not cross, so that neighbouring paths pass an obstacle on the same side.
+	Dividers []Divider
+	Area     draw.Rect
 	// Reach is how far a path may stand out between two inner sides that face the same way.
 	Reach float32
 
 	known map[pair]Way
+}
+
+// Divider is a line that leads away from a node. That node's own paths may cross it.
+type Divider struct {
+	Of  trace.NodeID
+	Way Way
+	// Before and After list the nodes on its two sides, the nearest first. The path of each keeps outside that of the one
+	// before it.
+	Before, After []trace.NodeID
+}
+
+// fencesFor returns the lines that a path must not cross because of a divider.
+func (r *Router) fencesFor(d Divider, from, to trace.NodeID, reply bool) []Way {
+	fences := []Way{d.Way}
+	for _, side := range [][]trace.NodeID{d.Before, d.After} {
+		if i := slices.Index(side, from); i > 0 {
+			fences = append(fences, r.Way(side[i-1], to, reply))
+		}
+		if i := slices.Index(side, to); i > 0 {
+			fences = append(fences, r.Way(from, side[i-1], reply))
+		}
+	}
+	return fences
 }
 
 type pair struct {
@@ -116,12 +141,26 @@ func (r *Router) Way(from, to trace.NodeID, reply bool) Way {
 	return r.known[key]
 }
 
+// learnFrom takes over the paths that an earlier router has found, if that describes the same picture. A layout is made
+// anew for most frames, although no node has moved.
+func (r *Router) learnFrom(earlier *Router) {
+	if earlier == nil || r.known != nil || r.Area != earlier.Area || r.Reach != earlier.Reach {
+		return
+	}
+	// The dividers follow from the ends.
+	if slices.Equal(r.Ends, earlier.Ends) && slices.Equal(r.Blocks, earlier.Blocks) && len(r.Dividers) == len(earlier.Dividers) {
+		r.known = earlier.known
+	}
+}
+
 // request is a path that is to be found.
 type request struct {
 	a, b     int // a and b are the indexes in Router.Ends of the sender and the receiver.
 	from, to port
 	reply    bool
 	fences   []Way // fences are paths that this one must not cross.
+	// spread is how far apart the lanes around an obstacle are, from 0 to 1.
+	spread float32
 }
 
 func (q request) isBetweenCards() bool {
@@ -130,6 +169,11 @@ func (q request) isBetweenCards() bool {
 
 func (r *Router) request(from, to trace.NodeID, reply bool) request {
 	q := request{a: r.index(from), b: r.index(to), reply: reply}
+	for _, d := range r.Dividers {
+		if d.Of != from && d.Of != to && r.Ends[q.a].Inner != r.Ends[q.b].Inner {
+			q.fences = append(q.fences, r.fencesFor(d, from, to, reply)...)
+		}
+	}
 	q.from, q.to = r.port(q.a, q.b, true), r.port(q.b, q.a, false)
 	if !q.from.levelWith(q.to) {
 		q.to.levelWith(q.from)
@@ -143,10 +187,17 @@ func (r *Router) index(n trace.NodeID) int {
 
 func (r *Router) find(q request) Way {
 	way := r.direct(q)
-	if r.isBlocked(way, q) {
-		if around := r.detour(q); around != nil {
-			way = around
-		}
+	isBlocked := r.isBlocked(way, q)
+	if !isBlocked && !slices.ContainsFunc(q.fences, way.Crosses) {
+		return r.trimmed(way, q)
+	}
+	around := r.detour(q)
+	if around == nil && isBlocked && q.fences != nil { // To cross another path is better than to pass through a card.
+		q.fences = nil
+		around = r.detour(q)
+	}
+	if around != nil {
+		way = around
 	}
 	return r.trimmed(way, q)
 }
@@ -333,7 +384,7 @@ func (r *Router) Aimed(from, to trace.NodeID, reply bool, source, target draw.Re
 func (r *Router) Avoiding(from, to trace.NodeID, reply bool, others []Way) Way {
 	const mostLonger = 3
 	q := r.request(from, to, reply)
-	q.fences = others
+	q.fences = slices.Concat(q.fences, others)
 	way := r.detour(q)
 	if way == nil || way.Length() > mostLonger*r.Way(from, to, reply).Length() {
 		return nil

@@ -116,7 +116,7 @@ func (f *frame) drawShortened() {
 		length := trace.Duration(s.length() / second * second)
 		words := style.Fit(to-from, "← "+length+" →", length+" condensed")
 		middle := draw.Point{X: (from + to) / 2, Y: f.plot.Max.Y + clockHeight/2}
-		box := paint.Around(middle, style.Width(words)+6, clockHeight)
+		box := paint.Around(middle, style.Width(words)+2*part.TextPadding, clockHeight)
 		if f.pen.Free(box) {
 			// Shade the label's background too, because the label may be wider than the shaded period.
 			f.pen.Clear(box)

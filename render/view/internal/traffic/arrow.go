@@ -74,8 +74,13 @@ func (t *Painter) aimAnswer(trip *route.Trip) {
 	}
 }
 
-// PlanArrow adds an arrow that stands for no single message, such as that of a request which a client waits for.
+// PlanArrow adds an arrow that stands for no single message, such as that of a request which a client waits for. It gives
+// way to a message that it would cross, and is then only a thin line.
 func (t *Painter) PlanArrow(way route.Way, tone part.Tone) {
+	if t.Routes.Crosses(way) {
+		t.Board.Pen.Line(part.Tie, tone, way...)
+		return
+	}
 	t.plan(arrow{way: way, tone: tone, gone: way.Length()})
 }
 

@@ -203,7 +203,7 @@ func (t *Painter) place(trip *route.Trip, carried payload.Payload, endsShort boo
 	case fills && trip.Arrived && !f.AtStop() && !hidesMemory:
 		// The message has arrived, and waits in its slot to be read.
 		return label.around(p, slot), true
-	case f.Still(trip.Message):
+	case f.Still(trip.Message), f.Followed != nil && f.Playback == nil && !f.AllMessages:
 		box, found := t.Settle(label, t.restsAt(trip), t.Board.About(trip.Subject()))
 		if !found && trip.Line != nil && trip.Way.Length() > label.Size.X {
 			box, found = t.overCards(label, t.restsAt(trip))

@@ -73,6 +73,19 @@ func (c *Client) HasWorkload() bool {
 	return false
 }
 
+// IsIdle reports whether a client has no part in a lesson's stop, or in the step to it.
+func (c *Client) IsIdle() bool {
+	f := c.Frame
+	isOfLesson := !f.Unscripted() && !f.AllMessages && !f.Finding()
+	if !isOfLesson || f.Lens || !slices.Contains(f.Focus.Unmentioned, c.ID) {
+		return false
+	}
+	hasMessage := slices.ContainsFunc(f.Messages, func(m Message) bool { return m.Event.Node == c.ID || m.Event.Peer == c.ID })
+	hasFault := slices.ContainsFunc(f.Faults, func(link Fault) bool { return link.A == c.ID || link.B == c.ID })
+	isNamed := f.isAbout(c.ID) || slices.Contains(f.Focus.Nodes, c.ID) || slices.Contains(f.Wanted, c.ID)
+	return c.Process == trace.Running && !hasMessage && !hasFault && !isNamed
+}
+
 // Stranger reports whether this client's state is hidden, because the picture shows only what another node believes.
 func (c *Client) Stranger() bool { return c.Frame.Lens && c.Frame.Selected != c.ID }
 

@@ -26,8 +26,10 @@ type Request struct {
 	// Inspected is the send event of the message that the viewer has clicked. Each is NoEvent if there is none.
 	About, Since, Inspected trace.EventID
 	Selected                trace.NodeID
-	Narrated                Narrated
-	Coordinated             *Coordinated // Coordinated is nil unless a ring shows one request.
+	// Wanted lists the nodes that the viewer has picked, points at or is asked to act on.
+	Wanted      []trace.NodeID
+	Narrated    Narrated
+	Coordinated *Coordinated // Coordinated is nil unless a ring shows one request.
 	// Lens says that only what the selected node believes is shown.
 	Lens bool
 	// Flights lists the messages whose animation lasts longer than their real flight.
@@ -41,7 +43,8 @@ type Request struct {
 	Logs          *Logs
 	AllMessages   bool
 	ReducedMotion bool
-	OrderIsAsked  bool // OrderIsAsked is true if a click on one of two racers lets it go first.
+	OrderIsAsked  bool                          // OrderIsAsked is true if a click on one of two racers lets it go first.
+	Followed      func(send trace.EventID) bool // Followed is that of view.Model.
 	// Rerank lets a system change how prominently a message is drawn, unless the stop is about that message. It may be
 	// nil.
 	Rerank func(r *Request, send trace.EventID, p query.Prominence) query.Prominence

@@ -128,7 +128,11 @@ func (f *Frame) prominence(send trace.EventID) query.Prominence {
 	if f.AllMessages || send == f.Inspected || slices.Contains(f.featured, send) {
 		return query.Shown
 	}
-	return f.Prominence(send)
+	p := f.Prominence(send)
+	if p == query.Shown && f.Followed != nil && !f.IsSubject(send) && !f.Followed(send) {
+		return query.Faint
+	}
+	return p
 }
 
 // add appends a message to the frame and returns it. It returns nil if the message is to stay hidden.
@@ -152,13 +156,24 @@ func (f *Frame) add(send trace.EventID, done float32) *Message {
 	m.Send, m.Event, m.Done = send, e, done
 	m.Text, m.Form = vocab.WithoutVerb(t.Text(e.Text)), formOf(t, e)
 	m.OfClient = t.Node(e.Node).Kind == trace.Client || t.Node(e.Peer).Kind == trace.Client
-	m.Faint = prominence == query.Faint
+	m.Faint = prominence == query.Faint || f.isOfRival(send)
 	// Paxos ballots are per partition, so they cannot be compared here.
 	if to := f.Node(e.Peer); to != nil && to.TermKnown && !to.IsBallot {
 		m.Stale = e.Group == f.Group && e.Term != 0 && e.Term < to.Term
 	}
 	m.Wordless = unrelated || f.Crowded && !m.Stale && !matters
 	return m
+}
+
+// isOfRival reports whether a message between two nodes of a ring belongs to another coordinator than the one of the
+// narrated request.
+func (f *Frame) isOfRival(send trace.EventID) bool {
+	isNarrated := f.Narrated.Client != 0 && f.Coordinated.IsShown()
+	if !isNarrated || f.AllMessages || f.SinglesOut(send) {
+		return false
+	}
+	asker := f.Trace().Events[vocab.RequestOf(f.Trace(), send)].Node
+	return asker != f.Coordinated.Coordinator && f.Trace().Node(asker).Kind != trace.Client
 }
 
 // addArrived adds a message at the end of its path, unless the frame already has it.

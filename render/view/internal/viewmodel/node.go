@@ -227,6 +227,16 @@ func (n *Node) Restarted() bool {
 	return before != trace.NoEvent && f.Trace().Events[before].Kind == trace.Crash && f.Trace().TimeOf(before) > 0
 }
 
+// Joined reports whether the node has started for the first time since the previous stop, in a cluster that was running.
+func (n *Node) Joined() bool {
+	f, start := n.Frame, n.State.Process.Source
+	if f.Since == trace.NoEvent || start <= f.Since || f.Trace().Events[start].Kind != trace.Start {
+		return false
+	}
+	before := f.History.Last(n.ID, Lifecycle, start-1)
+	return !f.Logged && f.Trace().TimeOf(start) > 0 && (before == trace.NoEvent || f.Trace().TimeOf(before) == 0)
+}
+
 // MissesLeader reports whether the node's election timer is running and no heartbeat is likely to reset it. That is so
 // if the node knows no working leader, is cut off from the leader, or has heard nothing for two thirds of its timeout.
 func (n *Node) MissesLeader() bool {

@@ -188,6 +188,9 @@ func (w *World) isContradicted(c Client) bool {
 	return slices.ContainsFunc(w.Masters, func(m Master) bool { return slices.Contains(m.Memory.Lacks, table) })
 }
 
+// HasAnswers reports whether the client's card shows a request or an answer.
+func (c Client) HasAnswers() bool { return c.HasOutcome || c.Told != nil }
+
 // ShowsTold reports whether the client's memory shows the confirmed change in Told, instead of the tablets' locations.
 func (c Client) ShowsTold() bool { return c.Told != nil && (c.Locations == nil || c.Wrong()) }
 

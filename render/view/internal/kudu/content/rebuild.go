@@ -66,13 +66,13 @@ func readRebuild(master *viewmodel.Node) (r Rebuild) {
 }
 
 // recentReports returns the reports that a rebuilding master has just read. The picture can label the reports of only
-// one master. That is the one whose memory the sentence is about, or else preferably the leader.
+// one master. That is the one whose memory the sentence is about. Without any sentence, it is preferably the leader.
 func (w *World) recentReports() (sends []trace.EventID) {
 	for _, m := range w.Masters {
 		if m.PointsAt(trace.Memory, "") {
 			return m.Rebuild.Recent
 		}
-		if len(m.Rebuild.Recent) > 0 && (sends == nil || m.Leads()) {
+		if len(m.Rebuild.Recent) > 0 && m.Frame.Followed == nil && (sends == nil || m.Leads()) {
 			sends = m.Rebuild.Recent
 		}
 	}

@@ -66,7 +66,8 @@ type Layout struct {
 	area   draw.Rect
 	router *route.Router
 	// peersInside is true if the masters have no room on their outer side.
-	peersInside bool
+	peersInside        bool
+	clientsHaveAnswers bool
 }
 
 // Master holds the positions of a master's parts.
@@ -265,6 +266,8 @@ func peerRoom(r Request, upright bool) float32 {
 		return above * 2 / 3
 	case upright:
 		return above
+	case r.Writing && r.Area.Dx() < paint.PhoneWidth: // The client needs the width more.
+		return narrowest / 2
 	case r.Writing:
 		return narrowest
 	case r.Servers > 0:

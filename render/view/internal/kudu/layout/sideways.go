@@ -119,10 +119,10 @@ func (l *Layout) masterRows(r Request, area draw.Rect) {
 // masterRow lays out one master with its symbol to the left of its disk and memory. In a narrow, tall box the symbol
 // goes above them.
 func masterRow(box draw.Rect) Master {
-	const narrow, high = 300, 100
+	const narrow, high, narrowest, highEnough = 300, 100, 200, 88
 	m := Master{Box: box}
 	shelves := paint.Inset(box, min(padding+1, box.Dy()/12))
-	if box.Dx() < narrow && box.Dy() >= high {
+	if box.Dx() < narrow && box.Dy() >= high || box.Dx() < narrowest && box.Dy() >= highEnough {
 		shelves.Min.Y = m.figureAbove()
 	} else {
 		shelves.Min.X = m.figureAtLeft()

@@ -86,6 +86,13 @@ func (l *Layout) masterIndex(n trace.NodeID) int {
 	return slices.IndexFunc(l.Masters, func(m Master) bool { return m.Node == n })
 }
 
+// ExpectAnswers says whether the clients' cards have answers, so that paths must keep clear of all their room.
+func (l *Layout) ExpectAnswers(expected bool) {
+	if l.clientsHaveAnswers != expected {
+		l.clientsHaveAnswers, l.router = expected, nil
+	}
+}
+
 // Paths implements route.Map. It describes the layout to the router, and needs the rows of the servers to be known.
 func (l *Layout) Paths() *route.Router {
 	const furthest, usualAnswers = 170, 48
@@ -107,7 +114,7 @@ func (l *Layout) Paths() *route.Router {
 	for _, c := range l.Clients {
 		clients = append(clients, route.End{Node: c.Node, Box: c.Box, Inner: c.side, Also: c.also})
 		grown := c.Room
-		if l.Writing { // Its card is seldom full, and it stands where all paths pass.
+		if l.Writing && !l.clientsHaveAnswers { // Its card is seldom full, and it stands where all paths pass.
 			grown.Max.Y = min(grown.Max.Y, c.Box.Max.Y+usualAnswers)
 		}
 		r.Blocks = append(r.Blocks, grown)
@@ -123,6 +130,9 @@ func (l *Layout) Paths() *route.Router {
 	if l.Writing {
 		r.Reach = l.Space.Max.X - l.Clients[0].Box.Max.X
 	}
+	if l.Writing && !l.Upright && len(l.Clients) == 1 && len(l.Servers) > 1 {
+		r.Dividers = []route.Divider{l.dividerBehind(l.Clients[0])}
+	}
 	if l.Upright && l.peersInside { // The masters' paths keep to the upper part, above those of the clients.
 		r.Reach = min(r.Reach, 0.4*l.Space.Dy())
 	}
@@ -135,6 +145,27 @@ func (l *Layout) Paths() *route.Router {
 	}
 	l.router = r
 	return r
+}
+
+// dividerBehind returns a line from a client to the gap between two servers that is most nearly level with it. The
+// servers above that gap pass above the client, and the others below it.
+func (l *Layout) dividerBehind(c Client) route.Divider {
+	from := draw.Point{X: c.Box.Max.X - padding, Y: c.Box.Max.Y}
+	below := 1
+	for i := 2; i < len(l.Servers); i++ {
+		if paint.Abs(l.Servers[i].Box.Min.Y-from.Y) < paint.Abs(l.Servers[below].Box.Min.Y-from.Y) {
+			below = i
+		}
+	}
+	d := route.Divider{Of: c.Node, Way: route.Way{from, l.Servers[below].Box.Min.Add(padding, -2)}}
+	for i, s := range l.Servers {
+		if i < below {
+			d.Before = slices.Insert(d.Before, 0, s.Node)
+		} else {
+			d.After = append(d.After, s.Node)
+		}
+	}
+	return d
 }
 
 // LabelRoom returns the width that the label of a message between two nodes may take.

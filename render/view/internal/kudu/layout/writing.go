@@ -30,7 +30,7 @@ func LeastForWriting(stage draw.Point, withTimeline bool) draw.Point {
 }
 
 func (l *Layout) sidewaysForWriting(r Request) {
-	const widest, fewTablets = 1200, 6
+	const widest, fewTablets, forWrites = 1200, 6, 48
 	whole := min(r.Area.Dx(), widest)
 	area := paint.Around(paint.Centre(r.Area), whole, r.Area.Dy())
 	area.Min.X += peerRoom(r, false)
@@ -43,6 +43,7 @@ func (l *Layout) sidewaysForWriting(r Request) {
 	l.masterRows(r, between(area.Min.X, area.Min.Y, l.Space.Min.X, area.Max.Y))
 
 	width, x := min(116, max(64, 0.38*l.Space.Dx())), l.Space.Min.X+0.58*l.Space.Dx()
+	x = min(x, l.Space.Max.X-forWrites-width/2)
 	l.writersInSpace(r.Clients, x, width)
 	for i := range l.Masters {
 		label := &l.Masters[i].BallotLabel
@@ -55,6 +56,9 @@ func (l *Layout) writersInSpace(clients []trace.NodeID, x, width float32) {
 	pitch := l.Space.Dy() / float32(len(clients))
 	for i, n := range clients {
 		top := l.Space.Min.Y + float32(i)*pitch + max(0, pitch-writerHeight-writerAnswers)*0.7
+		if !l.Figure.Empty() { // The timeline has its answers, so the card stays low and its arrows fan out evenly.
+			top = max(top, l.Space.Min.Y+(float32(i)+0.5)*pitch-writerHeight/2)
+		}
 		l.addWriter(n, draw.Point{X: x, Y: top + writerHeight/2}, width)
 	}
 }

@@ -85,7 +85,7 @@ func (m *Matrix) Columns() draw.Rect {
 
 // margin returns a rectangle to the right of the columns, where the servers' names are.
 func (m *Matrix) margin(top, height float32) draw.Rect {
-	return draw.Box(m.Grid.Max.X+5, top, m.area.Max.X-m.Grid.Max.X-5-part.TextPadding, height)
+	return draw.Box(m.Grid.Max.X+4, top, m.area.Max.X-m.Grid.Max.X-4-part.TextPadding, height)
 }
 
 // absence returns labels that say why a server is out of service, the longest first. It returns nil for a working server.

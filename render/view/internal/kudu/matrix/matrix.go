@@ -42,6 +42,9 @@ type Instant struct {
 	Copies []content.Copy
 	Wiped  []trace.NodeID // Wiped lists the servers that have lost their disk since they last started.
 
+	// PointedAt has the numbers of the tablets that the stop points at.
+	PointedAt []int
+
 	// Chosen is set for the matrix of a chronicle, and Troubles while the servers' states come from that.
 	Chosen   *Chosen
 	Troubles map[trace.NodeID]Trouble
@@ -308,7 +311,7 @@ func (m *Matrix) arrangeRows(in Instant, tables []table) {
 	if folded > 0 {
 		m.Rows = append(m.Rows, Row{Folded: folded})
 	}
-	head := paint.Round(min(max(63, nameWidth+12, m.area.Dx()*0.15), m.area.Dx()*0.45))
+	head := paint.Round(min(max(62, nameWidth+12, m.area.Dx()*0.15), m.area.Dx()*0.45))
 	if in.Chosen != nil {
 		head = paint.Round(min(in.Chosen.headWidth(in.Trace()), max(72, m.area.Dx()*0.36, m.area.Dx()-in.Chosen.gridWidth())))
 	}

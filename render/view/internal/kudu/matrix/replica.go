@@ -3,6 +3,7 @@ package matrix
 import (
 	"cmp"
 	"iter"
+	"slices"
 	"strconv"
 
 	"tabletop/engine/trace"
@@ -141,6 +142,8 @@ func (m *Matrix) drawStored(p *part.Pen, in Instant, c *column, server trace.Nod
 	hasRoom := box.Dx() >= roomForBoth && part.RowsFit(box, data.Rows)
 	addsRows := showsNumber && !in.Writing && data.Rows > 0 && hasRoom
 	mark.Blank = !hasContents || !showsNumber || addsRows
+	// Of the tablet that a stop points at, the leader stands out. Contents could not be read on its solid colour.
+	mark.Loud = state == legend.ReplicaLeads && !mark.Blank && slices.Contains(in.PointedAt, mark.Number)
 	mark = drawReplica(p, state, box, mark)
 	if !hasContents || showsNumber && !addsRows {
 		return
