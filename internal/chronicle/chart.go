@@ -40,16 +40,19 @@ type storedChart struct {
 	Lanes    []struct {
 		Name string
 		Bars []struct {
-			From, To int64
-			Label    string
-			Tone     Severity
-			Leads    bool
+			From, To    int64
+			Look, Label string
+			Tone        Severity
+			Leads       bool
 		}
 	}
 }
 
 // chartWidth is report.ChartWidth, the unit in which the bars are stored.
 const chartWidth = 1000
+
+// lookServing marks the bars that only the accounts of earlier releases have, for times in which nothing was wrong.
+const lookServing = "serving"
 
 // SetChart stores a *report.Chart that covers the chronicle's time.
 func (c *Chronicle) SetChart(chart any) {
@@ -78,7 +81,8 @@ func (c *Chronicle) Lanes(t *trace.Trace) (all []Lane) {
 	for _, row := range stored.Chart.Lanes {
 		lane := Lane{Name: row.Name}
 		for _, b := range row.Bars {
-			if span := (Span{From: timeOf(b.From), To: timeOf(b.To)}); span.To > 0 && span.From < c.End {
+			span := Span{From: timeOf(b.From), To: timeOf(b.To)}
+			if span.To > 0 && span.From < c.End && b.Look != lookServing {
 				lane.Bars = append(lane.Bars, Bar{Span: span, Label: b.Label, Severity: b.Tone, Leads: b.Leads || b.Tone == Leading})
 			}
 		}

@@ -251,7 +251,7 @@ func (k EventKind) IsOfClient() bool { return k == Answer || k == WrongAnswer ||
 func (e *Event) IsMessage() bool {
 	switch e.Kind {
 	case Campaign:
-		return true
+		return e.From != 0
 	case FailedCall, VoteRequest, Vote, Refusal, HigherTerm, Report, Registration, Copy, Hints:
 		return e.From != 0 && e.To != 0
 	}

@@ -33,6 +33,7 @@ type shelf struct {
 	closed bool // closed is true if the shelf shows only a summary, centred vertically.
 	detail detail
 	width  float32
+	title  part.ShelfTitle // title is set only for the memory of logs.
 	// followed is the table that a story is about, or "".
 	followed    string
 	serverCells []query.Subject

@@ -22,19 +22,24 @@ import (
 func (s *shelf) addLoggedMemory(m content.Master) {
 	logged := m.Memory.Logged
 	s.detail, s.followed = max(s.detail, sharedLines), logged.Followed
+	hasContents := logged.Loading || logged.Loaded != nil || len(m.Memory.Tables)+len(logged.Slots) > 0
+	if s.title == part.IconOnCorner && s.detail == sharedLines && hasContents { // Its name shares the line of the tables.
+		s.add(part.Value{Words: "Memory", Tone: part.Soft})
+	}
+	firstTable := len(s.top)
 	switch {
 	case logged.Loading:
-		s.add(part.Value{Icon: part.Disk, Words: "loading the catalog", Short: "loading", State: part.Absent, Stretch: true, Tight: true})
+		s.add(part.Value{Icon: part.Disk, Words: "loading", State: part.Absent, Stretch: true})
 	case logged.Loaded != nil && len(m.Memory.Tables) == 0 && logged.Loaded.Tables > 0:
 		s.add(part.Value{Words: trace.Counted(logged.Loaded.Tables, "table"), State: part.Held, Stretch: true})
 	case logged.Loaded != nil && len(m.Memory.Tables) == 0:
-		s.add(part.Value{Words: "catalog loaded", Short: "loaded", State: part.Held, Stretch: true, Tight: true})
+		s.add(part.Value{Words: "catalog loaded", Short: "loaded", State: part.Held, Stretch: true, Tight: s.isNarrow()})
 	}
 	if s.detail < countsOnly || len(m.Memory.Lacks) == 0 { // What it lacks is the point, so that is dropped last.
 		s.addTables(m.Memory.Tables)
 	}
 	if !m.Leads() {
-		for i := range s.top {
+		for i := firstTable; i < len(s.top); i++ {
 			s.top[i].Tone = part.Quiet
 		}
 	}

@@ -83,15 +83,10 @@ func (s *shelf) draw(box draw.Rect, look part.Shelf, addSections, addItems func(
 
 // titleThatLeavesRoom returns the fullest heading that costs a shelf's contents none of their words.
 func (s *shelf) titleThatLeavesRoom(box draw.Rect, look part.Shelf, addItems func()) part.ShelfTitle {
-	// The memory of logs keeps one heading throughout. With tablet servers, it needs both its lines for tables and slots.
-	const leastForTitle = 56
 	if s.Layout.Master(s.node).Size == layout.MemoryOnly {
-		title, isHighEnough := part.IconOnCorner, box.Dy() >= leastForTitle+part.ValueHeight || s.Matrix == nil && box.Dy() >= leastForTitle
-		if isHighEnough && look.HasRoomForTitle(box) {
-			title = part.TitleAbove
-		}
-		s.fit(title.Inside(box), addItems)
-		return title
+		s.title = s.titleOfLogs(box, look)
+		s.fit(s.title.Inside(box), addItems)
+		return s.title
 	}
 	top, bottom := s.fit(part.NoTitle.Inside(box), addItems)
 	best, lines := max(s.detail, sharedLines), min(len(top)+len(bottom), linesIn(part.NoTitle.Inside(box)))
@@ -103,6 +98,19 @@ func (s *shelf) titleThatLeavesRoom(box draw.Rect, look part.Shelf, addItems fun
 		if keepsAll && fits && !slices.ContainsFunc(s.top, func(e entry) bool { return e.Width() > s.width }) {
 			return title
 		}
+	}
+	return part.IconOnCorner
+}
+
+// titleOfLogs returns the heading that a memory from logs keeps throughout, whatever it holds. With tablet servers it needs
+// one line for the tables and one for the slots.
+func (s *shelf) titleOfLogs(box draw.Rect, look part.Shelf) part.ShelfTitle {
+	least := float32(56)
+	if s.Matrix != nil {
+		least += part.ValueHeight
+	}
+	if box.Dy() >= least && look.HasRoomForTitle(box) {
+		return part.TitleAbove
 	}
 	return part.IconOnCorner
 }

@@ -101,7 +101,7 @@ func lessonNamed(t testing.TB, id string) *lesson {
 }
 
 // importLogs imports all files below a folder.
-func importLogs(t *testing.T, dir string) *replay.Import {
+func importLogs(t testing.TB, dir string) *replay.Import {
 	var files []source.File
 	err := filepath.WalkDir(dir, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {

@@ -28,7 +28,7 @@ func (p *planner) scheduleLines() Plan {
 	s.add(Phase{Kind: Open, Micros: fadeMicros, To: s.now})
 	changes := s.changeTimes()
 	for _, together := range s.inGroups(s.withContext()) {
-		at := s.timeOf(together[len(together)-1])
+		at := s.timeOf(together[0])
 		for ; len(changes) > 0 && changes[0] <= at; changes = changes[1:] {
 			s.changeAt(changes[0])
 		}
@@ -148,7 +148,7 @@ func (s *lineScheduler) changeAt(at trace.Time) {
 // play lets the messages of some lines travel, or shows for a moment a line that tells of none.
 func (s *lineScheduler) play(lines []int) {
 	e := &s.Logs.Events[lines[0]]
-	phase := Phase{Kind: Travel, Micros: holdMicros, To: s.now}
+	phase := Phase{Kind: Travel, Micros: holdMicros, To: s.positionAt(s.timeOf(lines[len(lines)-1]))}
 	if e.IsMessage() || e.Kind.IsOfClient() || e.Kind == chronicle.MarkedDown {
 		phase.Micros = travelMicros
 	}

@@ -33,12 +33,19 @@ func ReadLogs(t *trace.Trace) *Logs {
 	l.refs = make([]chronicle.NodeRef, len(t.Nodes())+1)
 	for i, n := range c.Nodes {
 		id := t.Lookup(n.ID)
-		l.ids = append(l.ids, id)
-		if id != 0 {
+		if id != 0 && l.refs[id] == 0 && isOfKind(n, t.Node(id).Kind) {
 			l.refs[id] = chronicle.NodeRef(i + 1)
+		} else {
+			id = 0
 		}
+		l.ids = append(l.ids, id)
 	}
 	return l
+}
+
+// isOfKind is false only in a file that was edited.
+func isOfKind(n chronicle.Node, kind trace.NodeKind) bool {
+	return kind != trace.Client && n.TabletServer == (kind == trace.TabletServer)
 }
 
 // ID returns the trace's node for a node of the chronicle, or 0.
