@@ -52,7 +52,7 @@ func table() map[string]row {
 		"engine/calls/internal/progress": {2, nil}, "engine/calls": {5, nil},
 		"replay/text": {3, nil}, "replay/internal/read/stamp": {3, nil}, "replay/internal/read/message": {4, nil}, "replay/internal/read/jsonscan": {4, nil}, "replay/internal/read/clean": {3, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
 
-		"internal/chronicle":            {1, nil},
+		"internal/chronicle":            {2, nil},
 		"replay/internal/read/severity": {0, nil},
 		"replay/internal/read/wording":  {0, nil},
 		"internal/manual":               {0, nil},

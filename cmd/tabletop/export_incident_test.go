@@ -127,12 +127,11 @@ func TestAPictureShowsTheRequestsThatWait(t *testing.T) {
 }
 
 func TestAStopOfAStoryIsExportedByItsName(t *testing.T) {
-	const ofStory = ">Clients<" // Only the chart of a story has this lane.
 	pictureAt := func(at string) string {
 		status, svg, stderr := call("export", "../../scenes/recorded/kudu-3266-recorded", "--to", "svg", "--at", at, "--out", "-")
 		require.Zero(t, status, stderr)
 		return svg
 	}
-	assert.Contains(t, pictureAt("story-2"), ofStory)
-	assert.NotContains(t, pictureAt("2"), ofStory, "a number means the stop that it has always meant")
+	assert.Contains(t, pictureAt("story-2"), ">2/8 ")
+	assert.Contains(t, pictureAt("2"), ">2/12 ", "a number means the stop that it has always meant")
 }

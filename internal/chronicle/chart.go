@@ -2,6 +2,7 @@ package chronicle
 
 import (
 	"encoding/json"
+	"slices"
 	"time"
 
 	"tabletop/engine/trace"
@@ -12,7 +13,28 @@ import (
 // Lane is a row of the chart.
 type Lane struct {
 	Name string
+	Of   Subject
 	Bars []Bar
+}
+
+// Subject says what a lane is about.
+type Subject uint8
+
+// These are the subjects of lanes.
+const (
+	OfTable Subject = iota
+	OfNode
+	OfCluster
+	OfClients
+	OfCopies // The copies are those of tablets to other servers.
+)
+
+// subjectOf tells a lane's subject from the name that the report gave it.
+func (c *Chronicle) subjectOf(name string) Subject {
+	if slices.ContainsFunc(c.Nodes, func(n Node) bool { return n.Name == name }) {
+		return OfNode
+	}
+	return map[string]Subject{"cluster": OfCluster, "masters": OfCluster, "clients": OfClients, "copies": OfCopies}[name]
 }
 
 // Bar is a state that lasted for some time.
@@ -79,7 +101,7 @@ func (c *Chronicle) Lanes(t *trace.Trace) (all []Lane) {
 		return whole.From + (whole.To-whole.From)*trace.Time(max(0, min(position, chartWidth)))/chartWidth
 	}
 	for _, row := range stored.Chart.Lanes {
-		lane := Lane{Name: row.Name}
+		lane := Lane{Name: row.Name, Of: c.subjectOf(row.Name)}
 		for _, b := range row.Bars {
 			span := Span{From: timeOf(b.From), To: timeOf(b.To)}
 			if span.To > 0 && span.From < c.End && b.Look != lookServing {

@@ -188,6 +188,9 @@ type Memory struct {
 	Awaits EventKind `json:"awaits"`
 }
 
+// CreatedTable is the text of a table's cell in the trace if the master's own log shows it creating the table.
+const CreatedTable = "created"
+
 // Event is what one log line says.
 type Event struct {
 	At   trace.Time `json:"at_us"`

@@ -27,7 +27,11 @@ type Chart struct {
 // lanes.
 func Place(c *chronicle.Chronicle, lanes []chronicle.Lane, area draw.Rect, leastAbove float32) *Chart {
 	const mostLanes, longestName, besideLanes = 4, 96, axisHeight + padding
-	lanes = lanes[:min(len(lanes), mostLanes, max(2, int((area.Dy()-leastAbove-besideLanes)/lanePitch)))]
+	room := min(mostLanes, max(2, int((area.Dy()-leastAbove-besideLanes)/lanePitch)))
+	if len(lanes) > room {
+		lanes = joinAlike(lanes, c.End)
+	}
+	lanes = lanes[:min(len(lanes), room)]
 	height := float32(len(lanes))*lanePitch + besideLanes
 	box := draw.Box(area.Min.X, area.Max.Y-height, area.Dx(), height)
 	var names float32

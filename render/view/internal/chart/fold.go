@@ -4,11 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
 )
-
-// These are the names that the report gives to lanes.
-const clientsLane, clusterLane, mastersLane, copiesLane = "clients", "cluster", "masters", "copies"
 
 // Fold makes the lanes of a report's chart few enough to stand below a picture. All leaders share the cluster's lane, and
 // all tables share one. The lanes with harm come first, and then those of the nodes that had a fault.
@@ -19,15 +17,15 @@ func Fold(c *chronicle.Chronicle, lanes []chronicle.Lane) []chronicle.Lane {
 	}
 	var nodes, tables []chronicle.Lane
 	for _, lane := range lanes {
-		switch isNode := func(n chronicle.Node) bool { return n.Name == lane.Name }; {
-		case slices.ContainsFunc(c.Nodes, isNode):
+		switch {
+		case lane.Of == chronicle.OfNode:
 			leads, faults := splitLeads(lane)
 			cluster.Bars, nodes = append(cluster.Bars, leads...), append(nodes, faults)
-		case lane.Name == clientsLane:
+		case lane.Of == chronicle.OfClients:
 			clients.Bars = lane.Bars
-		case lane.Name == clusterLane, lane.Name == mastersLane:
+		case lane.Of == chronicle.OfCluster:
 			cluster.Bars = append(cluster.Bars, lane.Bars...)
-		case lane.Name != copiesLane && len(lane.Bars) > 0:
+		case lane.Of == chronicle.OfTable && len(lane.Bars) > 0:
 			tables = append(tables, lane)
 		}
 	}
@@ -87,4 +85,21 @@ func joined(bars []chronicle.Bar, b chronicle.Bar) []chronicle.Bar {
 		return bars
 	}
 	return append(bars, b)
+}
+
+// joinAlike gives one lane to the nodes whose bars would look the same in a chart of some length.
+func joinAlike(lanes []chronicle.Lane, length trace.Time) (fewer []chronicle.Lane) {
+	isNear := func(a, b trace.Time) bool { return max(a-b, b-a) <= length/100 }
+	isAlike := func(a, b chronicle.Bar) bool {
+		return a.Label == b.Label && isNear(a.From, b.From) && isNear(a.To, b.To)
+	}
+	for _, lane := range lanes {
+		i := slices.IndexFunc(fewer, func(l chronicle.Lane) bool { return slices.EqualFunc(l.Bars, lane.Bars, isAlike) })
+		if i < 0 {
+			fewer = append(fewer, lane)
+		} else {
+			fewer[i].Name += ", " + lane.Name
+		}
+	}
+	return fewer
 }

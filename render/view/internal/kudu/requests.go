@@ -35,8 +35,8 @@ func (k *Picture) drawRequestsAt(node trace.NodeID, corner func(width float32) d
 		return
 	}
 	number := strconv.Itoa(count)
-	whole := number + " × " + oldest.Name + " waiting, " + paint.Elapsed(oldest.Waited)
-	for _, text := range []string{whole, number + " waiting"} {
+	named := number + " × " + oldest.Name + " waiting"
+	for _, text := range []string{named + ", " + paint.Elapsed(oldest.Waited), named, number + " waiting"} {
 		tag := part.Fact(text, part.Alarm)
 		at := corner(tag.Width())
 		if box := draw.Box(at.X, at.Y, tag.Width(), part.TagHeight); k.pen.Free(box) {

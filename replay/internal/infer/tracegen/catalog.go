@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/numeric"
@@ -156,7 +157,7 @@ func (n *emitter) runsTablet(f *timeline.Fact) {
 	d := c.creations[last]
 	c.creations = slices.DeleteFunc(c.creations[:last], func(o ddl) bool { return o.burst < d.burst })
 	if d.verb == timeline.Create {
-		n.hasTable(f, d.table, "created")
+		n.hasTable(f, d.table, chronicle.CreatedTable)
 	}
 }
 

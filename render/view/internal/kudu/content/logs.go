@@ -157,15 +157,12 @@ func (r masterReader) loggedLacks() (names []string) {
 	}
 	held := f.State.Tables(r.ID, trace.Memory)
 	for cell := range query.Cells(f.Trace(), f.State.Node(f.Logs.ID(leader)), trace.Memory, vocab.Table) {
-		if cell.Text == createdInLogs && !slices.Contains(held, cell.Name) {
+		if cell.Text == chronicle.CreatedTable && !slices.Contains(held, cell.Name) {
 			names = append(names, cell.Name)
 		}
 	}
 	return names
 }
-
-// createdInLogs is the text of a table's cell if the master's own log shows it creating the table.
-const createdInLogs = "created"
 
 // readLoggedElection shows the ballots at a numbered stop about a candidate, whose sentence may count them. They replace
 // the arrows of the lines. A story tells of single votes instead.

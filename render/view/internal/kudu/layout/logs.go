@@ -32,8 +32,8 @@ func (l *Layout) ofLogs(r Request) {
 
 // logWidths divides a width between the masters, the free space, and the column of the client and the tablet servers.
 func logWidths(r Request, whole float32) (masters, space, right float32) {
-	const bare, leastWithMemory, withMemory, widest, leastSpace, widestSpace, client = 190, 330, 400, 520, 150, 230, 180
-	wanted, most := min(bare, 0.33*whole), float32(bare+40)
+	const bare, leastWithMemory, withMemory, widest, leastSpace, widestSpace, client = 160, 330, 400, 520, 150, 230, 180
+	wanted, most := min(bare, 0.33*whole), float32(bare+70)
 	switch {
 	case len(r.Masters) == 0:
 		wanted, most = 0, 0
