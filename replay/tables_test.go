@@ -203,7 +203,7 @@ func TestADeathIsNoRebalanceWithoutTheMastersLogs(t *testing.T) {
 	logs, truth := kuduTrial(t, "kill")
 	r := reportOf(t, slices.DeleteFunc(logs, func(c captured) bool { return strings.HasPrefix(c.name, "m") }))
 	assertTotalsAreKscks(t, r, truth)
-	assertSays(t, summaryOf(r), []string{"t2 crashed", "!rebalance"})
+	assertSays(t, summaryOf(r), []string{"t2 went down", "!rebalance"})
 }
 
 func TestARenamedTableIsOneTable(t *testing.T) {

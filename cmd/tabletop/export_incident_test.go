@@ -53,14 +53,14 @@ func TestExportsFollowTheStopsOfAnIncident(t *testing.T) {
 	shortrun.Skip(t)
 	captions := slowDiskHandout().captions(t)
 	require.Len(t, captions, 5)
-	assert.Equal(t, "m1 is elected leader in term 3.", captions[3])
-	assert.Contains(t, handoutCaptions(t, slowDisk, "--incident", "1")[1], "slow disk")
+	assert.Equal(t, "m1 is elected leader in term 3.", captions[2])
+	assert.Contains(t, handoutCaptions(t, slowDisk, "--incident", "1")[1], "is slow")
 
 	_, picture, _ := call("export", slowDisk, "--to", "svg", "--at", "4", "--out", "-")
-	assert.Contains(t, picture, captions[3])
+	assert.Contains(t, picture, captions[2])
 	assert.Contains(t, picture, "became leader at term 3")
 	_, picture, _ = call("export", slowDisk, "--to", "svg", "--at", "story-2", "--out", "-")
-	assert.Contains(t, picture, captions[1])
+	assert.Contains(t, picture, "The disk of the leader m3 is slow")
 
 	_, file, _ := call("export", slowDisk, "--to", "sheet", "--out", "-")
 	sheet, err := png.DecodeConfig(strings.NewReader(file))

@@ -3,6 +3,7 @@ package chronicle
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 	"time"
 
 	"tabletop/engine/trace"
@@ -40,9 +41,11 @@ func (c *Chronicle) subjectOf(name string) Subject {
 // Bar is a state that lasted for some time.
 type Bar struct {
 	Span
-	Label    string
-	Severity Severity
-	Leads    bool // Leads is true if the lane's node led during the bar, with or without a fault.
+	// Short stands in for Label where that does not fit. It may be empty.
+	Label, Short  string
+	Severity      Severity
+	IsWrongAnswer bool
+	Leads         bool // Leads is true if the lane's node led during the bar, with or without a fault.
 }
 
 // Severity is the tone of a bar in the report.
@@ -76,6 +79,9 @@ const chartWidth = 1000
 // lookServing marks the bars that only the accounts of earlier releases have, for times in which nothing was wrong.
 const lookServing = "serving"
 
+// lookWrong is report.LookWrong.
+const lookWrong = "wrong"
+
 // SetChart stores a *report.Chart that covers the chronicle's time.
 func (c *Chronicle) SetChart(chart any) {
 	c.Chart, _ = json.Marshal(chart) // Marshalling plain data cannot fail.
@@ -105,7 +111,11 @@ func (c *Chronicle) Lanes(t *trace.Trace) (all []Lane) {
 		for _, b := range row.Bars {
 			span := Span{From: timeOf(b.From), To: timeOf(b.To)}
 			if span.To > 0 && span.From < c.End && b.Look != lookServing {
-				lane.Bars = append(lane.Bars, Bar{Span: span, Label: b.Label, Severity: b.Tone, Leads: b.Leads || b.Tone == Leading})
+				short, _, _ := strings.Cut(b.Label, ", at least")
+				lane.Bars = append(lane.Bars, Bar{
+					Span: span, Label: b.Label, Short: short, Severity: b.Tone,
+					Leads: b.Leads || b.Tone == Leading, IsWrongAnswer: b.Look == lookWrong,
+				})
 			}
 		}
 		all = append(all, lane)

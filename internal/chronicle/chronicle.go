@@ -72,6 +72,8 @@ type Period struct {
 	Inferred  bool       `json:"inferred,omitempty"`
 	// Side is the same for nodes that are cut off together, and so can still reach each other. It is 0 for any other.
 	Side int `json:"side,omitempty"`
+	// Partly is true for a node that is cut off, if the lines show that some messages still got through.
+	Partly bool `json:"partly,omitempty"`
 }
 
 // Condition says whether a node takes part in its cluster, and what hinders it.
@@ -134,8 +136,6 @@ type Outage struct {
 	Span
 	Kind  OutageKind `json:"kind"`
 	Nodes []NodeRef  `json:"nodes,omitempty"` // Nodes is set for KnowsNoLeader and AnswersNoReads.
-	// Lasted gives the length of an outage that has ended, in the words of the report.
-	Lasted string `json:"lasted,omitempty"`
 }
 
 // OutageKind says why clients could not be served.

@@ -108,7 +108,7 @@ func (m Moment) Separates(from, to NodeRef) bool {
 		return l.Has(m.At) && min(l.A, l.B) == min(from, to) && max(l.A, l.B) == max(from, to)
 	}
 	sender, receiver := m.State(from).Condition, m.State(to).Condition
-	isAcrossCut := (sender == CutOff) != (receiver == CutOff)
+	isAcrossCut := (sender == CutOff) != (receiver == CutOff) && !m.State(from).Partly && !m.State(to).Partly
 	isDeaf := receiver.HasEnded() || receiver == Paused || receiver == Silent
 	return isAcrossCut || isDeaf || slices.ContainsFunc(m.Cuts, joins)
 }

@@ -41,11 +41,6 @@ func (k Condition) Wording() Wording { return wordings[k] }
 // Names lists some nodes as "m1, m2 and m3". It counts those beyond the first few.
 func (c *Chronicle) Names(nodes []NodeRef) string { return listed(c.fewNames(nodes), " and ") }
 
-// NamesAnd is like Names, but ends the list with a further item.
-func (c *Chronicle) NamesAnd(nodes []NodeRef, last string) string {
-	return listed(append(c.fewNames(nodes), last), " and ")
-}
-
 func (c *Chronicle) fewNames(nodes []NodeRef) []string {
 	const most = 5
 	var names []string
@@ -113,14 +108,14 @@ func (m Moment) HarmClause() string {
 		harm = owner + " no leader"
 	case m.Outage(NoMajority) != nil && m.Leader() != 0:
 		harm = m.Node(m.Leader()).Name + " still leads, but has no majority"
-	case m.Outage(NoMajority) != nil, m.LacksMajority():
+	case m.Outage(NoMajority) != nil:
 		harm = owner + " no majority"
 	case m.Outage(WritesRefused) != nil:
 		return "the cluster refuses all writes"
 	case m.SeveralAreAway():
 		return m.AwayCount() + " at once"
 	}
-	if m.LacksMajority() {
+	if harm != "" && m.LacksMajority() {
 		harm += ": " + m.AwayCount()
 	}
 	return harm
@@ -281,6 +276,9 @@ func (m Moment) runningClause() string {
 	}
 	return m.Say(running, "runs", "run")
 }
+
+// Summary joins the clauses, for the end of a sentence.
+func (m Moment) Summary() string { return listed(m.Clauses(), ", and ") }
 
 // Description is the caption for a time between two stops.
 func (m Moment) Description() string { return m.Sentence(m.Clauses()...) }

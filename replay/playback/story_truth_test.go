@@ -99,13 +99,13 @@ const names = `((?:[\w.-]+, )*[\w.-]+(?: and [\w.-]+)?) `
 
 // assertions has the words by which a caption says that nodes are in a condition.
 var assertions = map[chronicle.Condition]*regexp.Regexp{
-	chronicle.Crashed:  regexp.MustCompile(names + `(?:ha(?:s|ve) crashed|shuts? down)`),
+	chronicle.Crashed:  regexp.MustCompile(names + `(?:ha(?:s|ve) (?:crashed|shut down)|went down)`),
 	chronicle.Paused:   regexp.MustCompile(names + `(?:is|are) paused`),
 	chronicle.Silent:   regexp.MustCompile(names + `(?:ha(?:s|ve) stopped answering|do(?:es)? not answer)`),
 	chronicle.CutOff:   regexp.MustCompile(`(?:link between )?` + names + `(?:(?:is|are) cut|fails)`),
-	chronicle.SlowDisk: regexp.MustCompile(names + `ha(?:s a|ve) slow disk`),
+	chronicle.SlowDisk: regexp.MustCompile(names + `(?:ha(?:s a|ve) slow disk|(?:is|are) slow)`),
 	chronicle.Runs: regexp.MustCompile(names +
-		`(?:leads|is elected|runs?\b|starts? again|wakes?\b|asks for votes|cannot reach|ha(?:s|ve) (?:sent|registered|marked))`),
+		`(?:leads|is elected|runs?\b|starts? again|wakes?\b|asks for votes|cannot reach|marks?\b|campaigns|ha(?:s|ve) (?:sent|registered))`),
 }
 
 // falsehoods returns what a stop says or draws that the truth contradicts, and how many statements it has checked.

@@ -188,7 +188,11 @@ func (p *plot) serviceLanes(n *Incident) []Lane {
 	for _, o := range p.own.Outages {
 		switch o.Kind {
 		case OutageFailedRequests, OutageWrongAnswers, OutageMember:
-			p.paint(&clients, o.Span, barOf(looksOfOutages[o.Kind]))
+			bar := barOf(looksOfOutages[o.Kind])
+			if o.Kind == OutageMember && !o.Open && o.ToBound == OrLater {
+				bar.Label += ", at least this long"
+			}
+			p.paint(&clients, o.Span, bar)
 		case OutageNoLeader, OutageNoMajority, OutageWritesRefused:
 			p.paint(&cluster, o.Span, barOf(looksOfOutages[o.Kind]))
 		}

@@ -34,6 +34,7 @@ type call struct {
 	refusals int
 	// coordinator is the node of a ring that a user's request was last sent to.
 	coordinator trace.NodeID
+	ballot      uint32 // ballot is the latest that the coordinator has used for the request, or 0.
 }
 
 // workloadState tracks one series of a workload's requests, such as the writes to one tablet.
@@ -140,6 +141,8 @@ func (n *Narrator) followRequests(id trace.EventID) {
 		} else if open != nil && vocab.TraitsOf(n.trace).Ring {
 			n.noteCoordinator(open, e.Peer)
 		}
+	case e.Kind == trace.Request && e.Term != 0 && vocab.TraitsOf(n.trace).Ring:
+		n.noteBallot(id)
 	case e.Kind == trace.Drop && (isClient(e.Node) || isClient(e.Peer)) && n.cluster.runs(e.Node):
 		if open := c.callOf(query.InvokeBehind(n.trace, id)); open != nil && open.workload != nil {
 			open.workload.lost = true

@@ -94,8 +94,9 @@ type fact struct {
 	silence   trace.Time // how long a server was silent before it was given up or presumed dead
 	obstacle  obstacle
 	referrer  trace.NodeID // the master that sends a client back to a former leader
-	lostWork  bool         // whether the node is a client whose workload has ended with its crash
-	emptyDisk bool         // whether the node has lost its disk since it last ran
+	outbids   outbidding
+	lostWork  bool // whether the node is a client whose workload has ended with its crash
+	emptyDisk bool // whether the node has lost its disk since it last ran
 	// again says that the elected node was also the last leader, that the started node has run before, or that the
 	// replica has recently got other hints.
 	again bool

@@ -1,6 +1,7 @@
 package narration
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -22,7 +23,7 @@ func (w wording) sentence(s story) string {
 			return inspect.RetrySentence(w.trace, f.event, f.peer)
 		}
 		text, _ := inspect.RequestSentence(w.trace, f.event, w.alarms)
-		return strings.TrimSpace(text + " " + w.detours(f.event))
+		return strings.TrimSpace(text + " " + cmp.Or(w.outbidding(f.outbids), w.detours(f.event)))
 	case detour:
 		return w.detours(f.event)
 	case hintsDelivered:

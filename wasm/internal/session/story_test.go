@@ -61,14 +61,14 @@ func TestAStopOfAStoryDrawsWhatItSays(t *testing.T) {
 	}{
 		{frozen, "The cluster has no leader", []string{"2 of 3 members are away", "vote for me"}, nil},
 		{frozen, "When the logs end", []string{"does not answer"}, []string{"2 of 3 members are away"}},
-		{failover, "Before the incident", nil, []string{"crashed, inferred", "reports sent"}},
+		{failover, "Before the incident", nil, []string{"down, inferred", "reports sent"}},
 		{failover, "t2 and t3 have sent", []string{"users", "reports sent", "t2: full report", "t3: full report"}, []string{"t1: full report"}},
 		{failover, "t1 has sent m3 its full report", []string{"t1: full report"}, []string{"t2: full report"}},
-		{pair, "m3 and the leader m2 are cut off", []string{"cut off, inferred"}, []string{"stale"}},
+		{pair, "separates m3 and the leader m2", []string{"cut off, inferred"}, []string{"stale"}},
 		{pair, "m4 hears of m3's higher term 13", []string{"higher term 13"}, nil},
-		{ring, "have marked C as down", []string{"marked as down"}, []string{"hints"}},
-		{ring, "dropped messages", []string{"drops messages"}, nil},
-		{ring, "has sent C hints", []string{"hints"}, []string{"marked as down"}},
+		{ring, "mark C as down", []string{"sees C as down"}, []string{"hints"}},
+		{ring, "C dropped", []string{"drops messages"}, nil},
+		{ring, "has sent C hints", []string{"hints"}, []string{"sees C as down"}},
 	} {
 		s := watchingRecording(t, c.recording)
 		seekStory(t, s, c.caption)

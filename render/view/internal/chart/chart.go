@@ -4,6 +4,7 @@ package chart
 
 import (
 	"slices"
+	"time"
 
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
@@ -27,11 +28,7 @@ type Chart struct {
 // lanes.
 func Place(c *chronicle.Chronicle, lanes []chronicle.Lane, area draw.Rect, leastAbove float32) *Chart {
 	const mostLanes, longestName, besideLanes = 4, 96, axisHeight + padding
-	room := min(mostLanes, max(2, int((area.Dy()-leastAbove-besideLanes)/lanePitch)))
-	if len(lanes) > room {
-		lanes = joinAlike(lanes, c.End)
-	}
-	lanes = lanes[:min(len(lanes), room)]
+	lanes = fit(lanes, min(mostLanes, max(2, int((area.Dy()-leastAbove-besideLanes)/lanePitch))), c.End)
 	height := float32(len(lanes))*lanePitch + besideLanes
 	box := draw.Box(area.Min.X, area.Max.Y-height, area.Dx(), height)
 	var names float32
@@ -87,11 +84,14 @@ func (c *Chart) paintBars(p *part.Pen, bars []chronicle.Bar, top float32) (label
 		box := draw.Box(c.xOf(b.From), top, max(thinnest, c.xOf(b.To)-c.xOf(b.From)), laneHeight)
 		p.Bar(box, tone, state)
 		text := part.Label(tone).On(tone, state).Centred()
+		if text.Width(b.Label)+2*part.TextPadding > box.Dx() {
+			b.Label = b.Short
+		}
 		label := paint.Around(paint.Centre(box), text.Width(b.Label), laneHeight)
 		covers := func(later chronicle.Bar) bool {
 			return c.xOf(later.From) < label.Max.X && c.xOf(later.To)+thinnest > label.Min.X
 		}
-		if label.Dx()+2*part.TextPadding <= box.Dx() && !slices.ContainsFunc(bars[i+1:], covers) {
+		if b.Label != "" && label.Dx()+2*part.TextPadding <= box.Dx() && !slices.ContainsFunc(bars[i+1:], covers) {
 			p.Write(box, text, b.Label)
 			labels = append(labels, label)
 		}
@@ -113,15 +113,21 @@ func lookOf(s chronicle.Severity) (part.Tone, part.State) {
 
 // paintAxis draws the cursor's handle with its time, and the times of the two ends unless the handle is near them.
 func (c *Chart) paintAxis(p *part.Pen, now trace.Time) {
-	clock := func(at trace.Time, form string) string { return trace.TimeOfDay(c.of.Began() + int64(at))[:len(form)] }
 	axis := draw.Box(c.Track.Min.X, c.Track.Max.Y-axisHeight, c.Track.Dx(), axisHeight-2)
-	x, reading := c.xOf(now), clock(now, "15:04:05.0")
+	ofEnds, ofCursor := time.TimeOnly, "15:04:05.0"
+	if from, to := c.of.Times(); from.YearDay() != to.YearDay() || to.Sub(from) > 24*time.Hour {
+		ofEnds, ofCursor = "Jan 2 15:04", "Jan 2 15:04:05"
+	}
+	clock := func(at trace.Time, form string) string {
+		return time.UnixMicro(c.of.Began() + int64(at)).UTC().Format(form)
+	}
+	x, reading := c.xOf(now), clock(now, ofCursor)
 	width := part.Digits(part.Plain).Width(reading) + 26
 	if x-axis.Min.X > 1.4*width {
-		p.Write(axis, part.Digits(part.Quiet), clock(0, "15:04:05"))
+		p.Write(axis, part.Digits(part.Quiet), clock(0, ofEnds))
 	}
 	if axis.Max.X-x > 1.4*width {
-		p.Write(axis, part.Digits(part.Quiet).Aligned(draw.Right), clock(c.of.End, "15:04:05"))
+		p.Write(axis, part.Digits(part.Quiet).Aligned(draw.Right), clock(c.of.End, ofEnds))
 	}
 	handle := draw.Box(max(c.Box.Min.X+2, min(x-width/2, c.Box.Max.X-width-2)), axis.Min.Y, width, axis.Dy())
 	p.Handle(handle, part.Digits(part.Plain), reading, draw.Point{X: 1})

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
 )
 
@@ -50,7 +49,7 @@ func weight(b chronicle.Bar) int {
 
 // splitLeads separates the times in which a node led from its faults.
 func splitLeads(node chronicle.Lane) (leads []chronicle.Bar, faults chronicle.Lane) {
-	faults.Name = node.Name
+	faults.Name, faults.Of = node.Name, node.Of
 	for _, b := range node.Bars {
 		if b.Severity != chronicle.Leading {
 			faults.Bars = append(faults.Bars, b)
@@ -85,21 +84,4 @@ func joined(bars []chronicle.Bar, b chronicle.Bar) []chronicle.Bar {
 		return bars
 	}
 	return append(bars, b)
-}
-
-// joinAlike gives one lane to the nodes whose bars would look the same in a chart of some length.
-func joinAlike(lanes []chronicle.Lane, length trace.Time) (fewer []chronicle.Lane) {
-	isNear := func(a, b trace.Time) bool { return max(a-b, b-a) <= length/100 }
-	isAlike := func(a, b chronicle.Bar) bool {
-		return a.Label == b.Label && isNear(a.From, b.From) && isNear(a.To, b.To)
-	}
-	for _, lane := range lanes {
-		i := slices.IndexFunc(fewer, func(l chronicle.Lane) bool { return slices.EqualFunc(l.Bars, lane.Bars, isAlike) })
-		if i < 0 {
-			fewer = append(fewer, lane)
-		} else {
-			fewer[i].Name += ", " + lane.Name
-		}
-	}
-	return fewer
 }

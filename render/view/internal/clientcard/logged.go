@@ -38,10 +38,7 @@ func ofChronicle(c *viewmodel.Client) (rows []Row, ok bool) {
 
 func loggedAnswer(c *viewmodel.Client, e *chronicle.Event) Row {
 	told := part.Told{Wordings: eventtext.LoggedAnswer(c.Frame, e), State: part.Held, Sign: part.Tick}
-	switch {
-	case e.From != 0 && e.Inferred:
-		told.Heading = c.Frame.Logs.Node(e.From).Name + ", inferred"
-	case e.From != 0:
+	if e.From != 0 && !e.Inferred { // The arrow's label says that a sender is inferred.
 		told.Heading = c.Frame.Logs.Node(e.From).Name + " said"
 	}
 	if e.Kind != chronicle.Answer {

@@ -1,6 +1,9 @@
 package depict
 
 import (
+	"fmt"
+	"slices"
+
 	"tabletop/internal/chronicle"
 	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/part"
@@ -30,7 +33,7 @@ var sufferings = map[chronicle.OutageKind][]string{
 	chronicle.KnowsNoLeader:  {"knows no leader", "no leader"},
 }
 
-var shortRemarks = map[chronicle.EventKind]string{chronicle.TimedOut: "timed out"}
+var shortRemarks = map[chronicle.EventKind]string{chronicle.TimedOut: "timed out", chronicle.WrongAnswer: "was stale"}
 
 // LoggedTroubles returns what a chronicle says is wrong with a node, the gravest first.
 func LoggedTroubles(n *viewmodel.Node) (all []Worded) {
@@ -41,12 +44,23 @@ func LoggedTroubles(n *viewmodel.Node) (all []Worded) {
 	for _, kind := range l.Suffers {
 		all = append(all, Worded{Tag: part.Fact(sufferings[kind][0], part.Alarm), Shorter: sufferings[kind][1:]})
 	}
+	logs := n.Frame.Logs.Chronicle
+	if peers := l.SeesDown; len(peers) > 0 {
+		shorter := []string{fmt.Sprintf("sees %d down", len(peers)), ""}
+		all = append(all, Worded{Tag: part.Fact("sees "+logs.Names(peers)+" as down", part.Alarm), Shorter: shorter})
+	}
 	if l.Wrote == nil {
 		return all
 	}
-	tag := part.Fact(eventtext.Line(n.Frame.Logs.Chronicle, l.Wrote), part.Alarm)
-	if l.Wrote.Kind == chronicle.Remark {
+	tag := part.Fact(eventtext.Line(logs, l.Wrote), part.Alarm)
+	switch l.Wrote.Kind {
+	case chronicle.Remark, chronicle.MarkedUp:
 		tag.Tone = part.Accent
+	case chronicle.WrongAnswer: // The client logs the answer a moment after the master has stepped down.
+		if n.Stale() {
+			return all
+		}
+		tag = part.Trouble("stale when asked", part.Alarm)
 	}
 	if tag.Words != l.Condition.Wording().Tag {
 		all = append(all, Worded{Tag: tag, Shorter: []string{shortRemarks[l.Wrote.Kind], ""}})
@@ -73,6 +87,10 @@ func conditionTag(l *viewmodel.LoggedNode) Worded {
 		w.Tag = part.Fact(words, part.Quiet)
 	case chronicle.Paused:
 		w.Tone = part.Plain
+	case chronicle.CutOff:
+		if l.Partly {
+			w.Words, w.Shorter = "partly cut off", []string{words}
+		}
 	}
 	if short, found := shortConditions[l.Condition]; found {
 		w.Shorter = []string{short}
@@ -97,10 +115,13 @@ func Harm(f *viewmodel.Frame) (all []part.Tag) {
 		return nil
 	}
 	now := f.Moment()
+	believesThatItLeads := func(n viewmodel.Node) bool { return n.Leads() }
 	switch {
+	case now.Outage(chronicle.NoLeader) != nil && slices.ContainsFunc(f.Nodes[:f.Members], believesThatItLeads):
+		all = append(all, part.Trouble("no working leader", part.Alarm))
 	case now.Outage(chronicle.NoLeader) != nil:
 		all = append(all, part.Trouble("no leader", part.Alarm))
-	case now.Outage(chronicle.NoMajority) != nil, now.LacksMajority():
+	case now.Outage(chronicle.NoMajority) != nil:
 		all = append(all, part.Trouble("no majority", part.Alarm))
 	case now.Outage(chronicle.WritesRefused) != nil:
 		all = append(all, part.Trouble("refuses all writes", part.Alarm))

@@ -17,7 +17,6 @@ var lineLabels = map[chronicle.EventKind]string{
 	chronicle.HigherTerm:  "higher term",
 	chronicle.Copy:        "copy",
 	chronicle.Hints:       "hints",
-	chronicle.MarkedDown:  "marked as down",
 	chronicle.TimedOut:    "request timed out",
 	chronicle.Dropped:     "drops messages",
 }
@@ -27,6 +26,10 @@ func Line(c *chronicle.Chronicle, e *chronicle.Event) string {
 	switch words := lineLabels[e.Kind]; {
 	case e.Kind == chronicle.FailedCall, e.Kind == chronicle.Remark:
 		return e.Words
+	case e.Kind == chronicle.MarkedUp && e.To != 0:
+		return "sees " + c.Names([]chronicle.NodeRef{e.To}) + " as up"
+	case e.Kind.IsOfClient() && e.Inferred:
+		return e.Result + ", sender inferred"
 	case e.Kind.IsOfClient():
 		return e.Result
 	case e.Kind == chronicle.Report:

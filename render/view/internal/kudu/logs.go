@@ -12,6 +12,7 @@ import (
 	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/highlight"
 	"tabletop/render/view/internal/kudu/content"
+	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/kudu/matrix"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/part"
@@ -92,6 +93,25 @@ func (s *shelf) referToMemory(m *content.LoggedMemory) {
 	}
 	if m.Loaded != nil {
 		s.Board.Refer(shape, m.Loaded.Catalog())
+	}
+}
+
+// sayMemoryIsLeftOut writes in a master's card, in line with the others' memories, that its own is not drawn. The card
+// would otherwise suggest that it has none.
+func (k *Picture) sayMemoryIsLeftOut(place *layout.Master) {
+	i := slices.IndexFunc(k.Layout.Masters, func(other layout.Master) bool { return !other.Memory.Empty() })
+	if i < 0 {
+		return
+	}
+	other := &k.Layout.Masters[i]
+	box := paint.Inset(place.Box, part.TextPadding)
+	if k.Layout.Upright {
+		box.Min.Y = other.Memory.Min.Y
+	} else {
+		box.Min.X = other.Memory.Min.X + part.TextPadding
+	}
+	if k.pen.Free(box) {
+		k.pen.Write(box, part.Label(part.Quiet), "memory not shown", "")
 	}
 }
 

@@ -17,6 +17,8 @@ import (
 func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
 	if place.Size == layout.MemoryOnly && !place.Memory.Empty() {
 		k.drawMemoryAlone(m, place.Memory)
+	} else if place.Size == layout.MemoryOnly && m.Runs() {
+		k.sayMemoryIsLeftOut(place)
 	}
 	if place.Disk.Empty() || !m.Started {
 		return

@@ -91,7 +91,8 @@ func TestAStoryShowsWhatEachMasterRemembers(t *testing.T) {
 		{"is elected", "m1", "stale", "no table"},
 		{"is acknowledged", "m1", "table-2 no table-3", "crashed"},
 		{"is acknowledged", "m2", "table-2 table-3", "no table"},
-		{"a wrong answer", "m1", "no table-3", "stale"},
+		{"a wrong answer", "m1", "stale when asked", "leads"},
+		{"a wrong answer", "m1", "no table-3", "paused"},
 		{"is over", "m1", "table-2", "no table"},
 	} {
 		card := l.cardOf(t, l.frame(l.stopSaying(t, c.caption), storyDesktop), c.master)
@@ -99,7 +100,7 @@ func TestAStoryShowsWhatEachMasterRemembers(t *testing.T) {
 		assert.NotContains(t, card, c.lacks, c.caption)
 	}
 	wrong := l.stopSaying(t, "a wrong answer")
-	l.frame(wrong, storyDesktop).assertSays(t, []string{"table-3 is created", "then m1, inferred", "there is no table-3"})
+	l.frame(wrong, storyDesktop).assertSays(t, []string{"table-3 is created", "sender inferred", "there is no table-3"})
 	assert.Contains(t, l.cardOf(t, l.frame(wrong, storyPhone), "m1"), "no table-3")
 	assert.NotContains(t, l.frame(1, storyDesktop).words(), "Client", "it is idle")
 }
@@ -149,7 +150,7 @@ func (p *picture) troubles() []string {
 func TestANumberedStopShowsTheCrashThatItTells(t *testing.T) {
 	logs := importLogs(t, recorded+"example-lost-tablets")
 	l := storyOf("numbered", logs, logs.Report.MainIncident(0), true)
-	m := l.toStop(l.model(), l.stopSaying(t, "t1 and t3 crash"))
+	m := l.toStop(l.model(), l.stopSaying(t, "t1 and t3 went down"))
 	assert.Len(t, pictureOf(m, storyDesktop).troubles(), 2)
 	m.About = nil
 	assert.Empty(t, pictureOf(m, storyDesktop).troubles(), "the chronicle has yet to show it")

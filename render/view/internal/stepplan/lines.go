@@ -149,7 +149,7 @@ func (s *lineScheduler) changeAt(at trace.Time) {
 func (s *lineScheduler) play(lines []int) {
 	e := &s.Logs.Events[lines[0]]
 	phase := Phase{Kind: Travel, Micros: holdMicros, To: s.positionAt(s.timeOf(lines[len(lines)-1]))}
-	if e.IsMessage() || e.Kind.IsOfClient() || e.Kind == chronicle.MarkedDown {
+	if e.IsMessage() || e.Kind.IsOfClient() {
 		phase.Micros = travelMicros
 	}
 	s.addShowing(phase, lines...)

@@ -41,6 +41,7 @@ type Painter struct {
 
 	ways   []route.Way // ways has the paths of this frame's arrows.
 	arrows []arrow
+	moving []draw.Rect // moving has the boxes of the labels that travel.
 	racers []racer
 	layer  part.Layer // layer is where the arrows go: above the nodes, and below all later words.
 }
@@ -165,6 +166,13 @@ func (t *Painter) drawLabel(trip *route.Trip, number int) bool {
 	box, found := t.place(trip, carried, isLost && !endsAtNode)
 	if !found || t.coversState(box) && !t.Board.About(trip.Subject()) {
 		return false
+	}
+	// A lesson's step is paced so that each label can be read. A live run may send many messages at once.
+	if f.Unscripted() && !f.Still(trip.Message) {
+		if slices.ContainsFunc(t.moving, func(other draw.Rect) bool { return paint.Overlap(other, box) }) {
+			return false
+		}
+		t.moving = append(t.moving, box)
 	}
 	shape := p.Message(box, carried.Message)
 	trip.At = paint.Centre(shape.Box)

@@ -26,7 +26,9 @@ func lineOfSend(send trace.EventID) (index int, isLine bool) {
 
 // IsRemark reports whether a line is shown as a tag at its writer.
 func IsRemark(e *chronicle.Event) bool {
-	return e.Kind == chronicle.TimedOut || e.Kind == chronicle.Dropped || e.Kind == chronicle.Remark && e.Words != ""
+	kinds := []chronicle.EventKind{chronicle.TimedOut, chronicle.Dropped, chronicle.MarkedUp}
+	isOfStaleLeader := e.Kind == chronicle.WrongAnswer && e.Inferred
+	return slices.Contains(kinds, e.Kind) || isOfStaleLeader || e.Kind == chronicle.Remark && e.Words != ""
 }
 
 // Lines returns the lines that the picture shows. The last one is behind the motion, if there is any.
@@ -96,9 +98,6 @@ func (f *Frame) IsUnderWay(event int) bool {
 // readLines adds the messages that the lines tell of.
 func (f *Frame) readLines() {
 	now := f.Moment()
-	for _, link := range now.Present(now.Suspicions) {
-		f.addSuspicion(link)
-	}
 	for _, shown := range f.lines {
 		e := &now.Events[shown.Index]
 		switch {
@@ -128,20 +127,6 @@ func (f *Frame) labelOnce(line *chronicle.Event) {
 	if labelled != nil {
 		labelled.Wordless = false
 	}
-}
-
-// addSuspicion adds an arrow from a running node of a ring to a peer that it has marked as down.
-func (f *Frame) addSuspicion(link chronicle.Link) {
-	if n := f.Node(f.Logs.ID(link.A)); n == nil || !n.Runs() {
-		return
-	}
-	marks := chronicle.Event{Kind: chronicle.MarkedDown, From: link.A, To: link.B}
-	shown := Line{Index: len(f.Logs.Events), Done: 1}
-	isNew := func(e *chronicle.Event) bool { return e.Kind == marks.Kind && e.From == link.A && e.To == link.B }
-	if e, done := f.LastLine(isNew); e != nil {
-		shown.Done = done
-	}
-	f.addLine(shown, &marks, link.B)
 }
 
 func (f *Frame) addLine(shown Line, e *chronicle.Event, to chronicle.NodeRef) {

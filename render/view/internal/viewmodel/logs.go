@@ -95,6 +95,8 @@ type LoggedNode struct {
 	HasLog bool
 	// Suffers lists how the node fails its clients although it runs.
 	Suffers []chronicle.OutageKind
+	// SeesDown lists the peers that a running node of a ring has marked as down.
+	SeesDown []chronicle.NodeRef
 	// Wrote is its line in the picture, if no arrow or state shows what that line says. It may be nil.
 	Wrote *chronicle.Event
 
@@ -117,6 +119,11 @@ func (n *Node) readLogged() {
 	for _, kind := range []chronicle.OutageKind{chronicle.AnswersNoReads, chronicle.KnowsNoLeader} {
 		if slices.Contains(now.Suffering(kind), ref) {
 			n.Logged.Suffers = append(n.Logged.Suffers, kind)
+		}
+	}
+	for _, link := range now.Present(now.Suspicions) {
+		if link.A == ref && !period.Condition.HasEnded() && period.Condition != chronicle.Paused {
+			n.Logged.SeesDown = append(n.Logged.SeesDown, link.B)
 		}
 	}
 	n.Logged.Wrote, _ = f.LastLine(func(e *chronicle.Event) bool { return e.From == ref && IsRemark(e) })
@@ -197,7 +204,7 @@ func (f *Frame) readLoggedFaults() {
 	}
 	for i, side := range now.Sides() {
 		others := now.Where(func(n chronicle.NodeRef) bool { return !slices.Contains(side, n) })
-		for _, own := range side {
+		for _, own := range slices.DeleteFunc(slices.Clone(side), func(n chronicle.NodeRef) bool { return now.State(n).Partly }) {
 			for _, other := range others {
 				// No event has made this wall. The links of one wall only need a Since of their own.
 				link := query.LinkFault{A: f.Logs.ID(own), B: f.Logs.ID(other), Since: trace.NoEvent - trace.EventID(i)}

@@ -165,15 +165,17 @@ func (f *Frame) add(send trace.EventID, done float32) *Message {
 	return m
 }
 
-// isOfRival reports whether a message between two nodes of a ring belongs to another coordinator than the one of the
-// narrated request.
+// isOfRival reports whether a message of a ring belongs to another request or coordinator than the narrated one.
 func (f *Frame) isOfRival(send trace.EventID) bool {
 	isNarrated := f.Narrated.Client != 0 && f.Coordinated.IsShown()
 	if !isNarrated || f.AllMessages || f.SinglesOut(send) {
 		return false
 	}
-	asker := f.Trace().Events[vocab.RequestOf(f.Trace(), send)].Node
-	return asker != f.Coordinated.Coordinator && f.Trace().Node(asker).Kind != trace.Client
+	request := &f.Trace().Events[vocab.RequestOf(f.Trace(), send)]
+	if f.Trace().Node(request.Node).Kind == trace.Client {
+		return query.InvokeBehind(f.Trace(), send) != f.Narrated.Invoke
+	}
+	return request.Node != f.Coordinated.Coordinator
 }
 
 // addArrived adds a message at the end of its path, unless the frame already has it.

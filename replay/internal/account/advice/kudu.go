@@ -55,7 +55,7 @@ const (
 
 	checkNetwork = " It does not test the paths between servers, so also look for dropped packets to and from {nodes}: " +
 		"check firewall rules, routes and the switches' logs for that time."
-	checkCrash = " For each server that crashed or was killed, read its standard error, and look for the OOM killer " +
+	checkCrash = " For each server that went down unplanned, read its standard error, and look for the OOM killer " +
 		"in `dmesg -T` on its host."
 
 	// Kudu's manual says that a copy of a running server is inconsistent. Stopping one for it can cost a majority.

@@ -65,7 +65,7 @@ func (m *Composer) wordsOfStops() *words.Writer {
 
 // addChronicles puts a chronicle of each cluster's whole logs into the header of the trace.
 func (m *Composer) addChronicles(r *report.Report, in incidents.Input, all []*incidents.Incident) {
-	teller := story.Teller{Input: m.turningInput(in, all), Words: m.wordsOfStops(), Lines: m.LogLines}
+	teller := story.Teller{Finder: turning.NewFinder(m.turningInput(in, all)), Words: m.wordsOfStops(), Lines: m.LogLines}
 	var chronicles []*chronicle.Chronicle
 	for cluster := range m.states {
 		if c := teller.Whole(cluster); c != nil {
@@ -97,7 +97,7 @@ func (s *stopWriter) stops(n *incidents.Incident, points []turning.Point, rank i
 	if rank <= richStories {
 		moreLines = linesBetweenStops
 	}
-	teller := story.Teller{Input: s.Input, Words: s.words, Lines: s.reader}
+	teller := story.Teller{Finder: s.Finder, Words: s.words, Lines: s.reader}
 	if c := teller.Of(n, points, moreLines); c != nil {
 		all[0].Story = chronicle.Encode(c)
 	}

@@ -337,7 +337,7 @@ func mayHaveCaused(fault claim.Claim, change leadership.Change) bool {
 func (c *cluster) supportedCauses(n *Incident) claim.Claims {
 	var told []*cause.Fault
 	for _, f := range n.Blamed {
-		if n.isTold(f) && !c.isKnownOnlyToPeers(f) {
+		if n.Names(f) && !c.isKnownOnlyToPeers(f) {
 			told = append(told, f)
 		} else if says := c.asLogged(f); says.Kind != claim.None {
 			logged := *f
@@ -348,7 +348,7 @@ func (c *cluster) supportedCauses(n *Incident) claim.Claims {
 	n.Blamed = told
 	all := c.causeClaims(n, told)
 	saysUnknown := func(f *cause.Fault) bool { return f.Cause == report.CauseUnknown && f.Kind != claim.Restarted }
-	if !n.isTold(n.Cause) && !slices.ContainsFunc(told, saysUnknown) {
+	if !n.Names(n.Cause) && !slices.ContainsFunc(told, saysUnknown) {
 		all = append(all, claim.New(claim.Unrecognised).Of(n.Cause.Nodes...).Over(n.Cause.Span()))
 	}
 	return all

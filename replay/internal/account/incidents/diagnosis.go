@@ -57,14 +57,14 @@ func (n *Incident) IsOnlyGuess() bool {
 }
 
 // Guesses reports whether the incident's fault is of a known kind that the logs do not confirm. No sentence names it.
-func (n *Incident) Guesses() bool { return n.Cause.Cause != report.CauseUnknown && !n.isTold(n.Cause) }
+func (n *Incident) Guesses() bool { return n.Cause.Cause != report.CauseUnknown && !n.Names(n.Cause) }
 
 // Diagnosed reports whether the logs carry the incident's cause.
 func (n *Incident) Diagnosed() bool { return n.diagnosed }
 
-// isTold reports whether an incident's sentences may name a fault: any confirmed one if the incident is diagnosed, and
+// Names reports whether an incident's sentences may name a fault: any confirmed one if the incident is diagnosed, and
 // otherwise one that a line states.
-func (n *Incident) isTold(f *cause.Fault) bool {
+func (n *Incident) Names(f *cause.Fault) bool {
 	// The states behind an overlap have passed the test of evidence, each for its own node.
 	carriesAll := n.diagnosed || len(n.overlaps) > 0
 	isStatedAside := f.Stated() && f != n.Cause

@@ -27,6 +27,7 @@ type Incident struct {
 	Cause          *cause.Fault   // Cause is the fault that is chiefly to blame.
 	Faults         []*cause.Fault // Faults includes Cause, and is in order of time.
 	Main           bool           // Main is true for the incident that hurt its cluster's clients most.
+	Rolling        Rolling        // Rolling is set if the incident is one step of a rolling restart.
 	Findings       []int
 	Changes        []leadership.Change
 	Gaps           []*leadership.Gap
@@ -194,6 +195,7 @@ func Tie(in *Input) (all []*Incident) {
 			of(g.Cluster).groups = append(of(g.Cluster).groups, g)
 		}
 	}
+	byTime := func(a, b *Incident) int { return cmp.Compare(a.From, b.From) }
 	for _, number := range slices.Sorted(maps.Keys(clusters)) {
 		c := clusters[number]
 		c.groupFaults()
@@ -203,9 +205,12 @@ func Tie(in *Input) (all []*Incident) {
 		for _, n := range c.incidents {
 			c.describe(n)
 		}
-		all = append(all, slices.DeleteFunc(c.incidents, (*Incident).isHarmless)...)
+		c.incidents = slices.DeleteFunc(c.incidents, (*Incident).isHarmless)
+		slices.SortStableFunc(c.incidents, byTime)
+		c.findRollingRestarts(c.incidents)
+		all = append(all, c.incidents...)
 	}
-	slices.SortStableFunc(all, func(a, b *Incident) int { return cmp.Compare(a.From, b.From) })
+	slices.SortStableFunc(all, byTime)
 	return all
 }
 

@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/read/wording"
@@ -26,6 +25,9 @@ func Excerpt(message string) []trace.Phrase {
 		if text != "" {
 			phrases = append(phrases, trace.Phrase{Text: text, Deciding: isDeciding})
 		}
+	}
+	if len(marks) == 0 && !strings.ContainsAny(message[:min(len(message), Longest)], betweenWords) && len(message) > Longest {
+		return []trace.Phrase{{Text: strings.ToValidUTF8(message[:Longest], "") + ellipsis}}
 	}
 	gaps := gapsBetween(message, marks)
 	for i, room := range shares(gaps, Longest-length(marks)) {
@@ -96,28 +98,23 @@ func shortened(text string, maxBytes int, isFirst, isLast bool) string {
 	case isLast:
 		return head(text, maxBytes) + " " + ellipsis
 	}
-	return head(text, maxBytes/2) + " " + ellipsis + " " + tail(text, maxBytes/2)
+	end := tail(text, maxBytes-len(head(text, maxBytes/2)))
+	return head(text, maxBytes-len(end)) + " " + ellipsis + " " + end
 }
 
-// head returns the start of a text, up to maxBytes long. It cuts between words, unless that would leave very little.
+// head returns the whole words at the start of a text, up to maxBytes long.
 func head(text string, maxBytes int) string {
-	for maxBytes > 0 && !utf8.RuneStart(text[maxBytes]) {
-		maxBytes--
-	}
-	if blank := strings.LastIndexByte(text[:maxBytes+1], ' '); blank >= maxBytes/3 {
-		maxBytes = blank
-	}
-	return text[:maxBytes]
+	return text[:max(0, strings.LastIndexAny(text[:maxBytes+1], betweenWords))]
 }
 
-// tail returns the end of a text, up to maxBytes long. It cuts between words, unless that would leave very little.
+// tail returns the whole words at the end of a text, up to maxBytes long.
 func tail(text string, maxBytes int) string {
-	from := len(text) - maxBytes
-	for from < len(text) && !utf8.RuneStart(text[from]) {
-		from++
+	text = text[len(text)-maxBytes-1:]
+	if i := strings.IndexAny(text, betweenWords); i >= 0 {
+		return text[i+1:]
 	}
-	if blank := strings.IndexByte(text[from-1:], ' '); blank >= 0 && blank <= 2*maxBytes/3 {
-		from += blank
-	}
-	return text[from:]
+	return ""
 }
+
+// betweenWords has the characters at which a text may be cut. JSON has no blanks between its fields.
+const betweenWords = " ,"

@@ -60,3 +60,21 @@ func FuzzExcerpt(f *testing.F) {
 		}
 	})
 }
+
+func TestAnExcerptIsCutBetweenWords(t *testing.T) {
+	for _, message := range []string{
+		"Failed to heartbeat to 127.0.0.11:7051 (0 consecutive failures): Timed out: Failed to ping master at 127.0.0.11:7051: " +
+			"connection negotiation to 127.0.0.11:7051 for RPC Ping timed out after 15.000s (ON_OUTBOUND_QUEUE)",
+		"Peer responded invalid term: Peer: permanent_uuid: \"a776f1b1\" member_type: VOTER last_known_addr { host: " +
+			"\"127.0.0.12\" port: 7051 }, Status: INVALID_TERM, Last received: 1.14, Next index: 15",
+	} {
+		excerpt := ""
+		for _, phrase := range Excerpt(message) {
+			excerpt += phrase.Text
+		}
+		isSeparator := func(r rune) bool { return r == ' ' || r == ',' || r == '…' }
+		assert.Contains(t, excerpt, "…")
+		assert.Subset(t, strings.FieldsFunc(message, isSeparator), strings.FieldsFunc(excerpt, isSeparator))
+		t.Log(excerpt)
+	}
+}

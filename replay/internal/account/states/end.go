@@ -54,6 +54,9 @@ func (e *End) Doubt() {
 // OfRing reports whether the cluster is a Cassandra ring.
 func (e *End) OfRing() bool { return e.cluster != nil && e.cluster.isRing() }
 
+// IsWell reports whether nothing is known to be wrong when the logs end.
+func (e *End) IsWell() bool { return len(e.Down)+len(e.Obstacles) == 0 && !e.isLeaderless() }
+
 func (e *End) isLeaderless() bool { return e.Leaderless != nil && *e.Leaderless }
 
 // readEnd fills in c.End from the nodes' states at the last instant of the logs.

@@ -124,6 +124,9 @@ func (c *cluster) markFaults() {
 				if known.State == report.StateDown && c.endedUnseen(n, span) {
 					continue // The method markProcesses marks this time as unknown.
 				}
+				if known.State == report.StateCutOff {
+					span = c.untilLastComplaint(n, span, f.LastComplaint)
+				}
 				known.Span, known.Open = span, false
 				c.add(n, known)
 			}
@@ -153,11 +156,33 @@ func (c *cluster) markUnreached() {
 			}
 			continue
 		}
+		span = c.untilLastComplaint(u.Node, span, u.Last)
 		c.add(u.Node, Interval{Span: span, State: report.StateSilent, Lines: u.Lines, onlyMissed: true})
 		if u.Span.Open && !span.Open && !c.isHeardAfter(u.Node, u.Span.To.At) {
 			c.add(u.Node, Interval{Span: claim.Unended(u.Span.To, c.end), State: report.StateUnknown, mayBeBack: true})
 		}
 	}
+}
+
+// betweenComplaints is the longest time after which a node repeats that it cannot reach a peer, in microseconds.
+const betweenComplaints = 6_000_000
+
+// untilLastComplaint marks a node's state as unknown from the last complaint about it until it is next heard from, and
+// returns the part of its absence that is left.
+func (c *cluster) untilLastComplaint(n roster.NodeIndex, absence claim.Span, last corrected.Time) claim.Span {
+	if absence.Open || last <= absence.From.At {
+		return absence
+	}
+	back := absence.To
+	if heard := c.Evidence.About(n).After(back.At).Find(c.Evidence.ShowsUp); back.Bound == claim.Lower && heard != nil {
+		back = claim.Moment{At: min(heard.At, back.At+threshold.LateReport), Bound: claim.Upper}
+	} else if back.At.Sub(last) > betweenComplaints {
+		absence.To = claim.Moment{At: last, Bound: claim.Lower}
+	} else {
+		return absence
+	}
+	c.add(n, Interval{Span: claim.Span{From: absence.To, To: back}, State: report.StateUnknown})
+	return absence
 }
 
 // stillUnreached reports whether the complaints about a node go on until the logs end.
@@ -215,7 +240,6 @@ func (c *cluster) markAfter(f *cause.Fault, n roster.NodeIndex, known Interval) 
 
 // stillFails reports whether a link was never seen to work again, and a node complained of it until the logs end.
 func (c *cluster) stillFails(f *cause.Fault) bool {
-	const betweenComplaints = 6_000_000
 	return f.Kind == claim.LinkFailed && f.Span().Open && c.end.Sub(f.To()) < betweenComplaints
 }
 

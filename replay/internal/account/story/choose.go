@@ -10,6 +10,8 @@ import (
 	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/account/turning"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/threshold"
 )
 
@@ -32,10 +34,11 @@ type candidate struct {
 	at     trace.Time
 	phase  trace.Phase
 	weight weight
-	// tellsHarm puts the harm of that moment before the clause, which may then be empty.
+	says   claim.Claim
+	// then is a second sentence, or zero.
+	then claim.Claim
+	// tellsHarm is true if the sentences are about the harm that the picture shows.
 	tellsHarm bool
-	clause    string
-	note      string
 	nodes     []chronicle.NodeRef
 	events    []int
 	// earlier is a candidate that shares this one's stop, because it came just before and there was no room for both.
@@ -47,17 +50,33 @@ type search struct {
 	*writer
 	incident   *incidents.Incident
 	points     []turning.Point
+	remarks    []remark
 	from, to   trace.Time
 	candidates []candidate
 }
 
+// add keeps a candidate that is within the story, if its sentences pass the checks that the brief's do.
 func (s *search) add(c candidate) {
 	// The line that shows a return may come just after the incident's end.
 	isLateReturn := c.phase == trace.PhaseReturn && c.at < min(s.to+threshold.TooLate, s.nextChange(s.to), s.End)
-	if c.at >= s.from && (c.at <= s.to || isLateReturn) {
+	isWithin := c.at >= s.from && (c.at <= s.to || isLateReturn)
+	if isWithin && c.says.Kind != claim.None && s.Checker.Passes(c.says) && s.Checker.Passes(c.then) {
 		s.candidates = append(s.candidates, c)
 	}
 }
+
+// claimAt returns a claim about some nodes at a time of the chronicle, which cites the lines of some events.
+func (s *search) claimAt(kind claim.Kind, at trace.Time, events []int, nodes ...chronicle.NodeRef) claim.Claim {
+	says := claim.New(kind).Of(s.nodesOf(nodes...)...).During(s.corrected(at), s.corrected(at))
+	for _, i := range events {
+		if line := s.cited[i].ref; line.Log >= 0 && !s.Events[i].Kind.IsOfClient() {
+			says = says.By(line)
+		}
+	}
+	return says
+}
+
+func termValue(term uint64) claim.Value { return claim.If(term > 0, claim.Number(term)) }
 
 // find returns the indexes of up to most events in a span, including its end, that pass a test.
 func (s *search) find(from, to trace.Time, most int, wanted func(chronicle.Event) bool) (all []int) {
@@ -83,15 +102,20 @@ func (s *search) stops() []chronicle.Stop {
 	s.addRepairs()
 	s.addRemarks()
 	s.addFillers()
-	slices.SortStableFunc(s.candidates, func(a, b candidate) int { return cmp.Compare(a.at, b.at) })
+	isHarm := func(c candidate) int { return numeric.Bit(c.phase == trace.PhaseHarm) }
+	slices.SortStableFunc(s.candidates, func(a, b candidate) int { return cmp.Or(cmp.Compare(a.at, b.at), isHarm(a)-isHarm(b)) })
 	chosen, untold := s.choose(s.candidates)
 
 	stops := []chronicle.Stop{s.opening()}
 	for i, c := range chosen {
 		previous := stops[len(stops)-1]
 		c.at = max(c.at, previous.At+1)
-		harmIsNext := i+1 < len(chosen) && chosen[i+1].tellsHarm
-		stop := s.stopOf(c, harmIsNext || s.harmOf(s.Moment(c.at)) == s.harmOf(s.Moment(previous.At)))
+		harm := s.harmInWords(c.at)
+		tellsIt := func(other candidate) bool {
+			return (other.tellsHarm || other.earlier != nil && other.earlier.tellsHarm) && s.harmInWords(other.at) == harm
+		}
+		isOld := harm == s.harmInWords(previous.At) && s.incident.Rolling == nil
+		stop := s.stopOf(c, isOld || slices.ContainsFunc(chosen[i:], tellsIt))
 		stop.Note = joined(s.meanwhile(untold, previous.At, c.at), stop.Note)
 		stops = append(stops, stop)
 	}
@@ -107,7 +131,9 @@ func (s *search) choose(all []candidate) (chosen, untold []candidate) {
 	const room, least = mostStops - 2, fewestStops - 2
 	chosen = slices.DeleteFunc(slices.Clone(all), func(c candidate) bool { return c.weight == filler })
 	for _, c := range all {
-		repeats := func(other candidate) bool { return slices.Equal(other.events, c.events) }
+		repeats := func(other candidate) bool {
+			return slices.ContainsFunc(c.events, func(i int) bool { return slices.Contains(other.events, i) })
+		}
 		if c.weight == filler && len(chosen) < least && !slices.ContainsFunc(chosen, repeats) {
 			chosen = append(chosen, c)
 		}
@@ -145,8 +171,17 @@ func (s *search) choose(all []candidate) (chosen, untold []candidate) {
 
 func abs(n int) int { return max(n, -n) }
 
-// closestPair returns the later one of the two closest neighbours that can share a stop, or 0. They can if the picture of
-// the later one still shows what the earlier one says.
+// leadsTo has, for the phase of a candidate, the phases of those that can follow from it.
+var leadsTo = map[trace.Phase][]trace.Phase{
+	trace.PhaseFault:    {trace.PhaseNoticed, trace.PhaseHarm, trace.PhaseElection},
+	trace.PhaseHarm:     {trace.PhaseHarm},
+	trace.PhaseElection: {trace.PhaseRebuilt},
+	trace.PhaseReturn:   {trace.PhaseReturn, trace.PhaseRebuilt, trace.PhaseElection, trace.PhaseHarm},
+	trace.PhaseRebuilt:  {trace.PhaseRebuilt},
+}
+
+// closestPair returns the later one of the two closest neighbours that can share a stop, or 0. They can if one leads to
+// the other, and the picture of the later one still shows what the earlier one says.
 func (s *search) closestPair(all []candidate) (closest int) {
 	gap := trace.Time(threshold.CauseEstimate)
 	for i := 1; i < len(all); i++ {
@@ -155,50 +190,47 @@ func (s *search) closestPair(all []candidate) (closest int) {
 			was, is := s.Moment(a.at).State(n), s.Moment(b.at).State(n)
 			return was.Condition != is.Condition || was.Leads && !is.Leads
 		}
-		harmIsOver := a.tellsHarm && s.harmOf(s.Moment(a.at)) != s.harmOf(s.Moment(b.at))
-		stillShown := !harmIsOver && !slices.ContainsFunc(a.nodes, hasChanged)
-		mayShare := a.earlier == nil && b.earlier == nil && (b.phase != trace.PhaseFault || a.phase == trace.PhaseElection)
-		if mayShare && stillShown && b.at-a.at < gap {
+		stopsAfterHandover := a.says.Kind == claim.NowHandedOver && b.phase == trace.PhaseFault
+		mayShare := a.earlier == nil && b.earlier == nil && (stopsAfterHandover || slices.Contains(leadsTo[a.phase], b.phase))
+		if !mayShare || b.at-a.at >= gap || slices.ContainsFunc(a.nodes, hasChanged) {
+			continue
+		}
+		if !a.tellsHarm || s.harmInWords(a.at) == s.harmInWords(b.at) {
 			closest, gap = i, b.at-a.at
 		}
 	}
 	return closest
 }
 
-// harmOf says what a moment costs the clients, or returns "".
-func (s *search) harmOf(m chronicle.Moment) string {
-	if m.HarmClause() == "" && m.TabletCounts().Suffer() {
-		return m.TabletClause()
+func (s *search) sentence(says claim.Claim, showsLine bool) string {
+	if says.Kind == claim.None {
+		return ""
 	}
-	return cmp.Or(m.HarmClause(), m.SufferingClause())
+	return s.Teller.Words.Caption(says, showsLine)
 }
 
 // stopOf writes the stop of a candidate. The picture shows a harm as soon as it begins, so the stop of a fault tells of
-// it too, unless the stop before or after it does.
+// it too, unless another stop does.
 func (s *search) stopOf(c candidate, harmIsTold bool) chronicle.Stop {
 	stop := chronicle.Stop{At: c.at, Phase: c.phase}
-	harm := s.Sentence(s.harmOf(s.Moment(c.at)))
 	var sentences []string
 	for _, part := range []*candidate{c.earlier, &c} {
 		if part == nil {
 			continue
 		}
-		if part.tellsHarm {
-			sentences, harmIsTold = append(sentences, harm), true
-		}
 		if part.phase == trace.PhaseFault && stop.Phase != trace.PhaseHarm || part.phase == trace.PhaseHarm {
 			stop.Phase = part.phase
 		}
-		sentences = append(sentences, s.Sentence(part.clause))
+		sentences = append(sentences, s.sentence(part.says, len(part.events) > 0), s.sentence(part.then, false))
 		stop.Nodes, stop.Events = append(stop.Nodes, part.nodes...), append(stop.Events, part.events...)
-		stop.Note = cmp.Or(part.note, stop.Note)
+		stop.Note = cmp.Or(s.Teller.Words.Note(part.says), stop.Note)
 	}
 	if stop.Phase == trace.PhaseFault && !harmIsTold {
-		sentences = append(sentences, harm)
+		sentences = append(sentences, s.harmInWords(c.at))
 	}
 	stop.Nodes = slices.Compact(slices.Sorted(slices.Values(stop.Nodes)))
 	stop.Events = slices.Compact(slices.Sorted(slices.Values(stop.Events)))
-	stop.Caption, stop.Watch = joined(slices.Compact(sentences)...), s.watch(stop)
+	stop.Caption, stop.Watch = joined(sentences...), s.watch(stop)
 	return stop
 }
 
@@ -219,13 +251,14 @@ func (s *search) watch(stop chronicle.Stop) string {
 	return "Watch the " + s.MemberNoun() + "s."
 }
 
-// meanwhile tells of the candidates between two stops that got none, since they have changed the picture.
+// meanwhile tells of the candidates between two stops that got none, if they have changed the state of a node.
 func (s *search) meanwhile(untold []candidate, after, until trace.Time) string {
 	const most = 3
 	var clauses []string
 	for _, c := range untold {
-		if c.at > after && c.at <= until && c.clause != "" && !c.tellsHarm {
-			clauses = append(clauses, c.clause)
+		changesState := c.phase == trace.PhaseFault || c.phase == trace.PhaseReturn || c.says.Kind == claim.NowElected
+		if c.at > after && c.at <= until && changesState {
+			clauses = append(clauses, s.Teller.Words.Gist(c.says))
 		}
 	}
 	if len(clauses) == 0 {

@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
+	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/account/turning"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/read/roster"
@@ -14,7 +15,7 @@ import (
 // This file chooses the lines of a client history that a chronicle keeps.
 
 // citeClients cites the answers that the turning points tell of, and a few of the requests that got none.
-func (w *writer) citeClients(points []turning.Point) {
+func (w *writer) citeClients(n *incidents.Incident, points []turning.Point) {
 	w.citeAnswers(func(e trace.EventID) bool {
 		return slices.ContainsFunc(points, func(p turning.Point) bool {
 			return p.After == e && (p.Says.Kind == claim.NowWrongAnswer || p.Says.Kind == claim.NowAcknowledged)
@@ -24,7 +25,8 @@ func (w *writer) citeClients(points []turning.Point) {
 	next := trace.Time(0)
 	for _, call := range w.Calls {
 		e := chronicle.Event{At: w.time(call.To), Kind: chronicle.NoAnswer, To: w.refs[call.Server], Result: "failed"}
-		if call.Cluster != w.number || !call.GaveUp || e.At < next || e.At > w.End {
+		isWanted := e.At >= next || len(n.Failed) > 0 && call.Line == n.Failed[0].Line
+		if call.Cluster != w.number || !call.GaveUp || !isWanted || e.At > w.End {
 			continue
 		}
 		if call.TimedOut {

@@ -29,13 +29,14 @@ func (s *search) opening() chronicle.Stop {
 	}
 	now := s.Moment(at)
 	stop := chronicle.Stop{At: at, Phase: trace.PhaseBefore}
-	lead := "before the incident, "
+	says := claim.New(claim.NowBefore).
+		With("noticedLate", s.points[0].Says.Value("noticedLate")).
+		With("rolling", claim.Flag(s.incident.Rolling != nil))
 	// Logs may begin when the incident is already under way.
-	if s.points[0].Phase != trace.PhaseBefore || s.harmOf(now) != "" {
-		lead = "at first, "
+	if s.points[0].Phase != trace.PhaseBefore || s.harmAt(at).Kind != claim.None {
+		says = says.As(claim.NowAtFirst)
 	}
-	clauses := now.Clauses()
-	stop.Caption = s.Sentence(slices.Concat([]string{lead + clauses[0]}, clauses[1:])...)
+	stop.Caption = s.sentence(says.With("state", claim.Quote(now.Summary())), false)
 	if leader := now.Leader(); leader != 0 && now.State(leader).Inferred && now.State(leader).Condition == chronicle.Runs {
 		stop.Note = "That " + s.Node(leader).Name + " still leads is inferred, because an idle leader writes no line."
 	}
@@ -47,29 +48,86 @@ func (s *search) ending(at trace.Time) chronicle.Stop {
 	stop := chronicle.Stop{At: at, Phase: trace.PhaseEnd}
 	stop.Watch = s.watch(stop)
 	last := s.points[len(s.points)-1]
-	isOpen := slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return f.Span().Open })
-	isAfter := last.Says.Kind == claim.NowAfter || last.Says.Kind == claim.NowLogsEnd
-	hasEnded := isAfter && !isOpen && n.Cause.Kind != claim.Unrecognised
+	isOpen := slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return f.Span().Open }) || s.anyStaysUnknown(now)
+	isAfter := slices.Contains([]claim.Kind{claim.NowAfter, claim.NowLogsEnd, claim.NowNextBegun}, last.Says.Kind)
 	// A cluster whose leader is unknown is not known to have recovered.
 	serves := now.Leader() != 0 || s.System == chronicle.Ring || s.IsOfTablets()
-	lead, doubt := "afterwards, ", ""
+	isOver := now.IsHealthy() && isAfter && !isOpen && serves && n.Cause.Kind != claim.Unrecognised
+	logsGoOn := s.corrected(at) < s.cluster.Extent.To-threshold.ReorderWindow
+	// The brief and the post-mortem open with this claim.
+	atEnd := s.cluster.End.Says.With("when", nil)
+
+	says := claim.New(claim.NowAfter).With("state", claim.Quote(now.Summary())).With("rolling", claim.Flag(n.Rolling != nil))
+	var doubt, outlook claim.Claim
 	switch {
-	case now.IsHealthy() && hasEnded && serves && !s.anyStaysUnknown(now):
-		lead = "the incident is over: "
-	case last.Says.Kind == claim.NowAfterLastSign:
-		lead = "after the last sign of the fault, "
-	case s.corrected(at) >= s.cluster.Extent.To-threshold.ReorderWindow:
-		lead = "when the logs end, "
+	case isOver:
+		says = says.As(claim.NowIsOver)
+	case last.Says.Kind == claim.NowAfterLastSign && now.IsHealthy():
+		says, isOpen = says.As(claim.NowAfterLastSign), false
+	case !logsGoOn && s.cluster.End.Unknown():
+		says = atEnd
+	case !logsGoOn:
+		says = says.As(claim.NowLogsEnd)
+	case isOpen || !now.IsHealthy():
+		says = says.As(claim.NowAtLast)
 	}
-	if now.IsHealthy() && (isOpen || s.anyStaysUnknown(now)) {
-		doubt = "The logs do not show that the fault has ended."
+	if now.IsHealthy() && isOpen && n.Names(n.Cause) {
+		doubt = claim.New(claim.NowFaultUnended).Of(n.Suffered()...)
 	}
-	clauses := now.Clauses()
-	stop.Caption = joined(s.Sentence(slices.Concat([]string{lead + clauses[0]}, clauses[1:])...), doubt)
-	if n.Damage.Kind != claim.None {
-		stop.Note = "In all: " + s.Teller.Words.Clause(n.Damage, false) + "."
+	if obstacles := s.cluster.End.Obstacles; !logsGoOn && len(obstacles) > 0 {
+		outlook = obstacles[0].Claim
+	} else if logsGoOn && (!now.IsHealthy() || !s.cluster.End.IsWell()) {
+		outlook = claim.New(claim.Gist).With("brief", claim.Brief{Claim: atEnd})
 	}
+	stop.Caption = joined(s.sentence(says, false), s.sentence(doubt, false))
+	stop.Note = joined(s.laterReturns(now), s.sentence(outlook, false), s.inAll())
 	return stop
+}
+
+// inAll sums up what the story's incidents cost.
+func (s *search) inAll() string {
+	const mostOthers = 2
+	n := s.incident
+	if n.Rolling != nil {
+		return s.costOfRolling()
+	}
+	var besides claim.Claims
+	for _, other := range s.Incidents {
+		isTold := other != n && other.Cluster == n.Cluster && s.from < s.time(other.From) && s.time(other.From) < s.to
+		if isTold && other.Damage.Kind != claim.None && len(besides) < mostOthers {
+			besides = append(besides, other.WorstHarm)
+		}
+	}
+	if n.Damage.Kind == claim.None && len(besides) == 0 {
+		return ""
+	}
+	says := claim.New(claim.NowInAll).With("what", claim.If(n.Damage.Kind != claim.None, n.Damage)).With("besides", besides)
+	return s.sentence(says, false)
+}
+
+func (s *search) costOfRolling() string {
+	var failed claim.Count
+	for _, step := range s.incident.Rolling {
+		failed.N += len(step.Failed)
+	}
+	sum := s.sentence(s.incident.Rolling.Says(s.Evidence), false)
+	if failed.N == 0 {
+		return sum
+	}
+	return joined(sum, s.sentence(claim.New(claim.CallsFailed).With("count", failed), false))
+}
+
+// laterReturns says when the nodes that are still away at the last stop are back, if the logs show that.
+func (s *search) laterReturns(now chronicle.Moment) string {
+	const most = 3
+	var sentences []string
+	for i, n := range s.members {
+		back, returns := returnAfter(s.cluster.Nodes[n], s.corrected(now.At))
+		if returns && now.State(chronicle.NodeRef(i+1)).Condition.IsAway() && len(sentences) < most {
+			sentences = append(sentences, s.sentence(claim.New(claim.NowBackLater).Of(n).Over(back.Span), false))
+		}
+	}
+	return joined(sentences...)
 }
 
 // anyStaysUnknown reports whether the state of a node that had a fault is unknown.

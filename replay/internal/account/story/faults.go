@@ -6,8 +6,11 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
+	"tabletop/replay/internal/account/turning"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/threshold"
-	"tabletop/replay/text"
+	"tabletop/replay/report"
 )
 
 // This file finds the moments at which faults begin and end.
@@ -18,43 +21,37 @@ type change struct {
 	nodes    []chronicle.NodeRef
 	was, is  chronicle.Condition
 	inferred bool
+	// fault is the one that begins, or that ends with a return. It is nil if only the states show the change.
+	fault *fault
 }
 
-type verb struct{ one, many string }
-
-// onsets has the words for the start of a condition, where they differ from those for the condition itself.
-var onsets = map[chronicle.Condition]verb{
-	chronicle.Crashed:  {"has crashed or been killed", "have crashed or been killed"},
-	chronicle.Exited:   {"exits with an error", "exit with an error"},
-	chronicle.Stopped:  {"shuts down", "shut down"},
-	chronicle.Stopping: {"begins to shut down", "begin to shut down"},
-	chronicle.Silent:   {"has stopped answering", "have stopped answering"},
-	chronicle.CutOff:   {"is cut off from the others", "are cut off from the others"},
+// onsets has the caption for the start of a condition that no named fault explains. Any other such change gets no stop.
+var onsets = map[chronicle.Condition]claim.Kind{
+	chronicle.Crashed:  claim.NowDown,
+	chronicle.Exited:   claim.NowDown,
+	chronicle.Stopped:  claim.NowDown,
+	chronicle.Down:     claim.NowDown,
+	chronicle.Stopping: claim.NowStopping,
+	chronicle.Silent:   claim.NowSilent,
+	chronicle.NoVote:   claim.LacksVote,
+	chronicle.Sealed:   claim.NowSealed,
+	chronicle.Removed:  claim.EndRemoved,
 }
 
-// returns has the words for the end of a condition. The end of any other gets no stop, because no line shows it.
-var returns = map[chronicle.Condition]verb{
-	chronicle.Crashed:  {"starts again", "start again"},
-	chronicle.Exited:   {"starts again", "start again"},
-	chronicle.Stopped:  {"starts again", "start again"},
-	chronicle.Stopping: {"starts again", "start again"},
-	chronicle.Down:     {"starts again", "start again"},
-	chronicle.Starting: {"has finished starting", "have finished starting"},
-	chronicle.Paused:   {"wakes", "wake"},
-	chronicle.Silent:   {"is heard from again", "are heard from again"},
-	chronicle.CutOff:   {"is in contact with the others again", "are in contact with the others again"},
-	chronicle.NoVote:   {"has a vote again", "have a vote again"},
-	chronicle.Sealed:   {"is unsealed", "are unsealed"},
-	chronicle.Removed:  {"is a member again", "are members again"},
-}
-
-// notes explain how a condition is known, if no line states it.
-var notes = map[chronicle.Condition]string{
-	chronicle.Crashed:  "A process that is killed cannot say so. Its lines just end, so the time is an estimate.",
-	chronicle.Paused:   "A paused process writes no line. That shows as silence, and in what the others write.",
-	chronicle.CutOff:   "No line states a cut. Both sides ran on, and missed each other.",
-	chronicle.Silent:   "The others' calls to it fail. The logs do not show why, and it may have begun earlier.",
-	chronicle.SlowDisk: "A slow sync is logged only when it is over.",
+// returns has the caption for the end of a condition. The end of any other gets no stop, because no line shows it.
+var returns = map[chronicle.Condition]claim.Kind{
+	chronicle.Crashed:  claim.NowStarts,
+	chronicle.Exited:   claim.NowStarts,
+	chronicle.Stopped:  claim.NowStarts,
+	chronicle.Stopping: claim.NowStarts,
+	chronicle.Down:     claim.NowStarts,
+	chronicle.Starting: claim.NowStarted,
+	chronicle.Paused:   claim.NowWakes,
+	chronicle.Silent:   claim.NowHeardAgain,
+	chronicle.CutOff:   claim.NowHealed,
+	chronicle.NoVote:   claim.NowTakesPart,
+	chronicle.Sealed:   claim.NowUnsealed,
+	chronicle.Removed:  claim.NowTakesPart,
 }
 
 // changes returns the changes of condition during the story. A time of unknown state in between does not count.
@@ -62,14 +59,17 @@ func (s *search) changes() (all []change) {
 	for i, node := range s.Chronicle.Nodes {
 		n := chronicle.NodeRef(i + 1)
 		was := s.Moment(s.from - 1).State(n).Condition
+		present := s.faultAt(n, s.from-1)
 		for _, p := range node.Periods {
 			if p.From < s.from || p.Condition == chronicle.Unknown || p.Condition == was {
 				continue
 			}
-			all = append(all, change{
-				from: p.From, to: p.From, nodes: []chronicle.NodeRef{n}, was: was, is: p.Condition, inferred: p.Inferred,
-			})
-			was = p.Condition
+			c := change{from: p.From, to: p.From, nodes: []chronicle.NodeRef{n}, was: was, is: p.Condition, inferred: p.Inferred}
+			if !c.isReturn() {
+				present = s.faultAt(n, p.From)
+			}
+			c.fault, was = present, p.Condition
+			all = append(all, c)
 		}
 	}
 	slices.SortStableFunc(all, func(a, b change) int { return cmp.Compare(a.from, b.from) })
@@ -86,6 +86,39 @@ func (s *search) changes() (all []change) {
 	return joined
 }
 
+// faultAt returns the fault that has put a node into its state, or nil.
+func (s *search) faultAt(ref chronicle.NodeRef, at trace.Time) (latest *fault) {
+	n, now := s.members[ref-1], s.corrected(at)
+	state := s.cluster.Nodes[n].At(now)
+	for i := range s.faults {
+		f := &s.faults[i]
+		if _, isNear := spanNear(f, now); isNear && slices.Contains(f.Had(), n) && state.Shows(&f.Fault) {
+			if latest == nil || f.From() <= now+threshold.PromptRead && f.From() > latest.From() {
+				latest = f
+			}
+		}
+	}
+	return latest
+}
+
+// spanNear returns the index of the last of a fault's spans that holds at about some time.
+func spanNear(f *fault, at corrected.Time) (index int, found bool) {
+	for i, span := range f.Spans {
+		from := span.From.At.Add(-f.Notice)
+		holds := from-threshold.CauseEstimate <= at && (span.Open || at <= span.To.At+threshold.CauseEstimate)
+		if holds && (!found || from <= at) {
+			index, found = i, true
+		}
+	}
+	return index, found
+}
+
+// isBlamed reports whether the brief gives a fault as a cause of the story's incident, or it is part of the same work.
+func (s *search) isBlamed(f *fault) bool {
+	n := s.incident
+	return f != nil && (f.whole == n.Cause || slices.Contains(n.Blamed, f.whole) || slices.Contains(n.Rolling, f.of))
+}
+
 func (c change) isReturn() bool {
 	return c.is == chronicle.Runs || c.is == chronicle.Starting || c.is.TakesPart() && c.was.IsAway()
 }
@@ -93,47 +126,82 @@ func (c change) isReturn() bool {
 // goesWith reports whether a change can be told together with an earlier one, whose nodes have not changed again.
 func (s *search) goesWith(earlier, c change) bool {
 	hasChanged := func(n chronicle.NodeRef) bool { return s.Moment(c.to).State(n).Condition != earlier.is }
-	isAlike := earlier.is == c.is && (!c.isReturn() || returns[earlier.was] == returns[c.was])
+	isAlike := earlier.is == c.is && (c.isReturn() && returns[earlier.was] == returns[c.was] || readAlike(earlier.fault, c.fault))
 	return isAlike && c.from-earlier.from < threshold.CauseEstimate && !slices.ContainsFunc(earlier.nodes, hasChanged)
 }
 
+// readAlike reports whether one sentence can tell of two faults, each of which may be nil.
+func readAlike(a, b *fault) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	hasOwnFigures := a.Kind == claim.Collected || a.Kind == claim.CollectedOften
+	return !hasOwnFigures && a.Kind == b.Kind && a.Reason == b.Reason && a.isNamed() == b.isNamed()
+}
+
 func (s *search) addChanges() {
-	var faults []change
-	for _, c := range s.changes() {
-		if c.isReturn() {
-			s.addReturn(c)
-			continue
+	all := s.changes()
+	for i, c := range all {
+		isSame := func(other change) bool {
+			return other.is == c.is && other.was == c.was && slices.Equal(other.nodes, c.nodes)
 		}
-		isAgain := slices.ContainsFunc(faults, func(f change) bool { return f.is == c.is && slices.Equal(f.nodes, c.nodes) })
-		s.addFault(c, isAgain)
-		faults = append(faults, c)
+		if c.isReturn() {
+			s.addReturn(c, slices.ContainsFunc(all[i+1:], isSame))
+		} else {
+			s.addFault(c, slices.ContainsFunc(all[:i], isSame))
+		}
 	}
 }
 
-func (s *search) addFault(c change, isAgain bool) {
-	words := cmp.Or(onsets[c.is], verb{c.is.Wording().One, c.is.Wording().Many})
-	fault := candidate{phase: trace.PhaseFault, weight: important, nodes: c.nodes, clause: s.Say(c.nodes, words.one, words.many)}
-	if leader := s.lastLeader(c.from); slices.Contains(c.nodes, leader) {
-		fault.clause = "the leader " + s.Node(leader).Name + " " + words.one
-		if others := slices.DeleteFunc(slices.Clone(c.nodes), func(n chronicle.NodeRef) bool { return n == leader }); len(others) > 0 {
-			fault.clause = s.NamesAnd(others, "the leader "+s.Node(leader).Name) + " " + words.many
-		}
+// beginningOf returns the brief's claim about a fault, for the one of its spans that begins at some time.
+func (s *search) beginningOf(f *fault, at trace.Time) claim.Claim {
+	says, _ := turning.Present(&f.Fault)
+	if i, _ := spanNear(f, s.corrected(at)); i > 0 {
+		says = says.Over(f.Spans[i]).With("again", claim.Flag(true))
+		says.Lines = nil // They may be those of another span.
 	}
+	return says.Shortened().With("earlier", claim.Flag(true))
+}
+
+// onsetOf returns the caption of a fault.
+func (s *search) onsetOf(c change) claim.Claim {
+	says := s.claimAt(onsets[c.is], c.to, nil, c.nodes...)
 	if c.inferred {
-		fault.clause += " (inferred)"
+		says.Basis = claim.Inferred
 	}
-	if reason, _ := s.errorAt(s.members[c.nodes[0]-1]); reason != "" && (c.is == chronicle.LogsError || c.is == chronicle.Exited) {
-		const longest = 90
-		fault.clause += ": “" + string(text.WithoutMiddle([]byte(reason), longest)) + "”"
+	isOfMembership := c.is == chronicle.NoVote || c.is == chronicle.Sealed || c.is == chronicle.Removed
+	if f := c.fault; f != nil && f.isNamed() && !isOfMembership && (c.is != chronicle.Stopping || f.Cause != report.CauseShutdown) {
+		says = s.beginningOf(c.fault, c.from)
 	}
-	if c.inferred || c.is == chronicle.Silent || c.is == chronicle.SlowDisk {
-		fault.note = notes[c.is]
+	if len(c.nodes) > 1 { // The times and measures are those of one node.
+		says = says.Of(s.nodesOf(c.nodes...)...).During(s.corrected(c.to), s.corrected(c.to))
+		if c.is == chronicle.SlowDisk {
+			says = says.With("longest", nil)
+		}
+		says.Vague, says.Lines = true, nil
 	}
-	isOfCause := func(n chronicle.NodeRef) bool { return slices.Contains(s.incident.Cause.Had(), s.members[n-1]) }
+	says = says.With("partly", claim.Flag(s.Moment(c.to).State(c.nodes[0]).Partly))
+	if leader := s.lastLeader(c.from); slices.Contains(c.nodes, leader) {
+		says.Led = s.nodesOf(leader)
+		says = says.With("sendsHeartbeats", claim.Flag(s.Input.Nodes[says.Led[0]].Profile.PeerStreams))
+	}
+	return says
+}
+
+func (s *search) addFault(c change, isAgain bool) {
+	fault := candidate{phase: trace.PhaseFault, weight: important, nodes: c.nodes, says: s.onsetOf(c)}
+	steps := s.incident.Rolling
 	switch {
-	case isAgain, c.was.IsAway() && c.was != chronicle.Starting:
+	case c.was.IsAway() && c.was != chronicle.Starting:
 		fault.weight = minor
-	case slices.ContainsFunc(c.nodes, isOfCause):
+	case c.fault != nil && slices.Contains(steps, c.fault.of):
+		fault.weight = essential
+		fault.says = claim.New(claim.NowInTurn).With("what", fault.says.With("inTurn", claim.Flag(true))).
+			With("number", claim.Counted(1+slices.Index(steps, c.fault.of))).
+			With("count", claim.Counted(len(steps)))
+	case isAgain:
+		fault.weight = minor
+	case s.isBlamed(c.fault):
 		fault.weight = essential
 	case c.is.TakesPart():
 		fault.weight = useful
@@ -198,78 +266,70 @@ func (s *search) nextChange(after trace.Time) trace.Time {
 	return next
 }
 
-func (s *search) addReturn(c change) {
-	words, isShown := returns[c.was]
-	if !isShown {
-		return
-	}
-	back := candidate{phase: trace.PhaseReturn, weight: useful, nodes: c.nodes, clause: s.Say(c.nodes, words.one, words.many)}
+// addReturn adds the end of a condition. Of a fault that repeats, only the last end matters.
+func (s *search) addReturn(c change, repeats bool) {
+	back := candidate{phase: trace.PhaseReturn, weight: useful, nodes: c.nodes}
 	back.at, back.events = s.evidenceOf(c, func(e chronicle.Event) bool {
 		return e.Kind == chronicle.Remark && slices.Contains(c.nodes, e.From)
 	})
-	now := s.Moment(back.at)
+	back.says = s.claimAt(returns[c.was], back.at, back.events, c.nodes...).
+		With("wiped", claim.Flag(len(c.nodes) == 1 && c.fault != nil && c.fault.Wipe != nil))
 	switch {
-	case len(c.nodes) == 1 && now.IsStale(c.nodes[0]) && now.Leader() != 0:
-		back.weight = essential
-		back.clause += " and still believes that it leads" + chronicle.TermSuffix(" term ", now.State(c.nodes[0]).Term) +
-			", but " + cmp.Or(now.LeaderClause(), "another leads")
-		back.note = "It knows nothing of the election yet."
-	case c.was == chronicle.Starting:
+	case repeats, c.was == chronicle.Starting && s.incident.Rolling == nil:
 		back.weight = minor
+	case s.incident.Rolling != nil && c.is == chronicle.Starting:
+		back.weight = minor
+	case s.incident.Rolling == nil && s.isBlamed(c.fault):
+		back.weight = important
 	}
-	if c.was == chronicle.CutOff {
-		back.note = "No line says when the cut ended. It may have been earlier."
+	if now, n := s.Moment(back.at), c.nodes[0]; len(c.nodes) == 1 && now.IsStale(n) && now.Leader() != 0 && c.was == chronicle.Paused {
+		back.weight = min(back.weight, important)
+		if s.isBlamed(c.fault) {
+			back.weight = essential
+		}
+		back.says = back.says.As(claim.NowWakesAsLeader).Of(s.nodesOf(n, now.Leader())...).
+			With("oldTerm", termValue(now.State(n).Term)).
+			With("term", termValue(now.State(now.Leader()).Term))
 	}
 	s.add(back)
 }
 
 // addLinks adds the moments at which links fail, and at which they work again.
 func (s *search) addLinks() {
-	var told []chronicle.Link
-	for i, l := range s.Cuts {
-		beginsWith := func(other chronicle.Link) bool { return other.From == l.From }
-		endsWith := func(other chronicle.Link) bool { return other.To == l.To }
-		isAgain := slices.ContainsFunc(told, func(other chronicle.Link) bool { return other.A == l.A && other.B == l.B })
-		told = append(told, l)
-		if !slices.ContainsFunc(s.Cuts[:i], beginsWith) {
-			s.addCut(s.cutsWhere(beginsWith), isAgain)
+	for i := range s.faults {
+		f := &s.faults[i]
+		if f.Cause != report.CauseLink || !f.isNamed() {
+			continue
 		}
-		if !slices.ContainsFunc(s.Cuts[:i], endsWith) && l.To <= s.End {
-			healed := s.cutsWhere(endsWith)
-			clause := s.LinkClause(healed, "works again", "work again")
-			back := candidate{at: l.To, phase: trace.PhaseReturn, weight: useful, nodes: endsOf(healed), clause: clause}
-			back.note = "No line says when the cut ended. It may have been earlier."
-			if slices.ContainsFunc(s.Cuts, func(later chronicle.Link) bool { return later.From > l.To }) {
-				back.weight = minor
+		var ends claim.Nodes
+		for _, l := range f.Links {
+			ends = append(ends, l[:]...)
+		}
+		for k, span := range f.Spans {
+			during, _ := s.span(span)
+			s.addCut(f, s.refsOf(ends), during, k > 0)
+			back := candidate{at: during.To, phase: trace.PhaseReturn, weight: minor, nodes: s.refsOf(ends)}
+			if k == len(f.Spans)-1 {
+				back.weight = important
 			}
+			back.says = s.claimAt(claim.NowHealed, during.To, nil, back.nodes...).
+				With("ends", claim.If(len(f.Links) == 1, ends)).
+				With("injected", claim.Flag(f.Injected))
 			s.add(back)
 		}
 	}
 }
 
-func (s *search) cutsWhere(wanted func(chronicle.Link) bool) []chronicle.Link {
-	return slices.DeleteFunc(slices.Clone(s.Cuts), func(l chronicle.Link) bool { return !wanted(l) })
-}
-
-func endsOf(links []chronicle.Link) (all []chronicle.NodeRef) {
-	for _, l := range links {
-		all = append(all, l.A, l.B)
-	}
-	return slices.Compact(slices.Sorted(slices.Values(all)))
-}
-
-func (s *search) addCut(links []chronicle.Link, isAgain bool) {
-	first := links[0]
-	cut := candidate{phase: trace.PhaseFault, weight: essential, nodes: endsOf(links), clause: s.LinkClause(links, "fails", "fail")}
+func (s *search) addCut(f *fault, ends []chronicle.NodeRef, during chronicle.Span, isAgain bool) {
+	cut := candidate{phase: trace.PhaseFault, weight: important, nodes: ends, says: s.beginningOf(f, during.From)}
 	if isAgain {
-		cut.weight, cut.clause = minor, cut.clause+" again"
+		cut.weight = minor
+	} else if s.isBlamed(f) {
+		cut.weight = essential
 	}
-	if first.Inferred {
-		cut.clause, cut.note = cut.clause+" (inferred)", "No line states a cut. Both ends ran on, and missed each other."
-	}
-	cut.at, cut.events = s.evidenceOf(change{from: first.From, to: first.From}, func(e chronicle.Event) bool {
+	cut.at, cut.events = s.evidenceOf(change{from: during.From, to: during.From}, func(e chronicle.Event) bool {
 		isAcross := e.Kind == chronicle.FailedCall && slices.Contains(cut.nodes, e.To) || e.Kind == chronicle.Campaign
-		return isAcross && e.At < first.To && slices.Contains(cut.nodes, e.From)
+		return isAcross && e.At < during.To && slices.Contains(cut.nodes, e.From)
 	})
 	s.add(cut)
 }

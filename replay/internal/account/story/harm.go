@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
+	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/account/turning"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/threshold"
@@ -17,31 +18,91 @@ import (
 const briefOutage = 3_000_000
 
 func (s *search) addHarms() {
+	if s.incident.Rolling != nil { // The stop of each restart tells what that one cost.
+		return
+	}
 	s.addWrongAnswer()
 	s.addOutage(func(o chronicle.Outage) bool { return o.Kind.IsOfCluster() })
-	s.addOutage(func(o chronicle.Outage) bool { return len(o.Nodes) > 0 })
 	s.addWorstOfTablets()
+	s.addOutage(func(o chronicle.Outage) bool { return len(o.Nodes) > 0 })
 	s.addOverlap()
 	s.addFailedRequest()
 	for _, i := range s.find(s.from, s.to, 1, ofKind(chronicle.Dropped)) {
-		s.addHarmOfLine(i, s.Node(s.Events[i].From).Name+" reports that it has dropped messages")
+		if drops := s.incident.Drops; len(drops) > 0 {
+			s.addHarmOfLine(i, incidents.Dropped(drops).With("inAll", claim.Flag(len(drops) > 1)))
+		}
 	}
 	for _, i := range s.find(s.from, s.to, 1, ofKind(chronicle.TimedOut)) {
-		s.addHarmOfLine(i, "a request times out at "+s.Node(s.Events[i].From).Name)
+		s.addHarmOfLine(i, s.claimAt(claim.TimedOutAt, s.Events[i].At, []int{i}, s.Events[i].From))
+	}
+}
+
+// harmAt returns the gravest harm that the picture shows at a time, or the zero claim.
+func (s *search) harmAt(at trace.Time) claim.Claim {
+	now := s.Moment(at)
+	for _, kind := range []chronicle.OutageKind{chronicle.NoLeader, chronicle.NoMajority, chronicle.WritesRefused} {
+		if i := slices.IndexFunc(s.Outages, func(o chronicle.Outage) bool { return o.Kind == kind && o.Has(at) }); i >= 0 {
+			return s.claimOfOutage(i)
+		}
+	}
+	for _, o := range s.cluster.Overlaps {
+		if now.SeveralAreAway() && o.Span().Overlaps(s.corrected(at), s.corrected(at)) {
+			return o.Shortened()
+		}
+	}
+	if now.TabletCounts().Suffer() {
+		return turning.Health(now.TabletCounts())
+	}
+	for i, o := range s.Outages {
+		if o.Has(at) && len(o.Nodes) > 0 && len(now.Suffering(o.Kind)) > 0 {
+			return s.claimOfOutage(i)
+		}
+	}
+	return claim.Claim{}
+}
+
+func (s *search) harmInWords(at trace.Time) string { return s.sentence(s.harmAt(at), false) }
+
+// claimOfOutage returns the caption for one of the chronicle's outages, which has its whole length.
+func (s *search) claimOfOutage(i int) claim.Claim {
+	o := s.outages[i]
+	switch o.Kind {
+	case claim.NoLeader:
+		return o.As(claim.NowLeaderless).With("masters", claim.Flag(s.System == chronicle.Catalog)).With("why", o.Gap.Why)
+	case claim.None: // It is a further member's view of another outage.
+		return o.As(claim.KnewNoLeader).Shortened()
+	}
+	return o.Shortened()
+}
+
+// keepReturnThatEnds makes sure of a stop for the last return before the end of a harm, which is what ended it.
+func (s *search) keepReturnThatEnds(harm chronicle.Span) {
+	var last *candidate
+	for i := range s.candidates {
+		c := &s.candidates[i]
+		isNearEnd := harm.To-threshold.RejoinTime < c.at && c.at < harm.To+threshold.CauseEstimate
+		if c.phase == trace.PhaseReturn && c.at > harm.From && isNearEnd && c.weight <= important {
+			if last == nil || c.at > last.at {
+				last = c
+			}
+		}
+	}
+	if last != nil {
+		last.weight = essential
 	}
 }
 
 // weightOfHarm is essential for the first harm that is found. The kinds of harm are searched from the gravest down.
 func (s *search) weightOfHarm(otherwise weight) weight {
-	if slices.ContainsFunc(s.candidates, func(c candidate) bool { return c.phase == trace.PhaseHarm }) {
+	if slices.ContainsFunc(s.candidates, func(c candidate) bool { return c.phase == trace.PhaseHarm && c.weight == essential }) {
 		return otherwise
 	}
 	return essential
 }
 
-func (s *search) addHarmOfLine(i int, clause string) {
+func (s *search) addHarmOfLine(i int, says claim.Claim) {
 	e := s.Events[i]
-	harm := candidate{at: e.At, phase: trace.PhaseHarm, weight: s.weightOfHarm(filler), clause: clause, events: []int{i}}
+	harm := candidate{at: e.At, phase: trace.PhaseHarm, weight: s.weightOfHarm(filler), says: says, events: []int{i}}
 	if !e.Kind.IsOfClient() {
 		harm.nodes = []chronicle.NodeRef{e.From}
 	}
@@ -65,61 +126,80 @@ func (s *search) afterItsFault(harm chronicle.Span) trace.Time {
 	return at
 }
 
-// addOutage adds the longest of the chosen outages. Its stop is at the first line that shows somebody suffering from it.
+// addOutage adds the incident's longest of the chosen outages. Its stop is at the first line that shows somebody suffering.
 func (s *search) addOutage(chosen func(chronicle.Outage) bool) {
-	all := slices.DeleteFunc(slices.Clone(s.Outages), func(o chronicle.Outage) bool { return !chosen(o) || s.length(o.Span) <= 0 })
-	if len(all) == 0 {
+	longest := -1
+	for i, o := range s.Outages {
+		isLonger := s.length(o.Span) > 0 && (longest < 0 || s.length(o.Span) > s.length(s.Outages[longest].Span))
+		if chosen(o) && isLonger && s.incident.Suffers(s.outages[i]) {
+			longest = i
+		}
+	}
+	if longest < 0 {
 		return
 	}
-	o := slices.MaxFunc(all, func(a, b chronicle.Outage) int { return cmp.Compare(s.length(a.Span), s.length(b.Span)) })
+	o := s.Outages[longest]
 	harm := candidate{
-		at: s.afterItsFault(o.Span), phase: trace.PhaseHarm, weight: s.weightOfHarm(minor), tellsHarm: true, nodes: o.Nodes,
+		at: s.afterItsFault(o.Span), phase: trace.PhaseHarm, weight: s.weightOfHarm(useful), tellsHarm: true, nodes: o.Nodes,
+		says: s.claimOfOutage(longest),
 	}
 	if s.length(o.Span) < briefOutage {
 		harm.weight = max(harm.weight, useful)
 	}
-	shows := func(e chronicle.Event) bool {
-		isOwn := slices.Contains(o.Nodes, e.From) || len(o.Nodes) == 0
-		return e.Kind == chronicle.NoAnswer || isOwn && (e.Kind == chronicle.TimedOut || e.Kind == chronicle.Remark)
-	}
-	if o.Kind == chronicle.NoLeader || o.Kind == chronicle.KnowsNoLeader {
-		// A member that is cut off campaigns whether or not the others have a leader.
-		shows = func(e chronicle.Event) bool {
-			return e.Kind == chronicle.Campaign && s.Moment(e.At).State(e.From).Condition != chronicle.CutOff
-		}
-		harm.note = s.costOfNoLeader()
-	}
-	if o.Kind == chronicle.NoMajority {
-		harm.note = s.costOfNoMajority()
-	}
 	until := min(o.To-1, s.nextChange(harm.at)-1, harm.at+3*briefOutage)
-	if harm.events = s.find(harm.at, until, 1, shows); len(harm.events) > 0 {
-		e := s.Events[harm.events[0]]
-		if harm.at = e.At; e.Kind == chronicle.Campaign {
-			harm.clause, harm.nodes = s.Node(e.From).Name+" asks for votes", []chronicle.NodeRef{e.From}
-		}
+	if o.Kind == chronicle.NoLeader {
+		s.showCampaign(&harm, o, until)
+	} else if harm.events = s.find(harm.at, until, 1, showsSuffering(o)); len(harm.events) > 0 {
+		harm.at = s.Events[harm.events[0]].At
 	}
-	if s.harmOf(s.Moment(harm.at)) != "" {
+	if s.harmAt(harm.at).Kind != claim.None {
 		s.add(harm)
 	}
+	if harm.weight == essential {
+		s.keepReturnThatEnds(o.Span)
+	}
 }
 
-func (s *search) costOfNoLeader() string {
-	if s.System == chronicle.Catalog {
-		return "Without a leading master, no table can be opened, created or changed."
+func showsSuffering(o chronicle.Outage) func(chronicle.Event) bool {
+	return func(e chronicle.Event) bool {
+		isOwn := slices.Contains(o.Nodes, e.From) || len(o.Nodes) == 0
+		if o.Kind == chronicle.KnowsNoLeader {
+			return isOwn && e.Kind == chronicle.Campaign
+		}
+		return e.Kind == chronicle.NoAnswer || isOwn && (e.Kind == chronicle.TimedOut || e.Kind == chronicle.Remark)
 	}
-	return "Without a leader, no write can be committed."
 }
 
-func (s *search) costOfNoMajority() string {
-	if s.System == chronicle.Catalog {
-		return "Without a majority of the masters, no table can be created or changed."
+// showCampaign moves the stop for a time without a leader to a campaign. That is the winner's, unless too few members are
+// left for anybody to win. A loser would make the reader expect it to win.
+func (s *search) showCampaign(harm *candidate, o chronicle.Outage, until trace.Time) {
+	isHopeless, winner := s.Moment(harm.at).LacksMajority(), s.Moment(o.To+threshold.ReorderWindow).Leader()
+	harm.events = s.find(harm.at, until, 1, func(e chronicle.Event) bool {
+		// A member that is cut off campaigns whether or not the others have a leader.
+		isHeard := e.Kind == chronicle.Campaign && s.Moment(e.At).State(e.From).Condition != chronicle.CutOff
+		return isHeard && (isHopeless || o.To <= s.End && e.From == winner)
+	})
+	if len(harm.events) == 0 {
+		return
 	}
-	return "Without a majority, no write can be committed."
+	e := s.Events[harm.events[0]]
+	harm.at, harm.nodes = e.At, []chronicle.NodeRef{e.From}
+	if isHopeless {
+		harm.says = harm.says.With("candidate", s.nodesOf(e.From))
+	} else {
+		harm.then = s.claimAt(claim.NowCampaigns, e.At, harm.events, e.From)
+	}
 }
 
 // addWorstOfTablets adds the time at which the most tablets were unavailable or, if none were, under-replicated.
 func (s *search) addWorstOfTablets() {
+	harms, _ := s.incident.Damage.Value("what").(claim.Claims)
+	i := slices.IndexFunc(harms, func(harm claim.Claim) bool { return harm.Kind == claim.TabletsSuffered })
+	if i < 0 {
+		return
+	}
+	suffered := harms[i].Shortened()
+	whole, _ := s.span(suffered.Span())
 	var worst chronicle.TabletCounts
 	var during chronicle.Span
 	for i, counts := range s.Tablets {
@@ -129,23 +209,27 @@ func (s *search) addWorstOfTablets() {
 		}
 		isWorse := cmp.Or(counts.Unavailable-worst.Unavailable, counts.UnderReplicated-worst.UnderReplicated) > 0
 		isPassing := s.length(span) < threshold.PromptRead && span.To <= s.to
-		if isWorse && !isPassing && s.length(span) > 0 && span.To > s.firstFault() {
+		isOwn := span.To > s.firstFault() && span.From <= s.time(s.incident.To) && span.From < whole.To+threshold.TooLate
+		if isWorse && !isPassing && s.length(span) > 0 && isOwn {
 			worst, during = counts, span
 		}
 	}
 	if !worst.Suffer() {
 		return
 	}
-	harm := candidate{at: s.afterItsFault(during), phase: trace.PhaseHarm, weight: essential}
-	harm.clause = s.Moment(harm.at).TabletClause()
-	if harm.tellsHarm = harm.clause == s.harmOf(s.Moment(harm.at)); harm.tellsHarm {
-		harm.clause = ""
-	}
-	harm.note = "An under-replicated tablet lacks a replica. It still has a majority, and serves its clients."
-	if worst.Unavailable > 0 {
-		harm.note = "An unavailable tablet has no running majority, so it can take no writes."
+	harm := candidate{at: s.afterItsFault(during), phase: trace.PhaseHarm, weight: essential, says: turning.Health(worst)}
+	harm.tellsHarm = s.harmAt(harm.at).Kind == claim.NowTablets
+	// Different tablets may have suffered at different times, so the brief can count more than any picture has.
+	harm.then = claim.New(claim.NowInAll).With("what", suffered)
+	count, _ := suffered.Value("count").(claim.Count)
+	switch isAll := cmp.Or(worst.Unavailable, worst.UnderReplicated) == count.N; {
+	case isAll && suffered.Value("lasting") != nil: // Only the last stop can say how many recovered.
+		harm.then = claim.Claim{}
+	case isAll:
+		harm.then = suffered.As(claim.NowLasts).With("both", claim.Flag(worst.Unavailable > 0 && worst.UnderReplicated > 0))
 	}
 	s.add(harm)
+	s.keepReturnThatEnds(whole)
 }
 
 // firstFault returns the time of the first fault's stop, or that of the story's start if there is none.
@@ -165,11 +249,11 @@ func (s *search) firstFault() trace.Time {
 // addOverlap adds the first time at which a ring lacked several nodes.
 func (s *search) addOverlap() {
 	for _, c := range s.candidates {
-		if c.phase == trace.PhaseFault && s.Moment(c.at).SeveralAreAway() {
-			const note = "A row with replicas on two of them may have no quorum. The servers' logs do not show which rows those are."
-			s.add(candidate{
-				at: c.at, phase: trace.PhaseHarm, weight: essential, tellsHarm: true, note: note, nodes: s.Moment(c.at).Away(),
-			})
+		if now := s.Moment(c.at); c.phase == trace.PhaseFault && now.SeveralAreAway() {
+			says := s.harmAt(c.at)
+			s.add(candidate{at: c.at, phase: trace.PhaseHarm, weight: essential, tellsHarm: true, says: says, nodes: now.Away()})
+			whole, _ := s.span(says.Span())
+			s.keepReturnThatEnds(whole)
 			return
 		}
 	}
@@ -178,107 +262,43 @@ func (s *search) addOverlap() {
 // addWrongAnswer adds the first wrong answer, and the write that it contradicts.
 func (s *search) addWrongAnswer() {
 	for _, i := range s.find(s.from, s.to, 1, ofKind(chronicle.Answer)) {
-		s.add(candidate{
-			at: s.Events[i].At, phase: trace.PhaseNoticed, weight: important, events: []int{i},
-			clause: "a client's “" + s.Events[i].Words + "” is acknowledged",
-			note:   "From now on every answer must take that into account.",
-		})
+		e := s.Events[i]
+		says := s.claimAt(claim.NowAcknowledged, e.At, nil).With("operation", claim.Quote(e.Words))
+		s.add(candidate{at: e.At, phase: trace.PhaseNoticed, weight: important, events: []int{i}, says: says})
 	}
 	for _, i := range s.find(s.from, s.to, 1, ofKind(chronicle.WrongAnswer)) {
 		e := s.Events[i]
-		wrong := candidate{
-			at: e.At, phase: trace.PhaseHarm, weight: essential, events: []int{i}, clause: "a client gets a wrong answer",
-		}
-		if e.Inferred {
-			wrong.clause += ", presumably"
-			wrong.note = "The client's line does not say who answered. While it waited, only " +
-				s.Node(e.From).Name + " still believed in an old term."
-		}
-		if e.From != 0 {
-			wrong.clause += " from " + s.Node(e.From).Name
-		}
-		wrong.clause += ": “" + e.Words + "” returns “" + e.Result + "”"
-		s.add(wrong)
+		// The claim's first node stands for the client, which its sentence does not name.
+		says := s.claimAt(claim.NowWrongAnswer, e.At, nil, e.From, e.From).
+			With("operation", claim.Quote(e.Words)).
+			With("result", claim.Quote(e.Result)).
+			With("serverUnknown", claim.Flag(e.Inferred || e.From == 0)).
+			With("presumed", claim.Flag(e.Inferred))
+		s.add(candidate{at: e.At, phase: trace.PhaseHarm, weight: essential, events: []int{i}, says: says})
 	}
 }
 
-// addFailedRequest adds the first request that got no answer.
+// addFailedRequest adds the incident's first request that got no answer, and says how many more did.
 func (s *search) addFailedRequest() {
-	for _, i := range s.find(s.firstFault(), s.to, 1, ofKind(chronicle.NoAnswer)) {
-		e := s.Events[i]
-		clause := "a client's request"
-		if e.Words != "" {
-			clause = "a client's “" + e.Words + "”"
-		}
-		if e.To != 0 {
-			clause += " at " + s.Node(e.To).Name
-		}
-		if !slices.ContainsFunc(s.candidates, func(c candidate) bool { return slices.Contains(c.events, i) }) {
-			s.add(candidate{
-				at: e.At, phase: trace.PhaseHarm, weight: s.weightOfHarm(useful), clause: clause + " has " + e.Result, events: []int{i},
-			})
-		}
+	failed := s.incident.Failed
+	callOf := func(i int) int {
+		return slices.IndexFunc(failed, func(call incidents.Call) bool { return call.Line == s.cited[i].ref })
 	}
-}
-
-// remarkWeight says how much a turning point matters that the states do not show. It returns false for any other.
-func remarkWeight(p turning.Point) (weight, bool) {
-	switch p.Says.Kind {
-	case claim.NoSpareServer, claim.TableDropped, claim.LogCollected, claim.LedWithoutServers,
-		claim.ConfigForced, claim.NowUndatedAnswer:
-		return important, true
-	case claim.NowTabletsElected:
-		return useful, true
-	case claim.NowLastSign, claim.NowLastSlowSync, claim.NowOver:
-		return filler, true
-	case claim.NowLeaderless, claim.NowAsks, claim.NowAcknowledged:
-		return filler, false
+	all := s.find(s.firstFault(), s.to, len(s.Events), ofKind(chronicle.NoAnswer))
+	first := slices.IndexFunc(all, func(i int) bool { return callOf(i) >= 0 })
+	if first < 0 {
+		return
 	}
-	return filler, p.Phase == trace.PhaseFault || p.Phase == trace.PhaseHarm
-}
-
-func (w *writer) citeRemarks(points []turning.Point) {
-	for _, p := range points {
-		if _, isRemark := remarkWeight(p); !isRemark || !p.Quotable {
-			continue
-		}
-		if f := w.factOf(p.Says.Lines[:min(1, len(p.Says.Lines))], p.At); f != nil && w.refs[f.Node] != 0 {
-			remark := chronicle.Event{At: w.time(f.At), Kind: chronicle.Remark, From: w.refs[f.Node]}
-			if len(p.Says.Nodes) > 0 && p.Says.Nodes[0] == f.Node {
-				remark.Words = w.Teller.Words.Label(p.Says)
-			}
-			w.cited = append(w.cited, cited{Event: remark, ref: f.Ref})
-		}
-	}
-}
-
-// addRemarks adds the turning points for what no state shows, in the report's own words. Those words may sum up some
-// time, so a harm gets its stop only when that time is over.
-func (s *search) addRemarks() {
-	has := func(phase trace.Phase) bool {
-		return slices.ContainsFunc(s.candidates, func(c candidate) bool { return c.phase == phase && c.weight < filler })
-	}
-	for _, p := range s.points {
-		weight, isRemark := remarkWeight(p)
-		isOfReport := weight == filler && (p.Phase == trace.PhaseFault || p.Phase == trace.PhaseHarm)
-		if !isRemark || isOfReport && has(p.Phase) {
-			continue
-		}
-		remark := candidate{
-			at: s.time(p.At), phase: p.Phase, weight: weight, nodes: s.refsOf(p.Says.Nodes), note: s.Teller.Words.Note(p.Says),
-		}
-		if isOfReport {
-			remark.weight = important
-		}
-		if isOfReport && p.Phase == trace.PhaseHarm {
-			remark.at = min(s.to, max(remark.at, s.time(p.Says.To())))
-		}
-		for i, c := range s.cited {
-			if len(p.Says.Lines) > 0 && c.ref == p.Says.Lines[0] && c.At <= remark.at+threshold.TooLate {
-				remark.at, remark.events = max(remark.at, c.At), []int{i}
-			}
-		}
-		remark.clause = s.Teller.Words.Clause(p.Says, len(remark.events) > 0)
-		s.add(remark)
+	e := s.Events[all[first]]
+	last := slices.MaxFunc(failed, func(a, b incidents.Call) int { return cmp.Compare(a.To, b.To) })
+	says := s.claimAt(claim.NowGivesUp, e.At, nil, e.To).
+		With("operation", claim.Quote(e.Words)).
+		With("timedOut", claim.Flag(failed[callOf(all[first])].TimedOut)).
+		With("many", claim.If(len(failed) > 1, claim.Counted(len(failed)))).
+		With("lasted", claim.Exactly(last.To.Sub(failed[0].From)))
+	harm := candidate{at: e.At, phase: trace.PhaseHarm, weight: s.weightOfHarm(important), says: says, events: []int{all[first]}}
+	s.add(harm)
+	if harm.weight == essential {
+		s.keepReturnThatEnds(chronicle.Span{From: e.At, To: s.time(last.To)})
 	}
 }

@@ -1,11 +1,12 @@
 package story
 
 import (
-	"fmt"
 	"slices"
 
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/threshold"
 )
 
@@ -37,27 +38,49 @@ func (s *search) addElection(leader chronicle.NodeRef, p chronicle.Period) {
 	isWon := func(e chronicle.Event) bool { return e.Kind == chronicle.Elected && e.From == leader }
 	isVote := func(e chronicle.Event) bool { return e.Kind == chronicle.Vote && e.To == leader }
 	won := s.find(p.From-threshold.TooLate, p.From, 1, isWon)
-	election.clause = s.Node(leader).Name + " is elected leader" + chronicle.TermSuffix(" in term ", p.Term)
-	if len(won) == 0 {
-		election.clause = s.Node(leader).Name + " is seen to lead" + chronicle.TermSuffix(" term ", p.Term)
-	}
 	election.events = append(s.find(p.From-threshold.PromptRead, p.From, 2, isVote), won...)
-	if o := s.Moment(p.From - threshold.ReorderWindow).Outage(chronicle.NoLeader); o != nil && o.To <= p.From+threshold.ReorderWindow {
-		election.clause += ", after " + o.Lasted + " without one"
+	election.says = s.claimAt(claim.NowElected, p.From, won, leader).
+		With("elected", claim.Flag(len(won) > 0)).
+		With("term", termValue(p.Term))
+	if old, found := s.handedOverTo(leader, p.From); found {
+		election.says = election.says.As(claim.NowHandedOver).Of(s.members[leader-1], old)
 		election.weight = useful
-		isTold := func(c candidate) bool { return c.tellsHarm && o.Has(c.at) }
-		if slices.ContainsFunc(s.candidates, isTold) {
+	}
+	for i, o := range s.Outages {
+		if o.Kind != chronicle.NoLeader || !o.Has(p.From-threshold.ReorderWindow) || o.To > p.From+threshold.ReorderWindow {
+			continue
+		}
+		election.says, election.weight = election.says.With("gap", s.outages[i].Span().Length()), useful
+		if slices.ContainsFunc(s.candidates, func(c candidate) bool { return c.tellsHarm && o.Has(c.at) }) {
 			election.weight = essential
 		}
 	}
-	if memory := s.Moment(p.From).Memory(leader); memory != nil {
+	if s.incident.Rolling != nil {
+		election.weight = important
+	} else if memory := s.Moment(p.From).Memory(leader); memory != nil {
 		soon := s.Moment(min(p.From+threshold.CauseEstimate, s.nextChange(p.From)-1))
 		if i := soon.Loaded(memory); i >= 0 {
 			election.at, election.events = s.Events[i].At, append(election.events, i)
-			election.clause += ". It loads " + s.Events[i].Catalog() + " from its disk"
+			election.says = election.says.With("loads", claim.Flag(true)).
+				With("tables", claim.Counted(s.Events[i].Tables)).
+				With("tablets", claim.Counted(s.Events[i].Tablets))
 		}
 	}
 	s.add(election)
+}
+
+// handedOverTo returns the leader that handed over to a node at about some time.
+func (s *search) handedOverTo(leader chronicle.NodeRef, at trace.Time) (old roster.NodeIndex, found bool) {
+	now := s.corrected(at)
+	for _, f := range s.faults {
+		for _, c := range f.of.Changes {
+			isThen := c.Span().Overlaps(now-threshold.TooLate, now+threshold.TooLate)
+			if c.HandedOver && isThen && c.Nodes[1] == s.members[leader-1] {
+				return c.Nodes[0], true
+			}
+		}
+	}
+	return roster.None, false
 }
 
 // addRebuilding adds a stop for when most tablet servers have filled their slots in a master's memory, and one for each
@@ -94,29 +117,30 @@ func (s *search) addFilling(memory *chronicle.Memory, fills []int, late bool) {
 	for _, i := range fills {
 		servers = append(servers, s.Events[i].From)
 	}
-	slices.Sort(servers)
-	last, master := s.Events[fills[len(fills)-1]], s.Node(memory.Master).Name
+	last := s.Events[fills[len(fills)-1]]
 	filling := candidate{at: last.At, phase: trace.PhaseRebuilt, weight: useful, events: fills}
-	words, since := verb{"has registered with " + master, "have registered with " + master}, "start"
-	filling.note = "A master knows the tablet servers only in its memory, so each must register again after a restart."
-	if memory.Awaits == chronicle.Report {
-		words, since = verb{"has sent " + master + " its full report", "have sent " + master + " their full reports"}, "election"
-		filling.note = "The servers' logs show that they sent them. The master writes no line when one arrives."
-		filling.weight = important
-	}
-	filling.clause = s.Say(servers, words.one, words.many)
-	if len(servers) == len(s.TabletServers())+s.MoreNodes && len(servers) > 2 {
-		filling.clause = fmt.Sprintf("all %d tablet servers %s", len(servers), words.many)
-	}
-	missing := slices.DeleteFunc(s.Slots(memory), func(n chronicle.NodeRef) bool { return s.Moment(last.At).Filled(memory, n) >= 0 })
+	isAll := len(servers) == len(s.TabletServers())+s.MoreNodes && len(servers) > 2
+	filling.says = s.claimAt(claim.NowFilled, last.At, fills, memory.Master).
+		With("servers", s.nodesOf(servers...)).
+		With("count", claim.Counted(len(servers))).
+		With("all", claim.Flag(isAll)).
+		With("reports", claim.Flag(memory.Awaits == chronicle.Report))
 	if late {
-		if s.Moment(memory.From).State(memory.Master).Leads {
-			since = "election"
-		}
-		filling.weight, filling.nodes, filling.note = important, servers, ""
-		filling.clause = "only now, " + roughly(last.At-memory.From) + " after " + master + "'s " + since + ", " + filling.clause
-	} else if len(missing) > 0 {
-		filling.clause += ". So far the logs show none from " + s.Names(missing)
+		// The clocks of two nodes are compared, so whole seconds are all that is known.
+		const second = 1_000_000
+		delay := claim.Length{US: max(second, int64(last.At-memory.From+second/2)/second*second), Bound: claim.About}
+		filling.nodes = slices.Sorted(slices.Values(servers))
+		filling.says = filling.says.With("delay", delay).With("elected", claim.Flag(s.Moment(memory.From).State(memory.Master).Leads))
+	} else {
+		isFilled := func(n chronicle.NodeRef) bool { return s.Moment(last.At).Filled(memory, n) >= 0 }
+		filling.says = filling.says.With("missing", s.nodesOf(slices.DeleteFunc(s.Slots(memory), isFilled)...))
+	}
+	isOfMaster := func(n roster.NodeIndex) bool { return s.Input.Nodes[n].Kind == trace.Master }
+	switch {
+	case s.incident.Rolling != nil:
+		filling.weight = filler
+	case (late || memory.Awaits == chronicle.Report) && slices.ContainsFunc(s.incident.Suffered(), isOfMaster):
+		filling.weight = important
 	}
 	// When several masters start together, one of them is enough to show it.
 	startedBefore := func(other chronicle.Memory) bool {
@@ -128,44 +152,38 @@ func (s *search) addFilling(memory *chronicle.Memory, fills []int, late bool) {
 	s.add(filling)
 }
 
-// roughly rounds a duration between the clocks of two nodes.
-func roughly(d trace.Time) string {
-	const second = 1_000_000
-	return "about " + trace.Duration(max(second, (d+second/2)/second*second))
-}
-
 // addRepairs adds the copying of replicas, the return of unavailable tablets, and what a ring's gossip and hints do.
 func (s *search) addRepairs() {
+	if s.incident.Rolling != nil {
+		return
+	}
 	if first := s.find(s.from, s.to, 1, ofKind(chronicle.Copy)); len(first) > 0 {
-		s.addMessages(first[0], useful, func(_, targets []chronicle.NodeRef) string {
-			return "Kudu begins to copy replicas to " + s.Names(targets)
-		})
+		s.addMessages(first[0], useful, func(_, targets claim.Nodes) claim.Claim { return claim.New(claim.NowCopies).Of(targets...) })
 	}
 	for i := len(s.Tablets) - 1; i > 0; i-- {
 		if s.Tablets[i].Unavailable == 0 && s.Tablets[i-1].Unavailable > 0 {
-			clause := "every tablet has a running majority again"
-			if s.Tablets[i].AtLeast {
-				clause = "no tablet is known to be unavailable any more"
-			}
-			s.add(candidate{at: s.afterReturn(s.Tablets[i].From), phase: trace.PhaseRebuilt, weight: important, clause: clause})
+			at := s.afterReturn(s.Tablets[i].From)
+			says := s.claimAt(claim.NowAvailable, at, nil).With("partial", claim.Flag(s.Tablets[i].AtLeast))
+			s.add(candidate{at: at, phase: trace.PhaseRebuilt, weight: important, says: says})
 			break
 		}
 	}
+	marks := func(kind claim.Kind) func(witnesses, peers claim.Nodes) claim.Claim {
+		return func(witnesses, peers claim.Nodes) claim.Claim {
+			return claim.New(kind).Of(witnesses[0], peers[0]).With("witnesses", witnesses)
+		}
+	}
 	if first := s.find(s.from, s.to, 1, ofKind(chronicle.MarkedDown)); len(first) > 0 {
-		s.addMessages(first[0], important, func(witnesses, peers []chronicle.NodeRef) string {
-			return s.Say(witnesses, "has marked ", "have marked ") + s.Names(peers) + " as down"
-		})
+		s.addMessages(first[0], useful, marks(claim.NowMarkedDown))
 	}
 	if first := s.find(s.from, s.to, 1, ofKind(chronicle.MarkedUp)); len(first) > 0 {
-		s.addMessages(first[0], minor, func(witnesses, peers []chronicle.NodeRef) string {
-			return s.Say(witnesses, "has marked ", "have marked ") + s.Names(peers) + " as up again"
-		})
+		s.addMessages(first[0], minor, marks(claim.NowMarkedUp))
 	}
 	suffered := s.refsOf(s.incident.Suffered())
 	isForSuffered := func(e chronicle.Event) bool { return e.Kind == chronicle.Hints && slices.Contains(suffered, e.To) }
 	if first := s.find(s.from, s.to, 1, isForSuffered); len(first) > 0 {
-		s.addMessages(first[0], important, func(senders, targets []chronicle.NodeRef) string {
-			return s.Say(senders, "has", "have") + " sent " + s.Names(targets) + " hints, which are writes that it had missed"
+		s.addMessages(first[0], useful, func(senders, targets claim.Nodes) claim.Claim {
+			return claim.New(claim.NowHints).Of(targets...).With("senders", senders)
 		})
 	}
 }
@@ -182,8 +200,8 @@ func (s *search) afterReturn(at trace.Time) trace.Time {
 }
 
 // addMessages adds one stop for an event and those of its kind that follow at once. Except for copies, they all have the
-// same target, so that the clause does not suggest pairs that no line shows.
-func (s *search) addMessages(first int, w weight, clause func(from, to []chronicle.NodeRef) string) {
+// same target, so that the sentence does not suggest pairs that no line shows.
+func (s *search) addMessages(first int, w weight, says func(from, to claim.Nodes) claim.Claim) {
 	const most, together = 4, 5_000_000
 	e := s.Events[first]
 	c := candidate{phase: trace.PhaseRebuilt, weight: w}
@@ -201,36 +219,11 @@ func (s *search) addMessages(first int, w weight, clause func(from, to []chronic
 		return false
 	})
 	if len(c.events) > 0 {
+		c.says = says(s.nodesOf(from...), s.nodesOf(to...))
+		if !e.IsMessage() { // The picture tags the nodes that have changed their minds.
+			to = from
+		}
 		c.nodes = slices.Compact(slices.Sorted(slices.Values(to)))
-		c.clause = clause(slices.Compact(slices.Sorted(slices.Values(from))), c.nodes)
 		s.add(c)
 	}
-}
-
-// addFillers adds the lines in which the nodes notice a fault.
-func (s *search) addFillers() {
-	told := map[string]bool{}
-	for _, c := range s.candidates {
-		for _, i := range c.events {
-			told[s.noticing(s.Events[i])] = c.phase != trace.PhaseFault
-		}
-	}
-	for i, e := range s.Events {
-		if clause := s.noticing(e); clause != "" && !told[clause] && e.At > s.from && e.At <= s.to {
-			told[clause] = true
-			s.add(candidate{
-				at: e.At, phase: trace.PhaseNoticed, weight: filler, clause: clause, nodes: []chronicle.NodeRef{e.From}, events: []int{i},
-			})
-		}
-	}
-}
-
-func (s *search) noticing(e chronicle.Event) string {
-	switch {
-	case e.Kind == chronicle.FailedCall && e.To != 0:
-		return s.Node(e.From).Name + " cannot reach " + s.Node(e.To).Name
-	case e.Kind == chronicle.Campaign:
-		return s.Node(e.From).Name + " asks for votes"
-	}
-	return ""
 }

@@ -7,10 +7,12 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
+	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/threshold"
@@ -208,40 +210,47 @@ func (w *writer) periodOf(n roster.NodeIndex, i states.Interval) chronicle.Perio
 		Inferred:  i.Inferred && i.Trouble != report.CauseLink,
 	}
 	// A ring's node is marked with an error for the time in which it dropped messages. That is a harm, and no fault.
-	if _, found := w.errorAt(n); p.Condition == chronicle.LogsError && !found {
+	loggedError := func(f fault) bool { return f.Cause == report.CauseError && slices.Contains(f.Nodes, n) }
+	if p.Condition == chronicle.LogsError && !slices.ContainsFunc(w.faults, loggedError) {
 		p.Condition = conditions[i.State]
 	}
 	if i.State == report.StateDown {
 		p.Condition = w.howEnded(n, i)
 	}
 	if i.State == report.StateCutOff {
-		p.Side = 1 + slices.IndexFunc(w.faults, func(f cause.Fault) bool {
+		p.Side = 1 + slices.IndexFunc(w.faults, func(f fault) bool {
 			isShared := f.Cause == report.CausePartition && len(f.Nodes) > 1 && slices.Contains(f.Nodes, n)
 			return isShared && f.Span().Overlaps(i.From.At, i.To.At)
 		})
+		p.Partly = w.isHeardAcross(n, i)
 	}
 	return p
 }
 
-// errorAt returns the first error that a node has logged as a fault.
-func (w *writer) errorAt(n roster.NodeIndex) (reason string, found bool) {
-	for _, f := range w.faults {
-		if f.Cause == report.CauseError && slices.Contains(f.Nodes, n) {
-			return f.Reason, true
-		}
+// isHeardAcross reports whether a message passed between a node and the other side of its cut, well within the time of
+// that cut. A closed port has that effect, since it stops only the connections of one direction.
+func (w *writer) isHeardAcross(n roster.NodeIndex, cut states.Interval) bool {
+	from, until := cut.From.At+threshold.TooLate, cut.To.At-threshold.CauseEstimate
+	passes := func(link evidence.Link) bool {
+		contact, heard := w.Evidence.Heard(link, from)
+		return heard && contact.At < until
 	}
-	return "", false
+	return slices.ContainsFunc(w.members, func(peer roster.NodeIndex) bool {
+		link := evidence.Link{From: peer, To: n}
+		isAcross := peer != n && w.cluster.Nodes[peer].At(from).State != report.StateCutOff
+		return isAcross && (passes(link) || passes(link.Reverse()))
+	})
 }
 
 func (w *writer) howEnded(n roster.NodeIndex, i states.Interval) chronicle.Condition {
 	for _, f := range w.faults {
-		if !slices.Contains(f.Had(), n) || f.Unconfirmed || !f.Span().Overlaps(i.From.At, i.From.At+threshold.CauseEstimate) {
+		if !slices.Contains(f.Had(), n) || !f.isNamed() || !f.Span().Overlaps(i.From.At, i.From.At+threshold.CauseEstimate) {
 			continue
 		}
 		switch {
 		case f.Kind == claim.ShutDownSlowly: // The interval begins with the signal, long before the process exits.
 			return chronicle.Stopping
-		case f.Kind == claim.Crashed:
+		case f.Kind == claim.Crashed && !f.IsUnexplainedStop():
 			return chronicle.Crashed
 		case f.Kind == claim.Exited, f.Kind == claim.FailedToStart:
 			return chronicle.Exited
@@ -252,15 +261,28 @@ func (w *writer) howEnded(n roster.NodeIndex, i states.Interval) chronicle.Condi
 	return chronicle.Down
 }
 
+// fault is one node's part of a fault of an incident.
+type fault struct {
+	cause.Fault
+	whole *cause.Fault
+	of    *incidents.Incident
+}
+
+// isNamed is false for a fault that the brief does not name, because the logs do not confirm it.
+func (f *fault) isNamed() bool { return f.of.Names(f.whole) }
+
 // findFaults returns each node's own fault for all of the cluster's incidents in the chronicle's time.
-func (w *writer) findFaults() (all []cause.Fault) {
+func (w *writer) findFaults() (all []fault) {
 	for _, n := range w.Incidents {
 		if n.Cluster != w.number || n.From > w.covered.To {
 			continue
 		}
 		for _, f := range n.Faults {
-			if n.To >= w.covered.From || f.Span().Open {
-				all = append(all, f.Each()...)
+			if n.To < w.covered.From && !f.Span().Open {
+				continue
+			}
+			for _, part := range f.Each() {
+				all = append(all, fault{Fault: part, whole: f, of: n})
 			}
 		}
 	}
@@ -296,10 +318,7 @@ func (w *writer) addOutages() {
 		if outage.Kind == chronicle.KnowsNoLeader || outage.Kind == chronicle.AnswersNoReads {
 			outage.Nodes = w.refsOf(o.Nodes)
 		}
-		if o.Gap != nil && !o.Span().Open {
-			outage.Lasted = w.Teller.Words.Lasted(o.Claim)
-		}
-		w.Outages = append(w.Outages, outage)
+		w.Outages, w.outages = append(w.Outages, outage), append(w.outages, o)
 	}
 }
 
@@ -311,6 +330,16 @@ func (w *writer) refsOf(nodes claim.Nodes) (all []chronicle.NodeRef) {
 		}
 	}
 	slices.Sort(all)
+	return all
+}
+
+// nodesOf is the inverse of refsOf.
+func (w *writer) nodesOf(refs ...chronicle.NodeRef) (all claim.Nodes) {
+	for _, n := range refs {
+		if n != 0 {
+			all = append(all, w.members[n-1])
+		}
+	}
 	return all
 }
 

@@ -2,8 +2,9 @@
 // what is still wrong.
 //
 // It first writes a chronicle from the report's own states, outages and evidence (states.go, events.go, memory.go). It
-// then looks for the moments worth a stop in that chronicle alone (faults.go, harm.go, recovery.go), and chooses among
-// them (choose.go). So a caption says only what the picture shows at its time.
+// then looks for the moments worth a stop in that chronicle (faults.go, harm.go, recovery.go, remarks.go), and chooses
+// among them (choose.go). So a caption says only what the picture shows at its time. Each caption is a claim, which is
+// checked and worded as those of the brief are.
 //
 // The stops have no numbers that talks or links could rely on. Those belong to package turning.
 package story
@@ -20,7 +21,6 @@ import (
 	"tabletop/replay/internal/account/turning"
 	"tabletop/replay/internal/account/words"
 	"tabletop/replay/internal/corrected"
-	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/read/logfile"
@@ -31,7 +31,7 @@ import (
 
 // Teller writes the chronicles of one import.
 type Teller struct {
-	turning.Input
+	*turning.Finder
 	Words *words.Writer
 	Lines *loglines.Reader
 }
@@ -45,7 +45,8 @@ type writer struct {
 	covered corrected.Span
 	refs    map[roster.NodeIndex]chronicle.NodeRef
 	members claim.Nodes // members has the node of each entry of Chronicle.Nodes.
-	faults  []cause.Fault
+	faults  []fault
+	outages []states.Outage // outages has the report's outage for each entry of Chronicle.Outages.
 	cited   []cited
 }
 
@@ -107,42 +108,29 @@ func (t *Teller) Of(n *incidents.Incident, points []turning.Point, moreLines int
 		return nil
 	}
 	extent := t.States[n.Cluster].Extent
-	told := corrected.Span{From: max(extent.From, points[0].At), To: t.endOf(n, points[len(points)-1].At)}
+	told := t.spanOf(n, points)
 	margin := corrected.Time(max(threshold.TooLate, told.To.Sub(told.From)/16))
 	covered := corrected.Span{From: max(extent.From, told.From-margin), To: max(told.To, min(extent.To, told.To+margin))}
+	// The chart must not show the beginning of an incident that the story does not tell.
+	for _, next := range t.Incidents {
+		if next.Cluster == n.Cluster && next.From > told.To {
+			covered.To = max(told.To, min(covered.To, next.From-threshold.PromptRead))
+		}
+	}
 	w := t.newWriter(n.Cluster, covered)
 	if w == nil {
 		return nil
 	}
 	w.citeLines()
 	w.citeHigherTerms(n)
-	w.citeClients(points)
-	w.citeRemarks(points)
+	w.citeClients(n, points)
+	remarks := t.remarksOn(n, points)
+	w.citeRemarks(remarks)
 	w.addEvents()
-	s := &search{writer: w, incident: n, points: points, from: w.time(told.From), to: w.time(told.To)}
+	s := &search{writer: w, incident: n, points: points, remarks: remarks, from: w.time(told.From), to: w.time(told.To)}
 	w.Stops = s.stops()
 	w.quote(moreLines)
 	return w.Chronicle
-}
-
-// endOf returns the time of a story's last stop. A ring hands over its hints some seconds after a node is back, which
-// belongs to the recovery unless another incident has begun.
-func (t *Teller) endOf(n *incidents.Incident, lastPoint corrected.Time) corrected.Time {
-	end, until := lastPoint, lastPoint+threshold.RejoinTime
-	for _, next := range t.Incidents {
-		if next.Cluster == n.Cluster && next.From > n.From {
-			until = min(until, next.From-1)
-		}
-	}
-	for _, node := range n.Suffered() {
-		if int(node) >= len(t.Evidence.Roster.Nodes) || !t.Evidence.InRing(node) {
-			continue
-		}
-		if last := t.Evidence.Reported(roster.None, node, handoffs).After(lastPoint).Until(until).Last(); last != nil {
-			end = max(end, last.At)
-		}
-	}
-	return end
 }
 
 // quote reads the lines of the stops' events again, and those of up to more others, which it spreads evenly. It drops the

@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/incidents"
+	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/text"
 )
@@ -60,10 +61,8 @@ func (s *search) addDeposals() {
 		deposal := candidate{
 			at: e.At, phase: trace.PhaseFault, weight: essential, events: []int{i},
 			nodes: slices.Sorted(slices.Values([]chronicle.NodeRef{e.From, e.To})),
-			note:  "A leader must step down when it hears of a higher term, even if nobody has won that term.",
 		}
-		deposal.clause = "the leader " + s.Node(e.To).Name + " hears of " + s.Node(e.From).Name + "'s higher term" +
-			chronicle.TermSuffix(" ", e.Term) + ", and steps down"
+		deposal.says = s.claimAt(claim.NowStepsDown, e.At, deposal.events, e.To, e.From).With("higherTerm", termValue(e.Term))
 		// The leader logs its new role in a later line, and the picture must have that too.
 		if next := s.nextChange(e.At); s.Moment(e.At).State(e.To).Leads && next-e.At < threshold.TooLate {
 			deposal.at = next

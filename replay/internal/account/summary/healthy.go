@@ -17,6 +17,8 @@ import (
 	"tabletop/replay/text"
 )
 
+var starts = evidence.OfKind(text.Start)
+
 var (
 	leaderLost = evidence.Where(func(f *timeline.Fact) bool {
 		noLeader := f.Kind == text.LeaderIs && f.Peer == roster.None

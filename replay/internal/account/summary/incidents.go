@@ -1,18 +1,13 @@
 package summary
 
 import (
-	"cmp"
 	"slices"
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/engine/trace/query"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/infer/analyze"
 	"tabletop/replay/internal/infer/claim"
-	"tabletop/replay/internal/infer/evidence"
-	"tabletop/replay/internal/read/roster"
-	"tabletop/replay/text"
 )
 
 // This file builds the summary lines about a cluster's worst incident.
@@ -32,65 +27,24 @@ func linesOf(says claim.Claim) []Line {
 	return []Line{lineOf(says)}
 }
 
-var starts = evidence.OfKind(text.Start)
-
-// isOrderlyRestart reports whether an incident is only the clean restart of one node, which needs no attention.
-func isOrderlyRestart(n *incidents.Incident) bool {
-	stopped := !n.IsOnlyGuess() && (n.Cause.Kind == claim.ShutDown || n.Cause.Kind == claim.StoppedAsPrepared)
-	restartOfOne := stopped && !n.Cause.Span().Open && len(n.Suffered()) <= 1
-	return restartOfOne && n.Situation().Advice == 0 && n.Wrong == 0 && n.Harm.Count(query.Unavailable) == 0
-}
-
-// rollingRestart sums up the clean restarts of several nodes, one after another, in a single line. It also returns the
-// remaining incidents. The line is zero if there was no rolling restart.
+// rollingRestart sums up the rolling restart with the worst incident in a single line. It also returns the remaining
+// incidents. The line is zero if there was no rolling restart.
 func (c *cluster) rollingRestart() (rolling Line, others []*incidents.Incident) {
-	const hour = 3_600_000_000
-	var all []*incidents.Incident
-	for _, n := range c.incidents {
-		if isOrderlyRestart(n) {
-			all = append(all, n)
-		} else {
-			others = append(others, n)
-		}
-	}
-	slices.SortFunc(all, func(a, b *incidents.Incident) int { return cmp.Compare(a.From, b.From) })
-	says := claim.New(claim.RollingRestart)
-	var tally incidents.Tally
-	var inTurn claim.List
-	prepared, underReplicated := true, 0
-	for i, n := range all {
-		if i > 0 {
-			overlaps := n.Cause.From() < all[i-1].Cause.To()
-			if overlaps || n.From.Sub(all[i-1].To) > hour {
-				return Line{}, c.incidents
-			}
-		}
-		if !n.Cause.Shares(says.Nodes) {
-			inTurn = append(inTurn, n.Cause.Nodes)
-		}
-		says.Nodes = append(says.Nodes, n.Cause.Nodes...)
-		says.Lines = append(says.Lines, n.Cause.Lines...)
-		says.Spans = append(says.Spans, claim.Between(n.From, n.To))
-		tally.Add(n)
-		prepared = prepared && n.Cause.Kind == claim.StoppedAsPrepared
-		underReplicated = max(underReplicated, n.Harm.Count(query.UnderReplicated))
-	}
-	if !slices.ContainsFunc(says.Nodes, func(n roster.NodeIndex) bool { return n != says.Nodes[0] }) {
+	i := slices.IndexFunc(c.incidents, func(n *incidents.Incident) bool { return n.Rolling != nil })
+	if i < 0 {
 		return Line{}, c.incidents
 	}
-
-	own := c.Evidence.Stated(says.Nodes[0], starts)
-	before, after := own.Before(all[0].Cause.From()).Last(), own.After(all[0].Cause.From()).First()
-	if before != nil && after != nil {
-		was, is := before.Statement.Version(), after.Statement.Version()
-		if was != is && was != "" && is != "" {
-			says = says.With("upgrade", claim.Flag(true)).
-				With("oldVersion", claim.Quote(was)).
-				With("newVersion", claim.Quote(is))
-		}
+	isLeftOut := func(n *incidents.Incident) bool { return !slices.Contains(c.incidents, n) }
+	steps := incidents.Rolling(slices.DeleteFunc(slices.Clone(c.incidents[i].Rolling), isLeftOut))
+	if !steps.HasSeveralNodes() {
+		return Line{}, c.incidents
 	}
-	says = says.With("inTurn", inTurn).With("prepared", claim.Flag(prepared)).With("underReplicated", claim.Counted(underReplicated))
-	return lineOf(says.With("counts", claim.If(len(others) == 0, tally.Claims())).With("noHistory", claim.Flag(len(c.calls) == 0))), others
+	others = slices.DeleteFunc(slices.Clone(c.incidents), func(n *incidents.Incident) bool { return slices.Contains(steps, n) })
+	says := steps.Says(c.Evidence).With("noHistory", claim.Flag(len(c.calls) == 0))
+	if len(others) > 0 {
+		says = says.With("counts", nil)
+	}
+	return lineOf(says), others
 }
 
 // nextStep returns the summary lines that advise the operator what to do, or which missing logs could reveal the cause.

@@ -78,6 +78,9 @@ func counted(r rest) Line {
 			places[n.Cause.Cause] = i
 			causes = append(causes, claim.New(claim.Tally).With("cause", claim.Causes{n.Cause.Cause}))
 		}
+		if n.Cause.IsUnexplainedStop() { // A stop may have been a crash, but need not have been.
+			causes[i] = causes[i].With("unexplained", claim.Flag(true))
+		}
 		causes[i].Spans = append(causes[i].Spans, n.Cause.Span())
 		if n.Cause.Cause != report.CauseUnknown {
 			causes[i].Nodes = append(causes[i].Nodes, n.Suffered()...)

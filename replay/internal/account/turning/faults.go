@@ -34,6 +34,12 @@ var presentKinds = map[claim.Kind]claim.Kind{
 	claim.LinkFailed:       claim.NowLinkFailed,
 }
 
+// Present returns the caption for the moment at which a fault begins. It returns false if that is the report's own sentence.
+func Present(f *cause.Fault) (claim.Claim, bool) {
+	kind, ok := presentKinds[f.Kind]
+	return f.As(cmp.Or(kind, f.Kind)).With("oneLink", claim.Flag(len(f.Links) == 1)), ok
+}
+
 // addFaults adds points for the start and end of the incident's main fault, and of its first four faults.
 func (s *search) addFaults() {
 	const most = 4
@@ -121,8 +127,8 @@ func stopsProcess(f *cause.Fault) bool {
 
 func (s *search) beginning(f *cause.Fault) Point {
 	p := Point{Place: s.placeAt(f.From()), Phase: trace.PhaseFault, Says: f.Claim, Subjects: s.subjectsOf(f)}
-	if kind, ok := presentKinds[f.Kind]; ok {
-		p.Says = f.As(kind).With("oneLink", claim.Flag(len(f.Links) == 1))
+	if says, ok := Present(f); ok {
+		p.Says = says
 	} else if ended := endingTogether(f); len(ended) > 1 {
 		// The nodes recovered at different times, but the caption has room for only one duration. Give the shortest
 		// duration as a lower bound.

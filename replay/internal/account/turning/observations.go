@@ -68,6 +68,17 @@ func (f *Finder) Observed(n *incidents.Incident, points []Point) [][]Point {
 	return after
 }
 
+// Showing returns a point for each of an incident's observations, whether or not a turning point shows it too.
+func (f *Finder) Showing(n *incidents.Incident, all ...*observe.Observation) []Point {
+	s := f.newSearch(n)
+	for _, o := range all {
+		if len(o.Writers) > 0 {
+			s.add(s.pointOf(o))
+		}
+	}
+	return s.points
+}
+
 // shows reports whether a turning point quotes one of an observation's lines, or tells of the same event.
 func (p Point) shows(o *observe.Observation) bool {
 	if p.Quotable && len(p.Says.Lines) > 0 {

@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/threshold"
@@ -32,15 +33,20 @@ func (s *search) tabletsAt(p Place) (all tablets) {
 }
 
 func (t tablets) claim() claim.Claim {
+	counts := chronicle.TabletCounts{Total: t.Tablets, Unavailable: t.Unavailable, UnderReplicated: t.UnderReplicated, AtLeast: t.partial}
+	return Health(counts).With("unknown", claim.Flag(t.Unknown > 0))
+}
+
+// Health returns the caption for the health of a cluster's tablets.
+func Health(t chronicle.TabletCounts) claim.Claim {
 	bound := claim.Exact
-	if t.partial {
+	if t.AtLeast {
 		bound = claim.Lower
 	}
 	return claim.New(claim.NowTablets).
-		With("total", claim.Counted(t.Tablets)).
-		With("unknown", claim.Flag(t.Unknown > 0)).
-		With("several", claim.Flag(t.Tablets > 1)).
-		With("partial", claim.Flag(t.partial)).
+		With("total", claim.Counted(t.Total)).
+		With("several", claim.Flag(t.Total > 1)).
+		With("partial", claim.Flag(t.AtLeast)).
 		With("unavailable", claim.Count{N: t.Unavailable, Bound: bound}).
 		With("anyUnavailable", claim.Flag(t.Unavailable > 0)).
 		With("underReplicated", claim.Count{N: t.UnderReplicated, Bound: bound})

@@ -24,6 +24,7 @@ const (
 	repeatedly   = "[ {spans:times} within {extent}]"
 	noRestart    = "[{open}, and the logs show no restart]"
 	emptied      = "[{wiped}. It came back with an empty disk and a new UUID]"
+	saysNotWhy   = ", and {nodes:its log does|their logs do} not say why"
 	freedNothing = "[{freedNothing}. Defragmenting freed nothing]"
 	alarmLogged  = "[{difference}, and ]a corruption alarm[{!difference} that {nodes} logged]"
 	// The fragment "fits" reads as a complete list, so use it only if the candidates include every possible cause.
@@ -42,7 +43,9 @@ var causeSentences = map[claim.Kind]string{
 		"[{nearest}{logsMissing}. ]" +
 		"[{!nearest}{!logsMissing}no cause was recognised]" +
 		"[{logsMissing}" + lacksLogs + "]",
-	claim.Crashed:  "{nodes} crashed or {nodes:was|were} killed" + away,
+	claim.Crashed: "[{!unexplained}{nodes} crashed or {nodes:was|were} killed" + away + "]" +
+		"[{unexplained}{nodes} went down[{closed}{once}{!startFailed} for {length}]" + repeatedly + saysNotWhy +
+		"[{open}. The logs show no restart]" + emptied + "]",
 	claim.ShutDown: were + " shut down cleanly" + away,
 	claim.ShutDownSlowly: "{nodes} was told to stop and took {lingered} to exit" +
 		"[{closed}, so it was out of service for {length}]" +

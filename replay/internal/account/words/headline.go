@@ -30,7 +30,7 @@ const (
 // certain than the full patterns.
 var shortSentences = map[claim.Kind]string{
 	claim.Unrecognised:         "[{!logsMissing}no cause was recognised][{logsMissing}" + lacksLogs + "]",
-	claim.Crashed:              "{nodes} crashed or {nodes:was|were} killed" + cameBackEmpty,
+	claim.Crashed:              "{nodes} [{unexplained}went down][{!unexplained}crashed or {nodes:was|were} killed]" + cameBackEmpty,
 	claim.ShutDown:             were + " shut down" + cameBackEmpty,
 	claim.ShutDownSlowly:       "{nodes} was told to stop",
 	claim.HandedOverAndStopped: "{nodes} was stopped on purpose",

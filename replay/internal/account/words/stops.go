@@ -7,14 +7,20 @@ import (
 )
 
 const (
-	firstOfSeveral = "[, which happens {spans:times} in all]"
+	firstOfSeveral = "[{again} again][, which happens {spans:times} in all]"
 	lastOfSeveral  = "[, after {spans} such failures]"
+	marks          = "[{witnesses} {witnesses:marks|mark}][{!witnesses}{node} marks] {peer}"
 )
 
 // stopSentences are the captions that the page shows when it pauses an incident. They are in the present tense, because
 // each describes the picture on the screen.
 var stopSentences = map[claim.Kind]string{
-	claim.NowBefore:        "before [{noticedLate}the first sign of ]the incident, {state:, and }",
+	claim.NowBefore:        "before [{noticedLate}the first sign of ]the {rolling:rolling restart|incident}, {state:, and }",
+	claim.NowAtFirst:       "at first, {state}",
+	claim.NowAtLast:        "afterwards, {state}",
+	claim.NowIsOver:        "the {rolling:rolling restart|incident} is over: {state}",
+	claim.NowInAll:         "[in all, {what}][. Besides that, {besides:, and …}]",
+	claim.NowBackLater:     "{nodes} {nodes:is|are} back {from}",
 	claim.NowAfter:         "after the incident, {state:, and }",
 	claim.NowLogsEnd:       "when the logs end, {state:, and }",
 	claim.NowNextBegun:     "the next incident has already begun: {state:, and }",
@@ -35,47 +41,57 @@ var stopSentences = map[claim.Kind]string{
 		"{underReplicated:is|are} under-replicated]",
 
 	claim.NowPaused: "{nodes} {nodes:is|are} paused[{once}{closed} for {length}]" + firstOfSeveral,
-	claim.NowCrashed: "{nodes} [{!earlier}{nodes:crashes or is|crash or are} killed]" +
-		"[{earlier}{nodes:has|have} crashed or been killed by now]" + firstOfSeveral,
-	claim.NowAllSilent: "all logs fall silent: {nodes} {nodes:crashes or is|crash or are} killed " +
-		"between now and {nodes:its|their} restart {restart}",
+	claim.NowCrashed: "[{!unexplained}{nodes} [{!earlier}{nodes:crashes or is|crash or are} killed]" +
+		"[{earlier}{nodes:has|have} crashed or been killed by now]" + firstOfSeveral + "]" +
+		"[{unexplained}{nodes} went down" + firstOfSeveral + "[{!inTurn}" + saysNotWhy + "]]",
+	claim.NowAllSilent: "all logs fall silent: {nodes} [{unexplained}{nodes:goes|go} down]" +
+		"[{!unexplained}{nodes:crashes or is|crash or are} killed] between now and {nodes:its|their} restart {restart}",
+	claim.NowInTurn:   "restart {number} of {count}: {what}",
 	claim.NowSilent:   "{nodes} {nodes:has|have} stopped answering by now" + unknownCause,
 	claim.NowShutDown: "{nodes} {nodes:has|have} shut down cleanly" + firstOfSeveral,
 	claim.NowStopping: "{nodes} {nodes:is|are} told to stop",
 	claim.NowSealed:   "{nodes} {nodes:is|are} sealed, and {nodes:takes|take} no part in raft",
-	claim.NowSlowDisk: "the {nodes:disk|disks} of {nodes} {nodes:is|are} slow: a sync takes up to {longest}" +
+	claim.NowSlowDisk: "the {nodes:disk|disks} of {nodes} {nodes:is|are} slow[: a sync takes up to {longest}]" +
 		orPause,
-	claim.NowSlowMachine: "the disk or the machine of {nodes} is slow: its heartbeats are late by up to {longest}" +
+	claim.NowSlowMachine: "the disk or the machine of {nodes} is slow[: its heartbeats are late by up to {longest}]" +
 		orPause,
-	claim.NowCutOff:     "{nodes} {nodes:is|are} cut off from the others" + firstOfSeveral,
+	claim.NowCutOff:     "{nodes} {nodes:is|are} cut off from the others" + firstOfSeveral + "[{partly}. Some messages still get through]",
 	claim.NowSplit:      "the network separates {nodes} from {otherSide}" + firstOfSeveral,
 	claim.NowLinkFailed: "{links} {oneLink:fails|fail}" + firstOfSeveral,
 
 	claim.NowUnreached:  "{node} cannot reach {peer}",
-	claim.NowMarkedDown: "{node} marks {peer} as down[{runsAgain}, although it runs again by now]",
+	claim.NowMarkedDown: marks + " as down[{runsAgain}, although it runs again by now]",
 	claim.NowCampaigns: "{node} [times out waiting for the leader {peer}, and ]asks for " +
 		"{pre:pre-votes|votes}[{!pre} for term {term}]",
 	claim.NowCampaignsInVain:     "{node} has started {count:election} so far, and won none",
 	claim.NowTabletCampaignFails: "{tablets}. {onlyTablet:|For example, }{node} fails to get a majority in an election",
 	claim.NowTabletsElected:      "{count:tablet} {count:has|have} elected {count:a new leader|new leaders}[, the first {first}]",
+	claim.NowAvailable:           "{partial:no tablet is known to be unavailable any more|every tablet has a running majority again}",
 	claim.NowTabletsUnled:        "each tablet has a majority again, but {count} {count:has|have} no leader yet",
-	claim.NowElected: "{node} {elected:is elected leader|is seen to lead}[ in term {term}]" +
+	claim.NowElected: "{node} {elected:is elected leader|is seen to lead}[ in term {term}][, after {gap} without one]" +
+		"[{loads}. It loads [{tables:table}[ and {tablets:tablet}]][{!tables}the catalog] from its disk]" +
 		"[, while {peer} still believes that it leads[ term {oldTerm}]" +
 		"[{clocksUnknown}. That overlap may be only a difference between their clocks]]",
 	claim.NowHandedOver: "{peer} has handed over to {node}, which leads[ term {term}]",
-	claim.NowLeaderless: "the cluster has no leader[{closed} for {length}][{open}, and the logs show none later]" +
+	claim.NowLeaderless: "{masters:the masters have|the cluster has} no {paused:running |}{interrupted:lasting |}leader" +
+		"[{closed} for {length}][{open}, and the logs show none later]" +
 		"[: {candidate} campaigns in vain]",
 	claim.NowNoMajority: "{node} still leads, but has no majority and can commit nothing",
-	claim.NowCopies:     "Kudu copies {count:replica}[{several} in all] to {nodes}[, beginning {wait} after the fault]",
-	claim.NowRefused:    "{node} refuses {peer}, which still writes to it as leader of term {term}",
-	claim.NowStepsDown:  "{node} steps down as leader[ of term {term}][, {delay} after it woke]",
+	claim.NowLasts: "[{toEnd}{both:the outage|that} lasts until the logs end]" +
+		"[{noEndSeen}these logs show no end of {both:the outage|that}]" +
+		"[{closed}{both:the outage|that} lasts {uneven:up to |}{length}[ and {atMost}]]",
+	claim.NowCopies: "Kudu [copies {count:replica}[{several} in all]][{!count}begins to copy replicas] to {nodes}" +
+		"[, beginning {wait} after the fault]",
+	claim.NowRefused: "{node} refuses {peer}, which still writes to it as leader of term {term}",
+	claim.NowStepsDown: "{node} [hears of {peer}'s higher term[ {higherTerm}], and ]steps down as leader[ of term {term}]" +
+		"[, {delay} after it woke]",
 
 	claim.NowAcknowledged:  "a client's “{operation}” is acknowledged",
 	claim.NowAsks:          "a client asks “{operation}”, while {leaders} both believe that they lead",
-	claim.NowWrongAnswer:   "a client gets a wrong answer[ from {peer}]: “{operation}” returns “{result}”",
+	claim.NowWrongAnswer:   "a client gets a wrong answer[{presumed:, presumably|} from {peer}]: “{operation}” returns “{result}”",
 	claim.NowUndatedAnswer: "a client is told that the table {table} does not exist",
 	claim.NowGivesUp: "a client's [“{operation}”][{!operation}request][ at {node}] " +
-		"{timedOut:times out|fails}[ after {waited}]",
+		"{timedOut:times out|fails}[ after {waited}][. In all, {many:client operation} fail within {lasted}]",
 
 	claim.NowWakes: "{nodes} {nodes:wakes|wake}[ as {asLeader:leader|follower} in term {term}]" + lastOfSeveral,
 	claim.NowWakesAsLeader: "{node} wakes[{inferred} (inferred)] and still believes that it leads[ term {oldTerm}], " +
@@ -88,7 +104,14 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowLastSlowSync: "{node} logs the last sign of a slow {ofDisk:disk|disk or machine} in this incident",
 	claim.NowLastSign:     "this is the last sign of the fault at {nodes} in this incident",
 	claim.NowOver:         "{planned:the operation|the fault} at {nodes} is over",
-	claim.NowMarkedUp:     "{node} marks {peer} as up again",
+	claim.NowMarkedUp:     marks + " as up again",
+	claim.NowStarted:      "{nodes} {nodes:has|have} finished starting",
+	claim.NowTakesPart:    "{nodes} {nodes:takes|take} part again",
+	claim.NowHints:        "{senders} {senders:has|have} sent {nodes} hints, which are writes that it had missed",
+	claim.NowFilled: "[only now, {delay} after {node}'s {elected:election|start}, ]" +
+		"[{all}all {count:tablet server}][{!all}{servers}] {servers:has|have} " +
+		"[{reports}sent {node} {servers:its full report|their full reports}][{!reports}registered with {node}]" +
+		"[. So far the logs show none from {missing}]",
 }
 
 const whatSilenceShows = "A process that stands still writes no line. That shows as silence, and in what others write."
@@ -100,9 +123,12 @@ var stopNotes = map[claim.Kind]string{
 	claim.NowPaused:    whatSilenceShows,
 	claim.Silent:       whatSilenceShows,
 	claim.NowAllSilent: "A process that is killed cannot say so, and here no other was left to miss it.",
-	claim.NowCrashed:   "A process that is killed cannot say so. Its lines just end, so the time is an estimate.",
+	claim.NowCrashed: "{unexplained:Kudu need not log a shutdown, so that looks like a crash|A process that is killed cannot say so}. " +
+		"Its lines just end, so the time is an estimate.",
+	claim.NowSilent: "The others' calls to {nodes:it|them} fail. That may have begun earlier.",
 
-	claim.NowSlowDisk:   "Such a line is written only when the sync is over.",
+	claim.NowSlowDisk: "Such a line is written only when the sync is over.[{sendsHeartbeats} A leader that waits for its disk " +
+		"sends no heartbeats, so the others may elect another.]",
 	claim.NowCutOff:     "No line states a cut. Both sides ran on, and missed each other.",
 	claim.NowSplit:      "No line states a cut. Both sides ran on, and missed each other.",
 	claim.NowLinkFailed: "No line states a cut. Both ends ran on, and missed each other.",
@@ -112,22 +138,26 @@ var stopNotes = map[claim.Kind]string{
 		"no running majority.][{!anyUnavailable}An under-replicated tablet lacks a replica, but has a majority.]",
 	claim.NowTabletCampaignFails: "An unavailable tablet has no running majority. The line is of one such tablet.",
 
-	claim.NowCampaigns:     "[{pre}A pre-vote asks whether it would win. No term changes yet.]",
-	claim.NowLeaderless:    "[{why}.]",
-	claim.NowStepsDown:     "[{why}.]",
+	claim.NowCampaigns: "[{pre}A pre-vote asks whether it would win. No term changes yet.]",
+	claim.NowLeaderless: "[{why}.][{!why}{masters:Without a leading master, no table can be opened, created or changed|" +
+		"Without a leader, no write can be committed}.]",
+	claim.NowStepsDown: "[{why}.][{peer:A leader must step down when it hears of a higher term, even if nobody has won it.|}]",
+	claim.NowFilled: "[{!delay}{reports}The servers' logs show that they sent them. The master writes no line when one arrives.]" +
+		"[{!delay}{!reports}A master knows the tablet servers only in its memory, so each must register again after a restart.]",
 	claim.NowWakesAsLeader: "A pause leaves memory as it was, so {node} knows nothing of the election.",
 	claim.NowStarts: "[{!wiped}The new process lacks all that the old one had only in memory.]" +
 		"[{wiped}It has lost all its data, and the others do not know its new UUID.]",
 
 	claim.NowWakes: "[It does not know yet that {replaced:tablet} that it led " +
 		"{replaced:has another leader|have other leaders}.]",
-	claim.NowLastSlowSync:  "Only a write shows that a disk is slow. It may have stayed so for longer.",
-	claim.NowAfter:         howHealthIsKnown,
-	claim.NowLogsEnd:       "[{obstacle}.]" + howHealthIsKnown,
-	claim.NowAcknowledged:  "From now on every answer must take that into account.",
-	claim.NowWrongAnswer:   "{why}.[{serverUnknown} The client's line does not say who answered.]",
+	claim.NowLastSlowSync: "Only a write shows that a disk is slow. It may have stayed so for longer.",
+	claim.NowAfter:        howHealthIsKnown,
+	claim.NowLogsEnd:      "[{obstacle}.]" + howHealthIsKnown,
+	claim.NowAcknowledged: "From now on every answer must take that into account.",
+	claim.NowWrongAnswer: "[{why}. ][{serverUnknown}The client's line does not say who answered]" +
+		"[{presumed}. While it waited, only {peer} still believed in an old term]",
 	claim.NowUndatedAnswer: "The line has no time of its own. It is placed by the lines around it.",
-	claim.NowGivesUp:       "In this incident {failed:client operation} got no definite answer.",
+	claim.NowGivesUp:       "[In this incident {failed:client operation} got no definite answer.]",
 }
 
 // stopLabels are drawn beside the node that a caption is about, for events that have no symbol in the picture.
@@ -193,18 +223,17 @@ func (w *Writer) Caption(c claim.Claim, showsLine bool) string {
 // Clause is like Caption, for a part of a longer sentence.
 func (w *Writer) Clause(c claim.Claim, showsLine bool) string {
 	c = w.supported(c)
-	p := pattern(c.Kind)
+	p := patternOf(c)
 	if showsLine {
 		p = strings.TrimSuffix(p, withError)
 	}
 	return w.punctuate(w.clause(p, c))
 }
 
-// Lasted writes how long a claim held, with how well that is known.
-func (w *Writer) Lasted(c claim.Claim) string {
+// Gist writes only the first sentence of a caption, without an error or a full stop, for a list.
+func (w *Writer) Gist(c claim.Claim) string {
 	c = w.supported(c)
-	text, _ := w.fill("{length}", &c)
-	return text
+	return w.punctuate(firstSentences(w.clause(strings.TrimSuffix(patternOf(c), withError), c), 1))
 }
 
 // Note writes the explanation below a caption. It returns the empty string if there is none.

@@ -93,7 +93,9 @@ var summarySentences = map[claim.Kind]string{
 	claim.NoneFailed: "no client operation failed",
 
 	claim.RollingRestart: "This was a rolling {upgrade:upgrade|restart}[ from {oldVersion} to {newVersion}]: " +
-		"{inTurn} were {prepared:prepared, stopped|shut down cleanly} and restarted, one after the other[ {from:from}]" +
+		"{inTurn} [{!unexplained}were {prepared:prepared, stopped|shut down cleanly} and restarted]" +
+		"[{unexplained:|}went down and started again], one after the other[ {from:from}]" +
+		"[. The {unexplained:log|logs} of {unexplained} {unexplained:does|do} not say why]" +
 		tabletsInRollingRestart +
 		"[. The logs also show {counts}]" +
 		"[{noHistory}. " + clientsUnknown + "]",
@@ -115,7 +117,7 @@ var summarySentences = map[claim.Kind]string{
 		"[{!writes}{messages:message}]" +
 		"[{inAll} in all]",
 	claim.Elected: "{node} was elected[ {to}]",
-	claim.Tally:   "[{once}{cause}][{spans} {cause:plural}][ of {nodes}]",
+	claim.Tally:   "[{!unexplained}[{once}{cause}][{spans} {cause:plural}]][{unexplained}[{once}a stop][{spans} stops]][ of {nodes}]",
 	claim.OneOf: "[{title}[ {from}]: ]" +
 		"[{!title}{from} ]" +
 		"{what}" +

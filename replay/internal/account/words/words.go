@@ -90,10 +90,14 @@ func (w *Writer) Quote(q claim.Quote) string { return withoutMarks(string(q)) }
 // draft writes a claim with marks in place of the ends of its sentences, so that it can become part of another claim.
 func (w *Writer) draft(c claim.Claim) string {
 	c = w.supported(c)
+	return w.clause(patternOf(c), c)
+}
+
+func patternOf(c claim.Claim) string {
 	if short, ok := shortSentences[c.Kind]; ok && c.Short {
-		return w.clause(short, c)
+		return short
 	}
-	return w.clause(pattern(c.Kind), c)
+	return pattern(c.Kind)
 }
 
 func (w *Writer) clause(pattern string, c claim.Claim) string {

@@ -52,6 +52,9 @@ type Fault struct {
 	recurWindow int64
 }
 
+// IsUnexplainedStop reports whether a Kudu process ended without a line, which may have been a crash or a shutdown.
+func (f *Fault) IsUnexplainedStop() bool { return f.Value("unexplained") == claim.Flag(true) }
+
 // Role says whether a fault becomes an incident.
 type Role uint8
 

@@ -140,7 +140,8 @@ func (f *finder) lastError(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	return fault, true
 }
 
-// noStopLine concludes that a process crashed, because its log would show a shutdown and does not.
+// noStopLine concludes that a process crashed, because its log would show a shutdown and does not. Kudu need not log a
+// shutdown, so the sentence says only that its server went down.
 func (f *finder) noStopLine(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	l := s.Process
 	// A very short log may begin after the line that announced a shutdown, so it does not prove a crash. The exception
@@ -150,5 +151,6 @@ func (f *finder) noStopLine(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	voted := f.Node(n).Profile.PeerStreams && f.Own(n).Until(s.Last).Find(preVote) != nil
 	mayBeStopping := !l.Started && l.To-l.From < threshold.ShutdownTime && !voted
 	applies := !l.ReportedOnly && !s.MayHaveStopped && !mayBeStopping
-	return Fault{Claim: claim.New(claim.Crashed).Known(claim.Absent), Cause: report.CauseCrash}, applies
+	says := claim.New(claim.Crashed).Known(claim.Absent).With("unexplained", claim.Flag(f.Node(n).OfKudu()))
+	return Fault{Claim: says, Cause: report.CauseCrash}, applies
 }

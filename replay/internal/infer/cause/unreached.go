@@ -20,7 +20,9 @@ type Unreached struct {
 	Node roster.NodeIndex
 	// Span ends at a line that shows the node in contact again. Without such a line it is open, and its end is the last
 	// complaint.
-	Span      claim.Span
+	Span claim.Span
+	// Last is when a complaint last stood. The node may have been back from then on.
+	Last      corrected.Time
 	Witnesses claim.Nodes
 	Lines     []logfile.Ref
 	// OneSided means that the witnesses may be the ones that are cut off.
@@ -115,7 +117,7 @@ func (f *finder) unreachedFrom(standing, later []missedPeer, content claim.Nodes
 		if !slices.Contains(u.Witnesses, m.witness) {
 			u.Witnesses, u.Lines = append(u.Witnesses, m.witness), append(u.Lines, m.Refs[0])
 		}
-		last = max(last, m.Until)
+		last, u.Last = max(last, m.Until), max(u.Last, m.Last, m.downUntil)
 		if !m.Open {
 			back = min(back, m.Until)
 		}

@@ -38,6 +38,7 @@ var denials = map[Kind]Denial{
 	AnsweredNoRead:    {About: ItsNodes, WhileOpen: true},
 	LedWithoutServers: {About: ItsNodes, WhileOpen: true},
 	TabletsSuffered:   {About: ItsPeers, WhileOpen: true},
+	NowLasts:          {About: ItsPeers, WhileOpen: true},
 	Lasted:            {About: ItsPeers, WhileOpen: true},
 }
 

@@ -409,6 +409,18 @@ const (
 	NowBefore
 	NowAfter
 	NowLogsEnd
+	NowAtFirst
+	NowIsOver
+	NowAtLast
+	NowInAll
+	NowBackLater
+	NowInTurn
+	NowLasts
+	NowStarted
+	NowTakesPart
+	NowHints
+	NowFilled
+	NowAvailable
 	NowUnended
 	NowNextBegun
 	NowAfterLastSign

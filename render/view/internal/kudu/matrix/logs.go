@@ -112,6 +112,9 @@ func (m *Matrix) arrangeChosenColumns(in Instant) {
 		return cmp.Or(cmp.Compare(a.Table, b.Table), m.hues.ofLogs[a].Number-m.hues.ofLogs[b].Number)
 	})
 	m.pitch = min(mostLoggedPitch, room/float32(max(1, len(kept))))
+	const forSecondDigit = 9
+	hasTwoDigits := func(h *query.TabletHistory) bool { return m.hues.ofLogs[h].Number > 9 }
+	m.numbersCollide = m.pitch < numberedPitch+forSecondDigit && slices.ContainsFunc(kept, hasTwoDigits)
 	x := m.Grid.Min.X
 	for i, h := range kept {
 		if i == 0 || h.Table != kept[i-1].Table {

@@ -65,13 +65,14 @@ type Matrix struct {
 	numbered bool // Each column has its tablet's colour and number, and its replicas show their contents.
 	// countsAbove is true if the head of each column shows how many of the tablet's replicas run. The tablet's number,
 	// which is normally there, is then written on the replicas.
-	countsAbove bool
-	hues        hues
-	pitch       float32
-	rowOf       []int   // rowOf maps a node's ID to its row index plus 1. It has 0 for a folded server.
-	below       float32 // below is the y coordinate of the line of text under the rows.
-	leftOut     int     // leftOut counts the tablets of a chronicle that have no column.
-	key         cacheKey
+	countsAbove    bool
+	hues           hues
+	pitch          float32
+	rowOf          []int   // rowOf maps a node's ID to its row index plus 1. It has 0 for a folded server.
+	below          float32 // below is the y coordinate of the line of text under the rows.
+	leftOut        int     // leftOut counts the tablets of a chronicle that have no column.
+	numbersCollide bool    // numbersCollide is true if the columns of a chronicle are too narrow for two digits.
+	key            cacheKey
 }
 
 // Row is the row of one tablet server, or the shared row of all the servers that are folded together.

@@ -59,7 +59,7 @@ func (m *Matrix) markOf(c *column) part.Replica {
 		return part.Replica{}
 	}
 	if mark, found := m.hues.ofLogs[c.first.TabletHistory]; found {
-		mark.Blank = m.pitch < numberedPitch
+		mark.Blank = m.pitch < numberedPitch || m.numbersCollide
 		return mark
 	}
 	return m.Mark(c.first.TabletName)
