@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
 )
 
@@ -21,7 +22,7 @@ func Fold(c *chronicle.Chronicle, lanes []chronicle.Lane) []chronicle.Lane {
 			leads, faults := splitLeads(lane)
 			cluster.Bars, nodes = append(cluster.Bars, leads...), append(nodes, faults)
 		case lane.Of == chronicle.OfClients:
-			clients.Bars = lane.Bars
+			clients.Bars = withoutGaps(lane.Bars, c.End/50)
 		case lane.Of == chronicle.OfCluster:
 			cluster.Bars = append(cluster.Bars, lane.Bars...)
 		case lane.Of == chronicle.OfTable && len(lane.Bars) > 0:
@@ -84,4 +85,15 @@ func joined(bars []chronicle.Bar, b chronicle.Bar) []chronicle.Bar {
 		return bars
 	}
 	return append(bars, b)
+}
+
+// withoutGaps joins the bars of requests that failed one after the other, with at most some time between them.
+func withoutGaps(bars []chronicle.Bar, longestGap trace.Time) (all []chronicle.Bar) {
+	for _, b := range bars {
+		if last := len(all) - 1; last >= 0 && all[last].Label == b.Label && b.From-all[last].To <= longestGap {
+			b.From = all[last].To
+		}
+		all = joined(all, b)
+	}
+	return all
 }

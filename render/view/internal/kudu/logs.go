@@ -110,9 +110,7 @@ func (k *Picture) sayMemoryIsLeftOut(place *layout.Master) {
 	} else {
 		box.Min.X = other.Memory.Min.X + part.TextPadding
 	}
-	if k.pen.Free(box) {
-		k.pen.Write(box, part.Label(part.Quiet), "memory not shown", "")
-	}
+	k.pen.Write(box, part.Label(part.Quiet), "memory not shown", "")
 }
 
 // loggedTroubles returns what the chronicle says about each tablet server.

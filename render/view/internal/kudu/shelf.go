@@ -17,7 +17,7 @@ import (
 func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
 	if place.Size == layout.MemoryOnly && !place.Memory.Empty() {
 		k.drawMemoryAlone(m, place.Memory)
-	} else if place.Size == layout.MemoryOnly && m.Runs() {
+	} else if place.Size == layout.MemoryOnly && m.Runs() && !m.Leads() && len(k.troubles(m)) == 0 {
 		k.sayMemoryIsLeftOut(place)
 	}
 	if place.Disk.Empty() || !m.Started {

@@ -37,7 +37,7 @@ func (t *Painter) PlanArrows() {
 		planned[trip.Route] = true
 		t.aimAnswer(trip)
 		a := arrow{trip: trip, way: trip.Way, tone: tone(trip.Message), gone: trip.Way.Length()}
-		a.lost = f.Still(trip.Message) && f.Lost(trip.Message) && (!trip.Blocked || trip.Line != nil)
+		a.lost = f.Still(trip.Message) && f.Lost(trip.Message) && !trip.Blocked
 		if !trip.Arrived && !a.lost {
 			a.gone = trip.Way.Nearest(trip.At)
 		}

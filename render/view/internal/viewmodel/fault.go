@@ -60,7 +60,7 @@ func (f *Frame) Severed(a, b trace.NodeID) bool {
 // Blocking returns the fault that stops a message, or nil. A filter drops a message only when it arrives, so filters
 // are matched against the message's text.
 func (f *Frame) Blocking(m *Message) *Fault {
-	if m.Line != nil && !m.lost { // The line itself says whether the message has failed.
+	if m.Line != nil { // The line itself says whether the message has failed.
 		return nil
 	}
 	for i := range f.Faults {

@@ -62,7 +62,12 @@ func (w *writer) addMemory(master chronicle.NodeRef, earlier, later []chronicle.
 	during := corrected.Span{From: since, To: w.corrected(min(memory.To, w.End))}
 	before := len(w.cited)
 	registrations := w.firstOfEachServer(during, func(server roster.NodeIndex) evidence.Series {
-		return w.Evidence.Reported(n, server, evidence.Registrations)
+		all := w.Evidence.Reported(n, server, evidence.Registrations).Within(during.From, during.To)
+		// A server also registers after its own restart, which rebuilds nothing if the master knew it already.
+		if first := all.First(); first != nil && w.registeredBefore(n, server, since) && w.Evidence.Started(server, since, first.At) {
+			return nil
+		}
+		return all
 	})
 	reports := w.firstOfEachServer(during, func(server roster.NodeIndex) evidence.Series {
 		return w.Evidence.Reported(server, n, fullReports)
@@ -84,6 +89,12 @@ func (w *writer) addMemory(master chronicle.NodeRef, earlier, later []chronicle.
 	if len(w.cited) > before {
 		w.Memories = append(w.Memories, memory)
 	}
+}
+
+// registeredBefore reports whether a server had registered with the present process of a master by some time.
+func (w *writer) registeredBefore(master, server roster.NodeIndex, at corrected.Time) bool {
+	start, _ := w.Evidence.Start(master, at+bootSlack)
+	return len(w.Evidence.Reported(master, server, evidence.Registrations).Within(start, at)) > 0
 }
 
 // bootSlack is how far a start in the evidence may be from the change of state that it causes, in microseconds.
