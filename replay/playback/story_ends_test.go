@@ -41,7 +41,8 @@ func (all truth) unfinished(c *chronicle.Chronicle) (names []string, faults int)
 		}
 		returns := func(d action) bool {
 			isInLogs := d.At.After(timeIn(c, last).Add(-dating)) && d.At.Before(all[collected].At.Add(-dating))
-			return d.Node == node.Name && isInLogs && (d.Kind == "start" || d.Kind == "resume") && !all.holds(killed, d.Node, d.At.Add(dating))
+			isBack := (d.Kind == "start" || d.Kind == "resume") && !all.holds(killed, d.Node, d.At.Add(dating))
+			return d.Node == node.Name && isInLogs && isBack
 		}
 		if isAway(last) && slices.ContainsFunc(all, returns) && !strings.Contains(last.Note, node.Name+" is back") {
 			names = append(names, node.Name)

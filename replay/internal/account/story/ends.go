@@ -52,7 +52,8 @@ func (s *search) ending(at trace.Time) chronicle.Stop {
 	isAfter := slices.Contains([]claim.Kind{claim.NowAfter, claim.NowLogsEnd, claim.NowNextBegun}, last.Says.Kind)
 	// A cluster whose leader is unknown is not known to have recovered.
 	serves := now.Leader() != 0 || s.System == chronicle.Ring || s.IsOfTablets()
-	isOver := now.IsHealthy() && isAfter && !isOpen && serves && n.Cause.Kind != claim.Unrecognised
+	hasEnded := isAfter && !isOpen && n.Cause.Kind != claim.Unrecognised
+	isOver := hasEnded && serves && now.IsHealthy()
 	logsGoOn := s.corrected(at) < s.cluster.Extent.To-threshold.ReorderWindow
 	// The brief and the post-mortem open with this claim.
 	atEnd := s.cluster.End.Says.With("when", nil)

@@ -170,7 +170,8 @@ func (s *search) onsetOf(c change) claim.Claim {
 		says.Basis = claim.Inferred
 	}
 	isOfMembership := c.is == chronicle.NoVote || c.is == chronicle.Sealed || c.is == chronicle.Removed
-	if f := c.fault; f != nil && f.isNamed() && !isOfMembership && (c.is != chronicle.Stopping || f.Cause != report.CauseShutdown) {
+	onlyBeginsToStop := c.is == chronicle.Stopping && c.fault != nil && c.fault.Cause == report.CauseShutdown
+	if c.fault != nil && c.fault.isNamed() && !isOfMembership && !onlyBeginsToStop {
 		says = s.beginningOf(c.fault, c.from)
 	}
 	if len(c.nodes) > 1 { // The times and measures are those of one node.
