@@ -72,6 +72,8 @@ type Period struct {
 	Inferred  bool       `json:"inferred,omitempty"`
 	// Side is the same for nodes that are cut off together, and so can still reach each other. It is 0 for any other.
 	Side int `json:"side,omitempty"`
+	// AfterLastLine is true if the condition is unknown because the node, which took part, has logged nothing more.
+	AfterLastLine bool `json:"after_last_line,omitempty"`
 	// Partly is true for a node that is cut off, if the lines show that some messages still got through.
 	Partly bool `json:"partly,omitempty"`
 }

@@ -212,7 +212,11 @@ func (m Moment) IsOutdated(e *Event) bool {
 	}
 	switch leader := m.Leader(); {
 	case e.Kind == FailedCall && e.To != 0:
-		return m.State(e.To).From > e.At && m.State(e.To).Condition.TakesPart()
+		// A process refuses calls for a moment after its start.
+		const starting = 1_000_000
+		to := m.State(e.To)
+		hasJustStarted := to.From > e.At-starting && m.Moment(to.From-1).State(e.To).Condition.HasEnded()
+		return (to.From > e.At || hasJustStarted) && to.Condition.TakesPart()
 	case e.Kind == Campaign:
 		return leader != 0 && m.State(leader).From >= e.At
 	}

@@ -140,6 +140,9 @@ func (s *Step) modelAt(at stepplan.Position, playback *viewmodel.Playback) Model
 	m := s.target
 	m.Cursor, m.At, m.playback = s.cursor, at.At, playback
 	m.Targets, m.ReducedMotion, m.Lit = nil, false, ""
+	if m.NarratedAfter != nil {
+		m.Narrated = m.NarratedAfter(at.Event)
+	}
 	return m
 }
 

@@ -69,6 +69,8 @@ type Model struct {
 	// Narrated is the Invoke or Return event of the request that the viewer reads about, in a run without stops. Its
 	// client is drawn with that request, and a change of a table is followed to the disks. Nil is none.
 	Narrated *trace.EventID
+	// NarratedAfter returns what Narrated is after an event, for the frames of a Step. If it is nil, all have the same.
+	NarratedAfter func(trace.EventID) *trace.EventID
 	// OneRequest makes a simulated ring show the narrated or latest request, instead of comparing its last two ballots.
 	OneRequest bool
 	// Storing has no effect.

@@ -86,7 +86,7 @@ func (s Source) playIncident(index int, stops []insertion, c *chronicle.Chronicl
 	n, p := &s.Incidents[index], s.play(stops)
 	lesson := p.Trace.Header.Lesson
 	began := s.Trace.Header.Origin.At + int64(s.timeOf(n.From))
-	lesson.Title, lesson.Summary = "Incident at "+trace.TimeOfDay(began)[:len("15:04:05")], n.Headline
+	lesson.Title, lesson.Summary = "Incident at "+trace.TimeOfDay(began)[:len("15:04:05")], cmp.Or(n.Overview, n.Headline)
 	lesson.Stops[len(lesson.Stops)-1].Scene = n.Scene
 	folder := ""
 	if s.Report != nil {

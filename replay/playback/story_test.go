@@ -59,13 +59,14 @@ func TestARollingRestartIsOneStory(t *testing.T) {
 func TestWhatAStoryKeeps(t *testing.T) {
 	for name, test := range map[string]struct{ dir, says, never string }{
 		"the outage with its length, and the return that ended it": {
-			dir: "15307-again", says: `11 of 11 tablets are unavailable\. That lasts about 27 s\..*\nt3 starts again\.`,
+			dir: "15307-again", says: `11 of 11 tablets are unavailable\. That lasts about 27 s\..*\nt3 starts again`,
 		},
-		"the winner of an election":             {dir: "15244", says: `m2 asks for votes.*m2 is elected`, never: "m1 asks"},
-		"a loser that cannot win":               {dir: "followers-frozen", says: `e3 campaigns in vain`},
-		"what was logged, if no cause is known": {dir: "port-closed", says: `t4 missed the leaders`},
-		"a cut that lets some messages pass":    {dir: "port-closed-again", says: `cut off.*Some messages still get through`},
-		"a cut that lets none pass":             {dir: "13112-again", says: `m1 is cut off`, never: "still get through"},
+		"the winner of an election":                  {dir: "15244", says: `m2 asks for votes.*m2 is elected`, never: "m1 asks"},
+		"a lost majority, before the leader notices": {dir: "15121", says: `m3 has shut down cleanly\. That leaves 1 of 3 members`},
+		"a loser that cannot win":                    {dir: "followers-frozen", says: `e3 campaigns in vain`},
+		"what was logged, if no cause is known":      {dir: "port-closed", says: `t4 missed the leaders`},
+		"a cut that lets some messages pass":         {dir: "port-closed-again", says: `cut off.*Some messages still get through`},
+		"a cut that lets none pass":                  {dir: "13112-again", says: `m1 is cut off`, never: "still get through"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			told := toldIn(storiesOf(t, judged+test.dir)[0])

@@ -2,6 +2,7 @@ package ticket
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -11,7 +12,13 @@ import (
 
 // writeAccount begins a ticket with what the logs say.
 func writeAccount(out *strings.Builder, a report.Account, cite report.Citer) {
-	fmt.Fprintf(out, "## %s\n\n", markdown(a.Headline))
+	// The brief leads with an overview too, such as that of a rolling restart.
+	if i := slices.IndexFunc(a.Parts, func(p report.Part) bool { return p.Kind == report.PartOverview }); i >= 0 {
+		first, _, _ := strings.Cut(a.Parts[i].Text, ". ")
+		fmt.Fprintf(out, "## %s.\n\nThe worst incident: %s\n\n", markdown(strings.TrimSuffix(first, ".")), markdown(a.Headline))
+	} else {
+		fmt.Fprintf(out, "## %s\n\n", markdown(a.Headline))
+	}
 	fmt.Fprintf(out, "From %s to %s UTC, as Tabletop read the logs.\n\n", wholeSeconds(a.From), wholeSeconds(a.To))
 	for _, part := range a.Parts {
 		fmt.Fprintf(out, "- **%s:** %s", part.Label, markdown(part.Text))

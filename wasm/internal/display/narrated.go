@@ -1,21 +1,25 @@
 package display
 
 import (
+	"cmp"
 	"slices"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/player"
 	"tabletop/render/view"
 	"tabletop/wasm/internal/motion"
 )
 
 // narratedRequest returns the event of the request that a sandbox's narration is about, or nil.
-func (p *Pane) narratedRequest() *trace.EventID {
+func (p *Pane) narratedRequest() *trace.EventID { return p.narratedAfter(p.player.Cursor().Event()) }
+
+func (p *Pane) narratedAfter(here trace.EventID) *trace.EventID {
 	if p.run.Narrator == nil || !p.run.Scene.Sandbox {
 		return nil
 	}
-	event := p.run.Narrator.RequestAt(p.player.Cursor().Event(), p.run.Illegal)
+	event := p.run.Narrator.RequestAt(here, p.run.Illegal)
 	if event == trace.NoEvent {
 		return nil
 	}
@@ -57,6 +61,10 @@ func (d *Display) stepAlong(leg *motion.Leg) *view.Step {
 		if e := &d.run.Trace.Events[send]; to.Prominence(send) == query.Shown {
 			to.Focus.Played = append(to.Focus.Played, query.Subject{Kind: query.MessageSubject, Node: e.Node, Peer: e.Peer, Event: send})
 		}
+	}
+	// A ring shows one request at a time, and the sentence turns from one to another when they compete.
+	if to.OneRequest && vocab.TraitsOf(d.run.Trace).Ring {
+		to.NarratedAfter = func(here trace.EventID) *trace.EventID { return cmp.Or(d.narratedAfter(here), to.Narrated) }
 	}
 	d.planned = plannedStep{Step: view.NewStep(from, to, inputs.size, ""), inputs: inputs}
 	return d.planned.Step

@@ -20,6 +20,7 @@ func Fold(c *chronicle.Chronicle, lanes []chronicle.Lane) []chronicle.Lane {
 		switch {
 		case lane.Of == chronicle.OfNode:
 			leads, faults := splitLeads(lane)
+			wordAsTags(c, faults)
 			cluster.Bars, nodes = append(cluster.Bars, leads...), append(nodes, faults)
 		case lane.Of == chronicle.OfClients:
 			clients.Bars = withoutGaps(lane.Bars, c.End/50)
@@ -96,4 +97,15 @@ func withoutGaps(bars []chronicle.Bar, longestGap trace.Time) (all []chronicle.B
 		all = joined(all, b)
 	}
 	return all
+}
+
+// wordAsTags rewords the bars of a node that the report has as down, but of which the picture says only that it does not answer.
+func wordAsTags(c *chronicle.Chronicle, lane chronicle.Lane) {
+	for _, n := range c.Where(func(n chronicle.NodeRef) bool { return c.Node(n).Name == lane.Name }) {
+		for i, b := range lane.Bars {
+			if k := c.Moment((b.From + b.To) / 2).State(n).Condition; k == chronicle.Silent {
+				lane.Bars[i].Label, lane.Bars[i].Short = k.Wording().Tag, ""
+			}
+		}
+	}
 }

@@ -61,7 +61,7 @@ func Draw(b *canvas.Board, c *viewmodel.Client, place Place, rows []Row) part.Sh
 				b.Drew(s, told[i])
 			}
 			if row.Tone == part.Alarm && c.Frame.Logs != nil {
-				b.Refer(told[i], "a wrong answer", "has timed out", "has failed")
+				b.Refer(told[i], "a wrong answer", "times out", "fails")
 			}
 		}
 	}
@@ -120,8 +120,14 @@ func Latest(c *viewmodel.Client) []Row {
 	if c.Invoke == trace.NoEvent || c.Stranger() {
 		return nil
 	}
+	var rivals []Row
+	for _, rival := range c.Rivals() {
+		row := awaitedBy(&rival)
+		row.Wordings = slices.Insert(row.Wordings, 0, "also "+row.Wordings[0])
+		rivals = append(rivals, row)
+	}
 	if c.Return == trace.NoEvent {
-		return []Row{awaitedBy(c)}
+		return append([]Row{awaitedBy(c)}, rivals...)
 	}
 	object := func(of *viewmodel.Client) string { return eventtext.Operation(of.Frame, of.Invoke).Object }
 	// A scene may let one client act under several names, and an answer to alice is not one to bob.
@@ -129,7 +135,7 @@ func Latest(c *viewmodel.Client) []Row {
 	if c.Wrong() && found && object(&before) == object(c) && eventtext.Caller(&before) == eventtext.Caller(c) {
 		return After(answerOf(&before), answerOf(c))
 	}
-	return []Row{answerOf(c)}
+	return append([]Row{answerOf(c)}, rivals...)
 }
 
 // AboutKey is like Latest. In a simulated run, it returns nothing for a request about another row than the one shown.

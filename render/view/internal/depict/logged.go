@@ -81,8 +81,10 @@ func conditionTag(l *viewmodel.LoggedNode) Worded {
 	case chronicle.Unknown:
 		if !l.HasLog {
 			words = "no log"
+		} else if l.AfterLastLine {
+			words = "no later line"
 		}
-		return Worded{Tag: part.Says(words, part.Quiet)}
+		return Worded{Tag: part.Says(words, part.Quiet), Shorter: []string{"unknown"}}
 	case chronicle.Removed, chronicle.Starting:
 		w.Tag = part.Fact(words, part.Quiet)
 	case chronicle.Paused:

@@ -105,10 +105,13 @@ func (k *Picture) sayMemoryIsLeftOut(place *layout.Master) {
 	}
 	other := &k.Layout.Masters[i]
 	box := paint.Inset(place.Box, part.TextPadding)
-	if k.Layout.Upright {
+	switch {
+	case k.Layout.Upright:
 		box.Min.Y = other.Memory.Min.Y
-	} else {
+	case other.Memory.Min.X > other.Status.Max.X:
 		box.Min.X = other.Memory.Min.X + part.TextPadding
+	default: // Those memories stand below their names, and this card has only the name's line.
+		return
 	}
 	k.pen.Write(box, part.Label(part.Quiet), "memory not shown", "")
 }

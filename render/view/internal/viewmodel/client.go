@@ -86,6 +86,27 @@ func (c *Client) IsIdle() bool {
 	return c.Process == trace.Running && !hasMessage && !hasFault && !isNamed
 }
 
+// Rivals returns the client as it is for each other open request of the user's about the narrated request's key.
+func (c *Client) Rivals() (all []Client) {
+	const mostCalls = 8
+	f := c.Frame
+	if f.Narrated.Client != c.ID || !f.Traits.Ring {
+		return nil
+	}
+	calls := f.History.UpTo(c.ID, UserCalls, f.State.Event())
+	calls = calls[max(0, len(calls)-mostCalls):]
+	for _, id := range calls {
+		ends := func(other trace.EventID) bool {
+			return f.Trace().Events[other].Kind == trace.Return && f.Trace().Events[other].Cause == id
+		}
+		isOpen := f.Trace().Events[id].Kind == trace.Invoke && !slices.ContainsFunc(calls, ends)
+		if isOpen && id != c.Invoke && NarratedAt(f.State, id).Object == f.Narrated.Object {
+			all = append(all, Client{Frame: f, ID: c.ID, Process: c.Process, Invoke: id, Return: trace.NoEvent})
+		}
+	}
+	return all
+}
+
 // Stranger reports whether this client's state is hidden, because the picture shows only what another node believes.
 func (c *Client) Stranger() bool { return c.Frame.Lens && c.Frame.Selected != c.ID }
 

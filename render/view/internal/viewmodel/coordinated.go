@@ -61,8 +61,19 @@ func (r *Request) ReadCoordinated() *Coordinated {
 		}
 	}
 	client, _ := r.State.Process(c.Client)
-	c.Past = !isNarrated && (client == trace.Crashed || c.Ended && r.isOutdated(end))
+	c.Past = !isNarrated && (client == trace.Crashed || c.Ended && r.isOutdated(end)) || r.isBrokenUp(c)
 	return c
+}
+
+// isBrokenUp reports whether a request's coordinator has crashed, or a cut now runs between the nodes that have agreed.
+// A loop around them would look like a quorum that still works.
+func (r *Request) isBrokenUp(c *Coordinated) bool {
+	if process, _ := r.State.Process(c.Coordinator); c.Coordinator != 0 && process == trace.Crashed && len(c.Agreed) > 0 {
+		return true
+	}
+	return slices.ContainsFunc(query.LinkFaults(r.Trace(), r.State.Event()), func(link query.LinkFault) bool {
+		return link.Severed && slices.Contains(c.Agreed, link.A) && slices.Contains(c.Agreed, link.B)
+	})
 }
 
 // isOutdated reports whether an answer is old, or has been followed by a fault or a recovery.

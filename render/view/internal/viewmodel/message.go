@@ -156,13 +156,27 @@ func (f *Frame) add(send trace.EventID, done float32) *Message {
 	m.Send, m.Event, m.Done = send, e, done
 	m.Text, m.Form = vocab.WithoutVerb(t.Text(e.Text)), formOf(t, e)
 	m.OfClient = t.Node(e.Node).Kind == trace.Client || t.Node(e.Peer).Kind == trace.Client
-	m.Faint = prominence == query.Faint || f.isOfRival(send)
+	m.Faint = prominence == query.Faint || f.isOfRival(send) || f.isLeftOver(send)
 	// Paxos ballots are per partition, so they cannot be compared here.
 	if to := f.Node(e.Peer); to != nil && to.TermKnown && !to.IsBallot {
 		m.Stale = e.Group == f.Group && e.Term != 0 && e.Term < to.Term
 	}
 	m.Wordless = unrelated || f.Crowded && !m.Stale && !matters
 	return m
+}
+
+// isLeftOver reports whether a message of a live run would suggest that its sender is in a state that it has left: a
+// leader's request for a vote, or the refusal that stands for a crashed node's closed port.
+func (f *Frame) isLeftOver(send trace.EventID) bool {
+	e := &f.Trace().Events[send]
+	sender := f.Node(e.Node)
+	if !f.Unscripted() || f.AllMessages || f.SinglesOut(send) || sender == nil {
+		return false
+	}
+	kind := vocab.KindOf(f.Trace(), e)
+	asksForVote := e.Kind == trace.Request && (kind == vocab.Vote || kind == vocab.PreVote) && e.Group == f.Group
+	isOfClosedPort := e.Kind == trace.Refusal && sender.Process == trace.Crashed && f.Trace().Node(e.Peer).Kind != trace.Client
+	return asksForVote && sender.Leads() || isOfClosedPort
 }
 
 // isOfRival reports whether a message of a ring belongs to another request or coordinator than the narrated one.

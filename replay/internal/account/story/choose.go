@@ -104,7 +104,7 @@ func (s *search) stops() []chronicle.Stop {
 	s.addFillers()
 	isHarm := func(c candidate) int { return numeric.Bit(c.phase == trace.PhaseHarm) }
 	slices.SortStableFunc(s.candidates, func(a, b candidate) int { return cmp.Or(cmp.Compare(a.at, b.at), isHarm(a)-isHarm(b)) })
-	chosen, untold := s.choose(s.candidates)
+	chosen, untold := s.choose(slices.DeleteFunc(slices.Clone(s.candidates), s.precedesItsPicture))
 
 	stops := []chronicle.Stop{s.opening()}
 	for i, c := range chosen {
@@ -116,14 +116,39 @@ func (s *search) stops() []chronicle.Stop {
 		}
 		isOld := harm == s.harmInWords(previous.At) && s.incident.Rolling == nil
 		stop := s.stopOf(c, isOld || slices.ContainsFunc(chosen[i:], tellsIt))
+		s.addSkippedTurns(&stop, untold, previous.At)
 		stop.Note = joined(s.meanwhile(untold, previous.At, c.at), stop.Note)
 		stops = append(stops, stop)
 	}
 	previous := stops[len(stops)-1].At
 	end := s.ending(max(s.to, previous+1))
+	s.addSkippedTurns(&end, untold, previous)
 	end.Note = joined(s.meanwhile(untold, previous, end.At), end.Note)
 	s.End = max(s.End, end.At)
 	return append(stops, end)
+}
+
+// precedesItsPicture reports whether a lesser candidate comes just before the stop of a fault. Its picture may already have
+// that fault or its harm, which its sentence would not explain.
+func (s *search) precedesItsPicture(c candidate) bool {
+	isLesser := c.weight >= useful && (c.phase == trace.PhaseRebuilt || c.phase == trace.PhaseNoticed)
+	return isLesser && slices.ContainsFunc(s.candidates, func(fault candidate) bool {
+		return fault.phase == trace.PhaseFault && c.at < fault.at && fault.at-c.at < threshold.CauseEstimate
+	})
+}
+
+// addSkippedTurns names the servers of a rolling restart whose turns came since the previous stop, and got none.
+func (s *search) addSkippedTurns(stop *chronicle.Stop, untold []candidate, previous trace.Time) {
+	var nodes []chronicle.NodeRef
+	for _, c := range untold {
+		if c.says.Kind == claim.NowInTurn && previous < c.at && c.at <= stop.At {
+			nodes = append(nodes, c.nodes...)
+		}
+	}
+	if len(nodes) > 0 {
+		stop.Caption = joined(s.sentence(claim.New(claim.NowHadTurns).Of(s.nodesOf(nodes...)...), false), stop.Caption)
+		stop.Watch = s.watch(chronicle.Stop{Nodes: append(nodes, stop.Nodes...)})
+	}
 }
 
 // choose returns the candidates that get a stop between the opening and the ending, and those that do not.
@@ -257,7 +282,10 @@ func (s *search) meanwhile(untold []candidate, after, until trace.Time) string {
 	var clauses []string
 	for _, c := range untold {
 		changesState := c.phase == trace.PhaseFault || c.phase == trace.PhaseReturn || c.says.Kind == claim.NowElected
-		if c.at > after && c.at <= until && changesState {
+		isOfSkippedTurn := slices.ContainsFunc(untold, func(turn candidate) bool {
+			return turn.says.Kind == claim.NowInTurn && turn.at > after && turn.at <= c.at && slices.Equal(turn.nodes, c.nodes)
+		})
+		if c.at > after && c.at <= until && changesState && !isOfSkippedTurn {
 			clauses = append(clauses, s.Teller.Words.Gist(c.says))
 		}
 	}

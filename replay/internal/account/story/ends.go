@@ -102,7 +102,7 @@ func (s *search) inAll() string {
 	if n.Damage.Kind == claim.None && len(besides) == 0 {
 		return ""
 	}
-	says := claim.New(claim.NowInAll).With("what", claim.If(n.Damage.Kind != claim.None, n.Damage)).With("besides", besides)
+	says := claim.New(claim.NowHarmShown).With("what", claim.If(n.Damage.Kind != claim.None, n.Damage)).With("besides", besides)
 	return s.sentence(says, false)
 }
 
@@ -111,11 +111,24 @@ func (s *search) costOfRolling() string {
 	for _, step := range s.incident.Rolling {
 		failed.N += len(step.Failed)
 	}
-	sum := s.sentence(s.incident.Rolling.Says(s.Evidence), false)
-	if failed.N == 0 {
+	var harms claim.Claims
+	if failed.N > 0 {
+		harms = append(harms, claim.New(claim.CallsFailed).With("count", failed))
+	}
+	longest := -1
+	for i, o := range s.Outages {
+		if o.Kind.IsOfCluster() && s.length(o.Span) > 0 && (longest < 0 || s.length(o.Span) > s.length(s.Outages[longest].Span)) {
+			longest = i
+		}
+	}
+	if longest >= 0 {
+		harms = append(harms, s.outages[longest].Shortened())
+	}
+	sum := s.sentence(s.incident.Rolling.Says(s.Evidence).With("counts", nil), false)
+	if len(harms) == 0 {
 		return sum
 	}
-	return joined(sum, s.sentence(claim.New(claim.CallsFailed).With("count", failed), false))
+	return joined(sum, s.sentence(claim.New(claim.NowHarmShown).With("what", harms), false))
 }
 
 // laterReturns says when the nodes that are still away at the last stop are back, if the logs show that.

@@ -61,6 +61,10 @@ func (s *search) changes() (all []change) {
 		was := s.Moment(s.from - 1).State(n).Condition
 		present := s.faultAt(n, s.from-1)
 		for _, p := range node.Periods {
+			// A node without a log is heard from once, and its state is unknown again.
+			if p.Condition == chronicle.Unknown && was.IsAway() && s.endsAt(present, p.From) {
+				p.Condition = chronicle.Runs
+			}
 			if p.From < s.from || p.Condition == chronicle.Unknown || p.Condition == was {
 				continue
 			}
@@ -99,6 +103,14 @@ func (s *search) faultAt(ref chronicle.NodeRef, at trace.Time) (latest *fault) {
 		}
 	}
 	return latest
+}
+
+// endsAt reports whether a line shows that a fault, which may be nil, is over at about some time.
+func (s *search) endsAt(f *fault, at trace.Time) bool {
+	if f == nil || f.Span().Open || f.Span().To.Bound == claim.Lower {
+		return false
+	}
+	return max(s.time(f.To())-at, at-s.time(f.To())) < threshold.PromptRead
 }
 
 // spanNear returns the index of the last of a fault's spans that holds at about some time.
@@ -213,6 +225,9 @@ func (s *search) addFault(c change, isAgain bool) {
 		missesOthers := c.is == chronicle.CutOff && (e.Kind == chronicle.FailedCall || e.Kind == chronicle.Campaign)
 		return isMissed || isOwn && (missesOthers || e.Kind == chronicle.Remark)
 	})
+	if s.majorityLostAt(c.from-1).Kind == claim.None {
+		fault.then = s.majorityLostAt(fault.at)
+	}
 	s.add(fault)
 }
 
@@ -274,7 +289,11 @@ func (s *search) addReturn(c change, repeats bool) {
 		return e.Kind == chronicle.Remark && slices.Contains(c.nodes, e.From)
 	})
 	back.says = s.claimAt(returns[c.was], back.at, back.events, c.nodes...).
-		With("wiped", claim.Flag(len(c.nodes) == 1 && c.fault != nil && c.fault.Wipe != nil))
+		With("wiped", claim.Flag(len(c.nodes) == 1 && c.fault != nil && c.fault.Wipe != nil)).
+		With("hadNoSoftState", claim.Flag(s.System != chronicle.Catalog || s.Node(c.nodes[0]).TabletServer))
+	if f := c.fault; f != nil && len(c.nodes) == 1 && f.isNamed() && len(f.Spans) == 1 && s.endsAt(f, c.from) {
+		back.says = back.says.With("away", f.Span().Length())
+	}
 	switch {
 	case repeats, c.was == chronicle.Starting && s.incident.Rolling == nil:
 		back.weight = minor

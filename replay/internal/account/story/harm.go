@@ -61,6 +61,23 @@ func (s *search) harmAt(at trace.Time) claim.Claim {
 	return claim.Claim{}
 }
 
+// majorityLostAt says that too few voters are left at a time, or returns the zero claim. Their leader takes a moment to
+// notice that. Only a process that has ended or is paused counts, since any other node may still vote.
+func (s *search) majorityLostAt(at trace.Time) claim.Claim {
+	now := s.Moment(at)
+	members := now.Members()
+	left := slices.DeleteFunc(slices.Clone(members), func(n chronicle.NodeRef) bool {
+		return now.State(n).Condition.HasEnded() || now.State(n).Condition == chronicle.Paused
+	})
+	if !now.LacksMajority() || len(left) == 0 || 2*len(left) > len(members) {
+		return claim.Claim{}
+	}
+	return claim.New(claim.NowWithoutMajority).
+		With("left", claim.Counted(len(left))).
+		With("total", claim.Counted(len(members))).
+		With("masters", claim.Flag(s.System == chronicle.Catalog))
+}
+
 func (s *search) harmInWords(at trace.Time) string { return s.sentence(s.harmAt(at), false) }
 
 // claimOfOutage returns the caption for one of the chronicle's outages, which has its whole length.
@@ -68,7 +85,7 @@ func (s *search) claimOfOutage(i int) claim.Claim {
 	o := s.outages[i]
 	switch o.Kind {
 	case claim.NoLeader:
-		return o.As(claim.NowLeaderless).With("masters", claim.Flag(s.System == chronicle.Catalog)).With("why", o.Gap.Why)
+		return o.As(claim.NowLeaderless).With("masters", claim.Flag(s.System == chronicle.Catalog))
 	case claim.None: // It is a further member's view of another outage.
 		return o.As(claim.KnewNoLeader).Shortened()
 	}
@@ -185,7 +202,7 @@ func (s *search) showCampaign(harm *candidate, o chronicle.Outage, until trace.T
 	e := s.Events[harm.events[0]]
 	harm.at, harm.nodes = e.At, []chronicle.NodeRef{e.From}
 	if isHopeless {
-		harm.says = harm.says.With("candidate", s.nodesOf(e.From))
+		harm.says = harm.says.With("loser", s.nodesOf(e.From))
 	} else {
 		harm.then = s.claimAt(claim.NowCampaigns, e.At, harm.events, e.From)
 	}

@@ -90,6 +90,9 @@ func (s *search) addRebuilding() {
 	const lateAfter = 3_000_000
 	for m := range s.Memories {
 		memory := &s.Memories[m]
+		if memory.From < s.from { // No stop tells of the start or the election that made it rebuild.
+			continue
+		}
 		var fills []int
 		slots := s.Slots(memory)
 		for _, server := range slots {
@@ -130,7 +133,8 @@ func (s *search) addFilling(memory *chronicle.Memory, fills []int, late bool) {
 		const second = 1_000_000
 		delay := claim.Length{US: max(second, int64(last.At-memory.From+second/2)/second*second), Bound: claim.About}
 		filling.nodes = slices.Sorted(slices.Values(servers))
-		filling.says = filling.says.With("delay", delay).With("elected", claim.Flag(s.Moment(memory.From).State(memory.Master).Leads))
+		filling.says = filling.says.With("delay", delay).With("late", claim.Flag(true)).
+			With("elected", claim.Flag(s.Moment(memory.From).State(memory.Master).Leads))
 	} else {
 		isFilled := func(n chronicle.NodeRef) bool { return s.Moment(last.At).Filled(memory, n) >= 0 }
 		filling.says = filling.says.With("missing", s.nodesOf(slices.DeleteFunc(s.Slots(memory), isFilled)...))

@@ -45,6 +45,7 @@ func (t *Teller) remarksOn(n *incidents.Incident, points []turning.Point) (all [
 		shownByStates := []claim.Kind{claim.NowLeaderless, claim.NowAsks, claim.NowAcknowledged, claim.NowGivesUp}
 		switch w, isListed := remarkWeights[p.Says.Kind]; {
 		case p.Says.Kind == claim.Unconfirmed, isOfCause && !n.Names(n.Cause), slices.Contains(shownByStates, p.Says.Kind):
+		case p.Says.Kind == claim.NowTabletsElected && p.Says.Value("first") != nil: // The picture has long had most of them.
 		case isListed:
 			all = append(all, remark{Point: p, weight: w})
 		case n.Logged == nil && (p.Phase == trace.PhaseFault || p.Phase == trace.PhaseHarm):
@@ -60,7 +61,9 @@ func (t *Teller) remarksOn(n *incidents.Incident, points []turning.Point) (all [
 			w = useful
 		}
 		for _, p := range t.Showing(n, o) {
-			if w == essential || p.Phase == trace.PhaseHarm || p.Phase == trace.PhaseNoticed && !n.Diagnosed() {
+			isOfReturn := slices.Contains([]claim.Kind{claim.WroteStart, claim.WroteRegistration, claim.WroteNewIdentity}, o.Kind)
+			isNews := p.Phase == trace.PhaseNoticed && !n.Diagnosed() && !isOfReturn
+			if w == essential || p.Phase == trace.PhaseHarm || isNews {
 				all = append(all, remark{Point: p, weight: w})
 			}
 		}

@@ -86,6 +86,8 @@ func (w *writer) periodsOf(n roster.NodeIndex) (all []chronicle.Period) {
 			continue
 		}
 		period := w.periodOf(n, i)
+		isLast := k > 0 && k == len(track)-1 && !track[k-1].Absent()
+		period.AfterLastLine = isLast && i.State == report.StateUnknown && i.From.At >= w.Evidence.Coverage(n).Lines.To
 		add(i.From.At, period)
 		// A leader that is cut off believes that it leads until it steps down.
 		for _, led := range w.cluster.Leading[n] {
@@ -248,6 +250,8 @@ func (w *writer) howEnded(n roster.NodeIndex, i states.Interval) chronicle.Condi
 			continue
 		}
 		switch {
+		case f.Kind == claim.StoppedAnswering && !w.Input.Nodes[n].HasLines:
+			return chronicle.Silent
 		case f.Kind == claim.ShutDownSlowly: // The interval begins with the signal, long before the process exits.
 			return chronicle.Stopping
 		case f.Kind == claim.Crashed && !f.IsUnexplainedStop():
@@ -269,7 +273,7 @@ type fault struct {
 }
 
 // isNamed is false for a fault that the brief does not name, because the logs do not confirm it.
-func (f *fault) isNamed() bool { return f.of.Names(f.whole) }
+func (f *fault) isNamed() bool { return f.of.Names(f.whole) || f.Kind == claim.StoppedAnswering }
 
 // findFaults returns each node's own fault for all of the cluster's incidents in the chronicle's time.
 func (w *writer) findFaults() (all []fault) {
@@ -280,6 +284,13 @@ func (w *writer) findFaults() (all []fault) {
 		for _, f := range n.Faults {
 			if n.To < w.covered.From && !f.Span().Open {
 				continue
+			}
+			// Of a node that only its peers tell of, the brief says just that it stopped answering.
+			isAsLogged := func(told *cause.Fault) bool {
+				return told.Kind == claim.StoppedAnswering && told.From() == f.From() && slices.Equal(told.Nodes, f.Nodes)
+			}
+			if i := slices.IndexFunc(n.Blamed, isAsLogged); i >= 0 {
+				f = n.Blamed[i]
 			}
 			for _, part := range f.Each() {
 				all = append(all, fault{Fault: part, whole: f, of: n})

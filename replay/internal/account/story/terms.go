@@ -58,6 +58,9 @@ func (s *search) addDeposals() {
 	const most = 3
 	for k, i := range s.find(s.from, s.to, most, ofKind(chronicle.HigherTerm)) {
 		e := s.Events[i]
+		if s.Moment(e.At-threshold.PromptRead).Leader() != e.To { // It led too briefly to end the outage.
+			continue
+		}
 		deposal := candidate{
 			at: e.At, phase: trace.PhaseFault, weight: essential, events: []int{i},
 			nodes: slices.Sorted(slices.Values([]chronicle.NodeRef{e.From, e.To})),

@@ -19,7 +19,9 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowAtFirst:       "at first, {state}",
 	claim.NowAtLast:        "afterwards, {state}",
 	claim.NowIsOver:        "the {rolling:rolling restart|incident} is over: {state}",
-	claim.NowInAll:         "[in all, {what}][. Besides that, {besides:, and …}]",
+	claim.NowInAll:         "in all, {what}",
+	claim.NowHarmShown:     "[the harm that the logs show: {what}][. Besides that, {besides:, and …}]",
+	claim.NowHadTurns:      "meanwhile {nodes} {nodes:has|have} been restarted",
 	claim.NowBackLater:     "{nodes} {nodes:is|are} back {from}",
 	claim.NowAfter:         "after the incident, {state:, and }",
 	claim.NowLogsEnd:       "when the logs end, {state:, and }",
@@ -75,7 +77,9 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowHandedOver: "{peer} has handed over to {node}, which leads[ term {term}]",
 	claim.NowLeaderless: "{masters:the masters have|the cluster has} no {paused:running |}{interrupted:lasting |}leader" +
 		"[{closed} for {length}][{open}, and the logs show none later]" +
-		"[: {candidate} campaigns in vain]",
+		"[: {candidate} campaigns in vain][. {loser} campaigns in vain]",
+	claim.NowWithoutMajority: "that leaves {left} of {total} {masters:masters|members}, so " +
+		"{masters:no table can be created or changed|no write can be committed}",
 	claim.NowNoMajority: "{node} still leads, but has no majority and can commit nothing",
 	claim.NowLasts: "[{toEnd}{both:the outage|that} lasts until the logs end]" +
 		"[{noEndSeen}these logs show no end of {both:the outage|that}]" +
@@ -96,7 +100,7 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowWakes: "{nodes} {nodes:wakes|wake}[ as {asLeader:leader|follower} in term {term}]" + lastOfSeveral,
 	claim.NowWakesAsLeader: "{node} wakes[{inferred} (inferred)] and still believes that it leads[ term {oldTerm}], " +
 		"but {peer} leads[ term {term}][{!term} too]",
-	claim.NowStarts: "{nodes} {nodes:starts|start} again[{wiped}, with an empty disk and a new UUID" +
+	claim.NowStarts: "{nodes} {nodes:starts|start} again[ after {away}][{wiped}, with an empty disk and a new UUID" +
 		"[{noVote}, and so without a vote]]" + lastOfSeveral,
 	claim.NowHeardAgain:   "{nodes} {nodes:is|are} heard from again[{wiped}, with a new UUID]",
 	claim.NowHealed:       "messages get through again[ between {ends}][{!ends} to and from {nodes}]" + lastOfSeveral,
@@ -111,7 +115,7 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowFilled: "[only now, {delay} after {node}'s {elected:election|start}, ]" +
 		"[{all}all {count:tablet server}][{!all}{servers}] {servers:has|have} " +
 		"[{reports}sent {node} {servers:its full report|their full reports}][{!reports}registered with {node}]" +
-		"[. So far the logs show none from {missing}]",
+		"[. So far the logs show no {reports:report|registration} from {missing}]",
 }
 
 const whatSilenceShows = "A process that stands still writes no line. That shows as silence, and in what others write."
@@ -143,10 +147,12 @@ var stopNotes = map[claim.Kind]string{
 		"Without a leader, no write can be committed}.]",
 	claim.NowStepsDown: "[{why}.][{peer:A leader must step down when it hears of a higher term, even if nobody has won it.|}]",
 	claim.NowFilled: "[{!delay}{reports}The servers' logs show that they sent them. The master writes no line when one arrives.]" +
-		"[{!delay}{!reports}A master knows the tablet servers only in its memory, so each must register again after a restart.]",
+		"[{!delay}{!reports}A master knows the tablet servers only in its memory, so each must register again after a restart.]" +
+		"[{late}Servers usually do that within a second or two. A pause or a cut can delay it, and need not leave a line.]",
 	claim.NowWakesAsLeader: "A pause leaves memory as it was, so {node} knows nothing of the election.",
-	claim.NowStarts: "[{!wiped}The new process lacks all that the old one had only in memory.]" +
-		"[{wiped}It has lost all its data, and the others do not know its new UUID.]",
+	claim.NowStarts: "[{!wiped}{!hadNoSoftState}The new process lacks all that the old one had only in memory.]" +
+		"[{wiped}It has lost all its data, so the others take it for a new server.]",
+	claim.NowHeardAgain: "[{wiped}A new UUID means that its disk was empty, so it has lost its replicas.]",
 
 	claim.NowWakes: "[It does not know yet that {replaced:tablet} that it led " +
 		"{replaced:has another leader|have other leaders}.]",

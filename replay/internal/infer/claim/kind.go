@@ -413,6 +413,9 @@ const (
 	NowIsOver
 	NowAtLast
 	NowInAll
+	NowHarmShown
+	NowHadTurns
+	NowWithoutMajority
 	NowBackLater
 	NowInTurn
 	NowLasts
