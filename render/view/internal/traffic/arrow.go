@@ -31,7 +31,8 @@ func (t *Painter) PlanArrows() {
 	for i := range t.Routes.Trips {
 		trip := &t.Routes.Trips[i]
 		minor := trip.Wordless && f.AllMessages && trip.Line == nil && !f.Features(trip.Send)
-		if !trip.HasArrow() || minor || planned[trip.Route] && !f.IsSubject(trip.Send) {
+		mayShareRoute := f.IsSubject(trip.Send) && !f.Unscripted()
+		if !trip.HasArrow() || minor || planned[trip.Route] && !mayShareRoute {
 			continue
 		}
 		planned[trip.Route] = true
