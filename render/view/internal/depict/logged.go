@@ -77,6 +77,9 @@ func conditionTag(l *viewmodel.LoggedNode) Worded {
 	w := Worded{Tag: part.Trouble(words, part.Alarm)}
 	switch l.Condition {
 	case chronicle.Runs:
+		if l.HadSlowDisk {
+			return Worded{Tag: part.Fact("disk may still be slow", part.Quiet), Shorter: []string{"slow disk?", ""}}
+		}
 		return Worded{}
 	case chronicle.Unknown:
 		if !l.HasLog {

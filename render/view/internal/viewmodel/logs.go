@@ -93,6 +93,8 @@ type LoggedNode struct {
 	chronicle.Period
 	Ref    chronicle.NodeRef
 	HasLog bool
+	// HadSlowDisk is true after the last slow sync. No line says that a disk is fast again.
+	HadSlowDisk bool
 	// Suffers lists how the node fails its clients although it runs.
 	Suffers []chronicle.OutageKind
 	// SeesDown lists the peers that a running node of a ring has marked as down.
@@ -116,6 +118,7 @@ func (n *Node) readLogged() {
 	}
 	period := now.State(ref)
 	n.Logged = &LoggedNode{Period: period, Ref: ref, HasLog: now.Node(ref).HasLog, stale: now.IsStale(ref)}
+	n.Logged.HadSlowDisk = period.Condition == chronicle.Runs && now.Moment(period.From-1).State(ref).Condition == chronicle.SlowDisk
 	for _, kind := range []chronicle.OutageKind{chronicle.AnswersNoReads, chronicle.KnowsNoLeader} {
 		if slices.Contains(now.Suffering(kind), ref) {
 			n.Logged.Suffers = append(n.Logged.Suffers, kind)
