@@ -161,11 +161,9 @@ func (m *Matrix) drawChosenColumns(p *part.Pen, in Instant) {
 			// The cross stands on the card of a server that the tablet lacks, so that it blames no healthy one.
 			lacking := slices.IndexFunc(c.cells, func(one cell) bool { return one.stopped+one.failed > 0 })
 			if c.health == query.Unavailable && lacking >= 0 {
-				const high = 36 // A high card has room for it inside, clear of the card's outline.
-				card := m.Rows[lacking].Box
-				at := draw.Point{X: c.left + m.pitch/2, Y: card.Max.Y + 1}
-				if card.Dy() >= high {
-					at.Y = card.Max.Y - 6
+				at := draw.Point{X: c.left + m.pitch/2, Y: m.Rows[lacking].Box.Max.Y + 1}
+				if m.markOf(c).Blank { // Without a number there is room for it inside, clear of the card's outline.
+					at.Y -= 7
 				}
 				p.Badge(part.Cross, at, min(6, m.pitch/2.4), part.Alarm)
 			}
