@@ -31,6 +31,7 @@ func Fold(c *chronicle.Chronicle, lanes []chronicle.Lane) []chronicle.Lane {
 		}
 	}
 	tablets.Bars = ofAllTables(tables)
+	notAfterTheirHarm(c, nodes, tablets.Bars)
 	// A stale leader's bar must not hide that of its successor, and no leader's bar may hide the harm.
 	slices.SortStableFunc(cluster.Bars, func(a, b chronicle.Bar) int {
 		return cmp.Or(weight(a)-weight(b), cmp.Compare(a.From, b.From))
@@ -106,6 +107,27 @@ func wordAsTags(c *chronicle.Chronicle, lane chronicle.Lane) {
 			if k := c.Moment((b.From + b.To) / 2).State(n).Condition; k == chronicle.Silent {
 				lane.Bars[i].Label, lane.Bars[i].Short = k.Wording().Tag, ""
 			}
+		}
+	}
+}
+
+// notAfterTheirHarm moves the start of a server's absence back to the harm to tablets that begins just before it. The harm is
+// dated by the server's last line, and the absence by when the others missed it.
+func notAfterTheirHarm(c *chronicle.Chronicle, nodes []chronicle.Lane, harms []chronicle.Bar) {
+	const noticing = 2_000_000
+	for _, harm := range harms {
+		var first *chronicle.Bar
+		for _, lane := range nodes {
+			isOfServer := slices.ContainsFunc(c.Nodes, func(n chronicle.Node) bool { return n.TabletServer && n.Name == lane.Name })
+			for i, b := range lane.Bars {
+				isNear := max(b.From-harm.From, harm.From-b.From) < noticing
+				if isOfServer && b.Severity == chronicle.Out && isNear && (first == nil || b.From < first.From) {
+					first = &lane.Bars[i]
+				}
+			}
+		}
+		if first != nil {
+			first.From = min(first.From, harm.From)
 		}
 	}
 }

@@ -61,7 +61,8 @@ func (r *Request) ReadCoordinated() *Coordinated {
 		}
 	}
 	client, _ := r.State.Process(c.Client)
-	c.Past = !isNarrated && (client == trace.Crashed || c.Ended && r.isOutdated(end)) || r.isBrokenUp(c)
+	isOver := client == trace.Crashed || c.Ended && r.isOutdated(end)
+	c.Past = !isNarrated && isOver || r.isBrokenUp(c)
 	return c
 }
 

@@ -8,12 +8,13 @@ import (
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/threshold"
+	"tabletop/replay/report"
 )
 
 // This file writes a story's first and last stops, which describe the whole cluster.
 
 func (s *search) opening() chronicle.Stop {
-	at := s.from
+	at := max(s.from, s.firstSign()-threshold.TooLate)
 	for _, c := range s.changes() {
 		at = max(0, min(at, c.from-1))
 	}
@@ -41,6 +42,28 @@ func (s *search) opening() chronicle.Stop {
 		stop.Note = "That " + s.Node(leader).Name + " still leads is inferred, because an idle leader writes no line."
 	}
 	return stop
+}
+
+// firstSign returns when anything first happens in the story. That may be long after its start, which is at the last line
+// of a node that was idle before it failed.
+func (s *search) firstSign() trace.Time {
+	first := s.to
+	for _, c := range s.candidates {
+		first = min(first, c.at)
+	}
+	for _, o := range s.Outages {
+		first = min(first, o.From)
+	}
+	if i := slices.IndexFunc(s.Tablets, chronicle.TabletCounts.Suffer); i >= 0 {
+		first = min(first, s.Tablets[i].From)
+	}
+	if leader := s.Moment(s.from).Leader(); leader != 0 {
+		periods := s.Node(leader).Periods
+		if i := slices.IndexFunc(periods, func(p chronicle.Period) bool { return p.From > s.from }); i >= 0 {
+			first = min(first, periods[i].From)
+		}
+	}
+	return first
 }
 
 func (s *search) ending(at trace.Time) chronicle.Stop {
@@ -100,10 +123,24 @@ func (s *search) inAll() string {
 		}
 	}
 	if n.Damage.Kind == claim.None && len(besides) == 0 {
-		return ""
+		return s.withoutHarm()
 	}
 	says := claim.New(claim.NowHarmShown).With("what", claim.If(n.Damage.Kind != claim.None, n.Damage)).With("besides", besides)
 	return s.sentence(says, false)
+}
+
+// withoutHarm says what the brief says of an incident that did no known harm, such as who remained leader.
+func (s *search) withoutHarm() string {
+	var sentences []string
+	n := s.incident
+	wasHarmless := n.WorstHarm.Kind == claim.NoHarmLogged || n.WorstHarm.Kind == claim.WasAway
+	if wasHarmless && n.Diagnosed() && n.Cause.Cause != report.CauseError {
+		noHarm := claim.New(claim.NoHarmLogged).Of(n.Cause.Nodes...).During(n.From, n.To)
+		for _, says := range slices.Concat(claim.Claims{noHarm}, n.Course) {
+			sentences = append(sentences, s.sentence(says, false))
+		}
+	}
+	return joined(sentences...)
 }
 
 func (s *search) costOfRolling() string {

@@ -291,7 +291,8 @@ func (s *search) addReturn(c change, repeats bool) {
 	back.says = s.claimAt(returns[c.was], back.at, back.events, c.nodes...).
 		With("wiped", claim.Flag(len(c.nodes) == 1 && c.fault != nil && c.fault.Wipe != nil)).
 		With("hadNoSoftState", claim.Flag(s.System != chronicle.Catalog || s.Node(c.nodes[0]).TabletServer))
-	if f := c.fault; f != nil && len(c.nodes) == 1 && f.isNamed() && len(f.Spans) == 1 && s.endsAt(f, c.from) {
+	isOfOneNode := c.fault != nil && len(c.nodes) == 1
+	if f := c.fault; isOfOneNode && f.isNamed() && len(f.Spans) == 1 && s.endsAt(f, c.from) {
 		back.says = back.says.With("away", f.Span().Length())
 	}
 	switch {

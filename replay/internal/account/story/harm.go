@@ -69,7 +69,11 @@ func (s *search) majorityLostAt(at trace.Time) claim.Claim {
 	left := slices.DeleteFunc(slices.Clone(members), func(n chronicle.NodeRef) bool {
 		return now.State(n).Condition.HasEnded() || now.State(n).Condition == chronicle.Paused
 	})
-	if !now.LacksMajority() || len(left) == 0 || 2*len(left) > len(members) {
+	// Some members may be learners, so the report must confirm that an outage follows.
+	follows := func(o chronicle.Outage) bool {
+		return o.Kind.IsOfCluster() && at < o.To && o.From < at+threshold.ClusterRestart
+	}
+	if !slices.ContainsFunc(s.Outages, follows) || !now.LacksMajority() || len(left) == 0 || 2*len(left) > len(members) {
 		return claim.Claim{}
 	}
 	return claim.New(claim.NowWithoutMajority).
@@ -217,6 +221,7 @@ func (s *search) addWorstOfTablets() {
 	}
 	suffered := harms[i].Shortened()
 	whole, _ := s.span(suffered.Span())
+	count, _ := suffered.Value("count").(claim.Count)
 	var worst chronicle.TabletCounts
 	var during chronicle.Span
 	for i, counts := range s.Tablets {
@@ -227,6 +232,8 @@ func (s *search) addWorstOfTablets() {
 		isWorse := cmp.Or(counts.Unavailable-worst.Unavailable, counts.UnderReplicated-worst.UnderReplicated) > 0
 		isPassing := s.length(span) < threshold.PromptRead && span.To <= s.to
 		isOwn := span.To > s.firstFault() && span.From <= s.time(s.incident.To) && span.From < whole.To+threshold.TooLate
+		// A higher count than the brief's includes the harm of another incident.
+		isOwn = isOwn && cmp.Or(counts.Unavailable, counts.UnderReplicated) <= count.N
 		if isWorse && !isPassing && s.length(span) > 0 && isOwn {
 			worst, during = counts, span
 		}
@@ -238,7 +245,6 @@ func (s *search) addWorstOfTablets() {
 	harm.tellsHarm = s.harmAt(harm.at).Kind == claim.NowTablets
 	// Different tablets may have suffered at different times, so the brief can count more than any picture has.
 	harm.then = claim.New(claim.NowInAll).With("what", suffered)
-	count, _ := suffered.Value("count").(claim.Count)
 	switch isAll := cmp.Or(worst.Unavailable, worst.UnderReplicated) == count.N; {
 	case isAll && suffered.Value("lasting") != nil: // Only the last stop can say how many recovered.
 		harm.then = claim.Claim{}

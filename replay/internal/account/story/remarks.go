@@ -52,6 +52,13 @@ func (t *Teller) remarksOn(n *incidents.Incident, points []turning.Point) (all [
 			all = append(all, remark{Point: p, weight: important, standsIn: true})
 		}
 	}
+	for _, f := range t.Findings {
+		changesMembers := slices.Contains([]claim.Kind{claim.Added, claim.AddedAsLearner, claim.Promoted, claim.TakenOut}, f.Claim.Kind)
+		if at := f.Claim.To(); changesMembers && f.Cluster == n.Cluster && n.From < at && at < n.To {
+			p := turning.Point{Place: turning.Place{At: at}, Phase: trace.PhaseNoticed, Says: f.Claim.Shortened(), Quotable: true}
+			all = append(all, remark{Point: p, weight: useful})
+		}
+	}
 	for i, o := range n.ByWeight {
 		const mostUseful = 3
 		w := filler
@@ -126,7 +133,7 @@ func (s *search) addFillers() {
 		isShown := func(c candidate) bool { return slices.Contains(c.events, i) }
 		if told[ends] = !slices.ContainsFunc(s.candidates, isShown); told[ends] {
 			says := s.claimAt(claim.NowUnreached, e.At, []int{i}, e.From, e.To)
-			s.add(candidate{at: e.At, phase: trace.PhaseNoticed, weight: filler, says: says, nodes: ends[:1], events: []int{i}})
+			s.add(candidate{at: e.At, phase: trace.PhaseNoticed, weight: filler, says: says, nodes: ends[1:], events: []int{i}})
 		}
 	}
 }

@@ -127,7 +127,7 @@ var stopNotes = map[claim.Kind]string{
 	claim.NowPaused:    whatSilenceShows,
 	claim.Silent:       whatSilenceShows,
 	claim.NowAllSilent: "A process that is killed cannot say so, and here no other was left to miss it.",
-	claim.NowCrashed: "{unexplained:Kudu need not log a shutdown, so that looks like a crash|A process that is killed cannot say so}. " +
+	claim.NowCrashed: "{unexplained:Kudu need not log a shutdown, so a shutdown and a crash look alike|A process that is killed cannot say so}. " +
 		"Its lines just end, so the time is an estimate.",
 	claim.NowSilent: "The others' calls to {nodes:it|them} fail. That may have begun earlier.",
 
