@@ -101,8 +101,8 @@ func (r *runner) holdPlacesOfNamedStops(lesson *Run, judged int) {
 // lastStopThatHolds returns the position of the last stop on the learner's path up to which the lesson can be told of
 // the learner's own run. It returns verdict if there is none after that.
 func lastStopThatHolds(own, lesson *Run, verdict int, task *Turn) int {
-	// The learner would miss what the lesson asks at the stop whose place the verdict takes.
-	if replaced := lesson.Stops[verdict-1]; asksToAct(replaced) || replaced.Question != nil {
+	// The learner would miss the task of the stop whose place the verdict takes.
+	if asksToAct(lesson.Stops[verdict-1]) {
 		return verdict
 	}
 	end := verdict

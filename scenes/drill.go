@@ -79,7 +79,7 @@ func (s *Scene) runDrill(o Options) (*Run, error) {
 		run.addCheck(stop)
 	}
 	run.noteMoves()
-	run.noteUnmentioned()
+	run.noteClients()
 	return run, nil
 }
 

@@ -40,7 +40,7 @@ func TestTheWrongAnswersOfTheFailureLessonsNeedNoLuck(t *testing.T) {
 
 func TestTheFirstLessonHasNoWordOfRaft(t *testing.T) {
 	s := find(t, CorePath()[0])
-	for _, v := range s.Variants {
+	for _, v := range append(s.Changes(), s.Variants[0]) {
 		texts := append([]string{s.Story, v.Text}, s.Remember...)
 		for _, stop := range run(t, s, Options{Variant: v.ID}).Stops {
 			texts = append(texts, stop.Caption, stop.Note)

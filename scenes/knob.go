@@ -285,11 +285,12 @@ func (s *Scene) Changes() []Variant {
 }
 
 // unlistEndedVariants moves the variants that have a line "end" from Variants to unlisted. Such variants are not
-// lessons, and run only when they are asked for by id. A way of the decision stays, because a learner can choose it.
+// lessons, and run only when they are asked for by id. A way of the decision and a separate case stay, because
+// a learner can choose them.
 func (s *Scene) unlistEndedVariants() {
 	ends := func(v Variant) bool {
 		isWay := s.decision != nil && s.decision.Has(v.ID)
-		return !isWay && slices.ContainsFunc(s.script, func(l line) bool { return l.end && l.in(v.ID) })
+		return !isWay && !v.Aside && slices.ContainsFunc(s.script, func(l line) bool { return l.end && l.in(v.ID) })
 	}
 	for _, v := range s.Variants {
 		if ends(v) {

@@ -97,7 +97,7 @@ func (s *stop) texts(variant string) []string {
 	return texts
 }
 
-// ShortPath returns the ids of the lessons that teach Raft in five minutes, in order. Only their first stops are shown.
+// ShortPath returns the ids of the lessons that "Raft in five minutes" sums up, in order.
 func ShortPath() (ids []string) {
 	for _, lesson := range course.ShortPath() {
 		ids = append(ids, lesson.Scene)
@@ -105,8 +105,8 @@ func ShortPath() (ids []string) {
 	return ids
 }
 
-// ShortPath returns the part of Path that is shown on the way through Raft in five minutes. It returns nil if that way does
-// not lead through the run.
+// ShortPath returns the first stops of Path, as far as "Raft in five minutes" covers their subject. It returns nil for a
+// run of any other lesson than those of the function ShortPath.
 func (r *Run) ShortPath() []int {
 	for _, lesson := range course.ShortPath() {
 		if lesson.Scene == r.Scene.ID && r.Variant.ID == r.Scene.DefaultVariant {

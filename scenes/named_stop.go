@@ -144,7 +144,7 @@ func (r *Run) WithNamedStops() *Run {
 		}
 	}
 	whole.noteMoves()
-	whole.noteUnmentioned()
+	whole.noteClients()
 	return &whole
 }
 

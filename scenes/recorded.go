@@ -77,7 +77,7 @@ func (s *Scene) Play(t *trace.Trace, variantID string) (*Run, error) {
 		run.Linearizable = new(true) // nobody was told anything
 	}
 	run.noteMoves()
-	run.noteUnmentioned()
+	run.noteClients()
 	run.AsDocumented = variant.documented(r.stops, r.broken, run.Outcome, run.Linearizable)
 	return run, nil
 }

@@ -537,7 +537,7 @@ func (r *runner) finish(seed uint64) *Run {
 	texts.fillRace(run, r.race)
 	run.placeRacers()
 	run.noteMoves()
-	run.noteUnmentioned()
+	run.noteClients()
 	run.Bad = r.wentWrong(run.Outcome)
 	run.violations = r.unexpectedViolations(report.Findings)
 	run.AsDocumented = r.deviation(run.Outcome, run.Linearizable) == Deviation{} && len(run.violations) == 0

@@ -38,6 +38,7 @@ type shown struct {
 	names                *query.Names
 	waiting              *[]trace.WaitingRequest
 	unmentioned          *[]trace.NodeID
+	answers              *[]trace.EventID
 	// drawn is the event that the stop's picture shows. The player may halt some events later, because each stop needs
 	// an event of its own (see StopEvents). moved is the number of those events.
 	drawn, moved trace.EventID
@@ -62,6 +63,9 @@ func (s Stop) Focus() query.Focus {
 	if s.shown.unmentioned != nil {
 		f.Unmentioned = *s.shown.unmentioned
 	}
+	if s.shown.answers != nil {
+		f.Answers = *s.shown.answers
+	}
 	return f
 }
 
@@ -73,27 +77,6 @@ func (s Stop) Lanes() bool { return s.shown.lanes }
 func (r *Run) noteMoves() {
 	for i, event := range r.StopEvents() {
 		r.Stops[i].shown.moved = event - r.Stops[i].shown.drawn
-	}
-}
-
-// noteUnmentioned records in each stop which clients its words do not name. A learner who has a move may need any of them.
-func (r *Run) noteUnmentioned() {
-	for i := range r.Stops {
-		s := &r.Stops[i]
-		words := strings.ToLower(strings.Join([]string{s.Caption, s.Watch, s.Instead}, " "))
-		if s.Question != nil {
-			words += " " + strings.ToLower(s.Question.Text)
-		}
-		var clients []trace.NodeID
-		for k, n := range r.Trace.Nodes() {
-			isNamed := strings.Contains(words, strings.ToLower(n.Name)) || strings.Contains(words, trace.Client.String())
-			if n.Kind == trace.Client && !isNamed && s.Turn == nil {
-				clients = append(clients, trace.NodeID(k+1))
-			}
-		}
-		if clients != nil {
-			s.shown.unmentioned = &clients
-		}
 	}
 }
 

@@ -39,12 +39,12 @@ var stepsOfTickets = map[string][]ticketStep{
 		{"A gets paused", "3", "pauses A"},
 		{"B becomes the leader", "4", "B becomes the leader"},
 		{"Create table request", "5", "B and C are a majority, so table-1 is created"},
-		{"Now A is resumed", "6", "before A is running again"},
-		{"While A is coming back up, B is paused", "6", "pauses B, before A is running again"},
-		{"C becomes candidate", "7", "C now becomes a candidate, and asks A for its vote"},
-		{"C becomes candidate", "8", "A refuses"},
+		{"Now A is resumed", "6", "tells A to resume"},
+		{"While A is coming back up, B is paused", "6", "pauses B before A is running again"},
+		{"C becomes candidate", "7", "C becomes a candidate, and asks A for its vote"},
+		{"C becomes candidate", "8", "A reads C's request and refuses"},
 		{"Open table request", "9", "there is no table-1"},
-		{"Moments later B resumes", "10", "B is back as the leader, and its news makes A step down"},
+		{"Moments later B resumes", "10", "B is back, and its news makes A step down"},
 	},
 	"kudu-1353-stuck-alter": {
 		{"1: master 1 is elected for term 1", "1", "M1 leads term 1"},
@@ -165,7 +165,6 @@ func quotesOf(t *testing.T, id string) (quotes []trace.LogLine) {
 	for _, v := range sc.Variants {
 		for _, stop := range run(t, sc, Options{Variant: v.ID}).WithNamedStops().Stops {
 			quotes = append(quotes, stop.Quotes()...)
-			assert.True(t, id != "kudu-3266-test" || len(stop.Quotes()) > 0, stop.Caption)
 		}
 	}
 	return quotes
@@ -193,7 +192,7 @@ func TestQuotedLogLinesAreThoseOfTheTicket(t *testing.T) {
 
 	quotes := slices.Concat(quotesOf(t, "kudu-3266"), quotesOf(t, "kudu-3266-test"))
 	quotes = slices.DeleteFunc(quotes, func(q trace.LogLine) bool { return q.File != "ticket.log" })
-	require.Len(t, quotes, 11)
+	require.Len(t, quotes, 7)
 	for _, q := range quotes {
 		line := strings.Split(string(log), "\n")[q.Line-1]
 		assert.Contains(t, line, q.Stamp)
@@ -213,6 +212,7 @@ func TestQuotedLinesOfTheTestAndTheFixAreThoseOfTheTicket(t *testing.T) {
 	// The ticket has the test from its line 598 on, and the whole message of the commit.
 	before := map[string]int{
 		"dynamic_multi_master-test.cc": lineOf("Pausing and resuming individual masters") - 598,
+		"KUDU-3266":                    -1,
 		"commit-ac09d62":               lineOf("[test] KUDU-3266 Fix flakiness") - 1,
 	}
 	for _, q := range quotesOf(t, "kudu-3266-test") {

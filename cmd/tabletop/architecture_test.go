@@ -110,7 +110,7 @@ func table() map[string]row {
 		"scenes/storyboard": {10, nil}, "render/view/internal/picturetest": {0, nil},
 		"render/view/internal/viewmodel/frametest": {10, nil}, "internal/picturecheck": {10, nil},
 
-		"internal/reference": {4, nil}, "wasm/internal/motion": {5, nil},
+		"internal/reference": {4, nil}, "internal/tour": {1, nil}, "wasm/internal/motion": {5, nil},
 
 		"internal/colors":                {-1, nil},
 		"internal/shortrun":              {0, nil},

@@ -88,7 +88,7 @@ func claims() map[string][]effect {
 		"kudu-1374 after":                        {lower, lower},
 		"first-start one-down":                   {same, higher},
 		"failover serial":                        {same, higher},
-		"failover heartbeat-leader-only":         {same, higher},
+		"failover early-request":                 {higher, higher},
 		"kudu-422-masters two-masters":           {higher},
 		"kudu-422 two-masters":                   {same},
 		"kudu-422 three-masters":                 {lower},

@@ -230,6 +230,11 @@ export interface Decision {
   ways: Way[];
 }
 
+export interface DeeperLesson {
+  id: string;
+  title: string;
+}
+
 export interface DeviatingRuns {
   first: Deviation;
   runs: number;
@@ -967,17 +972,6 @@ export interface Share {
   bad: number;
 }
 
-export interface ShortLesson {
-  id: string;
-  title: string;
-  point: string;
-}
-
-export interface ShortPath {
-  number: number;
-  lessons: ShortLesson[];
-}
-
 export interface Shortcut {
   label: string;
   verb: string;
@@ -1140,6 +1134,11 @@ export interface Timer {
   text: string;
 }
 
+export interface Tour {
+  title: string;
+  lessons: DeeperLesson[];
+}
+
 export interface Traits {
   raft: boolean;
   ballots: boolean;
@@ -1189,12 +1188,13 @@ export interface View {
   decision: Decision | null;
   talk: Talk | null;
   closing: Closing | null;
-  short: ShortPath | null;
+  tour: Tour | null;
   guesses: Record<string, number>;
   incident: number;
   onward: Onward;
   trying: boolean;
   returns: boolean;
+  lessons_move: string;
   solved: string;
   changes: Changes | null;
   question: DrillQuestion | null;

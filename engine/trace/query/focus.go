@@ -68,6 +68,8 @@ type Focus struct {
 	Played []Subject
 	// Unmentioned lists the clients that the stop's words do not name. The picture leaves them out while they are idle.
 	Unmentioned []trace.NodeID
+	// Answers lists the Return events that the lesson has shown up to this stop, in order.
+	Answers []trace.EventID
 	// Waiting has the requests to draw beside the servers that hold them.
 	Waiting []trace.WaitingRequest
 	// Dim is true if a scene asks to dim everything but the Subjects. The picture does not dim anything; it outlines

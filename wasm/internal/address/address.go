@@ -36,7 +36,7 @@ type Address struct {
 type Choice struct {
 	Part  int   // the number of a course's part, from 1; 0 for none
 	Stops []int // the stops to show; nil for all
-	// Short asks for the way through Raft in five minutes, which shows only the first stops of a few lessons.
+	// Short asks for the tour, "Raft in five minutes".
 	Short bool
 	Theme string // empty to use the viewer's own theme
 }

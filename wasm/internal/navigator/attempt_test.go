@@ -20,12 +20,19 @@ func TestAnotherMoveThatReachesTheGoalGoesOnWithTheLesson(t *testing.T) {
 	assert.Equal(t, screen.Stop, n.Place().Screen)
 	assert.Contains(t, n.Place().Caption, "A believes that it still leads")
 	assert.Equal(t, atTask, n.View().Progress)
-	assert.True(t, n.View().Returns, "the next stop has a question")
+	assert.False(t, n.View().Returns)
 	assert.Contains(t, n.Address().String(), "at=3")
 
 	do(t, n, protocol.Intent{Type: "next"})
 	assert.Nil(t, n.Place().Attempt)
-	assert.Equal(t, learning(t, "kudu-3266&at=4").State().Caption, n.State().Caption)
+	assert.Equal(t, "B is elected in term 2. A still believes that it leads.", n.State().Caption)
+	assert.Equal(t, "running", n.State().Nodes[0].Process, "A is cut off, and not paused")
+
+	// The next stop asks to wake A.
+	assert.True(t, n.View().Returns)
+	assert.Equal(t, "pause A", n.View().LessonsMove)
+	do(t, n, protocol.Intent{Type: "next"})
+	assert.Equal(t, learning(t, "kudu-3266&at=6").State().Caption, n.State().Caption)
 }
 
 func TestARefusedIntentKeepsTheAttempt(t *testing.T) {

@@ -11,9 +11,6 @@ func (n *Navigator) recalledStop() int {
 	if !n.shown.Kind.IsClosingCard() || n.scene().IsDrill() {
 		return 0
 	}
-	if n.isOnShortPath() {
-		return n.pathEnd()
-	}
 	return n.session.Run().DecisiveStop()
 }
 

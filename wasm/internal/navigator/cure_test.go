@@ -51,7 +51,7 @@ var causedByChange = map[string]string{
 	"kudu-3266 no-prevote":                   `A hears of term 3`,
 	"kudu-3266-test retry":                   `“table-1\?” again`,
 	"failover serial":                        `waits: open orders “Who leads\?”`,
-	"failover heartbeat-leader-only":         `live servers tablet leader 1 unknown .* ts-1: heartbeat`,
+	"failover early-request":                 `live servers: 0 known .* ts-1: heartbeat`,
 	"kudu-1353-stuck-alter full-report":      `ts-\d: full report`,
 	"kudu-1353-stuck-alter hard-state":       `looks here .* 1 unknown .* alter schema`,
 	"kudu-1353-stuck-alter shipped":          `looks here .* alter schema`,

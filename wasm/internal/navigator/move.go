@@ -31,8 +31,8 @@ func (n *Navigator) ending(status session.Status) (e screen.Ending) {
 	if n.trial != nil && n.trial.cure != nil {
 		e.CureSteps = n.trial.cure.steps()
 	}
-	if n.isOnShortPath() {
-		e.Remember = !n.shortPart().HasNext
+	if n.isOnTour() && n.chosenStops() == nil {
+		e.Remember = true
 		return e
 	}
 	if n.chosenStops() != nil {
@@ -123,9 +123,6 @@ func (n *Navigator) press(b button, unit string, animate bool) error {
 		n.returnHandleFor(move.To)
 		return n.show(move.To, animate)
 	case screen.CrossToPart:
-		if n.isOnShortPath() {
-			return n.crossOnShortPath(by)
-		}
 		return n.enter(n.partNumber()+by, by < 0)
 	case screen.GoToCheck:
 		return n.goToCheck(move.Stop)
@@ -256,7 +253,7 @@ func (n *Navigator) stageLesson(to screen.Kind) error {
 	switch {
 	case to == screen.Check || to.AsksDrill():
 		stop = n.lastCheck()
-	case to.EndsLesson() && !n.isOnShortPath():
+	case to.EndsLesson():
 		stop = n.lastNumberedStop()
 	case to == screen.Solution && !n.shown.Kind.EndsLesson():
 		stop = 1

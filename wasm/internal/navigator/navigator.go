@@ -108,7 +108,7 @@ func (n *Navigator) followRun(before runIdentity) {
 func (n *Navigator) noteOpened() {
 	n.dropPreparedCures(nil)
 	n.readCourse()
-	n.choice.Part, n.choice.Stops, n.choice.Short = 0, nil, false
+	n.choice.Part, n.choice.Stops = 0, nil
 	n.answers = screen.Answers{}
 }
 

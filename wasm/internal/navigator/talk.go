@@ -41,9 +41,6 @@ func (n *Navigator) part() scenes.CoursePart {
 // whole lesson.
 func (n *Navigator) chosenStops() (positions []int) {
 	run, numbers := n.lessonRun(), n.choice.Stops
-	if n.isOnShortPath() {
-		return append([]int{0}, run.ShortPath()...)
-	}
 	if numbers == nil {
 		numbers = n.part().Stops
 	}
@@ -102,9 +99,6 @@ func (n *Navigator) returnToStop() error {
 }
 
 func (n *Navigator) outlineOfPart() screen.Part {
-	if n.isOnShortPath() {
-		return n.shortPart()
-	}
 	number := n.partNumber()
 	talkLeads := n.packed.Talk && (n.choice.Part > 0 || !n.layout.Embed)
 	presentsAlone := n.layout.Present && !n.layout.Deck
@@ -175,7 +169,7 @@ func (n *Navigator) showLastScreen() error {
 // is called once the address's run is open. If the address names no position, it goes to the first selected stop.
 func (n *Navigator) takeChoice(a *address.Address) error {
 	number, parts := a.Choice.Part, n.packed.Parts
-	n.choice = address.Choice{Theme: a.Choice.Theme, Stops: a.Choice.Stops, Short: a.Choice.Short}
+	n.choice = address.Choice{Theme: a.Choice.Theme, Stops: a.Choice.Stops}
 	// Guess whether the link is meant to show just one part of the talk. It is if it selects stops, or names a part
 	// after the first without a position. A whole talk opens at part 1, and the addresses that the page writes during a
 	// talk have a position.

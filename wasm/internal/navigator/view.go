@@ -67,7 +67,7 @@ func (n *Navigator) View() protocol.View {
 		Prompt:     n.describePrompt(),
 		Unasked:    n.unaskedStops(),
 		Closing:    n.describeClosing(),
-		Short:      n.describeShortPath(),
+		Tour:       n.describeTour(),
 		Guesses:    map[int]int{},
 		Incident:   cmp.Or(n.shown.Incident, o.Run.MainIncident),
 		Onward:     n.course.After(n.scene().ID),
@@ -96,7 +96,7 @@ func (n *Navigator) View() protocol.View {
 		step = o.Step()
 	}
 	out.Talk = n.describeTalk(step)
-	out.Returns = n.stepReturnsToLesson()
+	out.Returns, out.LessonsMove = n.stepReturnsToLesson(), n.lessonsMove()
 	if n.shown.Kind == screen.Live && n.learning() {
 		out.Waking = n.session.Waking()
 	}
@@ -130,9 +130,6 @@ func (n *Navigator) lessonStops() int {
 
 // lessonPath returns the stops of the progress bar. A drill's stops are its checks.
 func (n *Navigator) lessonPath() []int {
-	if n.isOnShortPath() {
-		return n.lessonRun().ShortPath()
-	}
 	if stops := n.chosenStops(); stops != nil {
 		return stops
 	}

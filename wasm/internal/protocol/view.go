@@ -25,7 +25,7 @@ type View struct {
 	Decision   *Decision       `json:"decision"`
 	Talk       *Talk           `json:"talk"`
 	Closing    *Closing        `json:"closing"`
-	Short      *ShortPath      `json:"short"`    // nil unless the learner is on the way through Raft in five minutes
+	Tour       *Tour           `json:"tour"`     // nil unless the learner is on the tour
 	Guesses    map[int]int     `json:"guesses"`  // the index of the guessed option, by the stop that asks
 	Incident   int             `json:"incident"` // the incident's number in the report; 0 for none
 	Onward     Onward          `json:"onward"`
@@ -33,6 +33,8 @@ type View struct {
 	Trying bool `json:"trying"`
 	// Returns says that Step leads from the run with the learner's own moves at a task to the lesson's run.
 	Returns bool `json:"returns"`
+	// LessonsMove is the command that the lesson gives in place of the learner's own moves, if those are shown.
+	LessonsMove string `json:"lessons_move"`
 	// Solved is the text of the task that the learner has just solved, at the stop that shows its result.
 	Solved   string         `json:"solved"`
 	Changes  *Changes       `json:"changes"`
@@ -93,17 +95,16 @@ type Way struct {
 	Racer   int    `json:"racer"` // the number of the racer that comes first this way; 0 if the decision is not about a race
 }
 
-// ShortPath is the way through Raft in five minutes.
-type ShortPath struct {
-	Number  int           `json:"number"` // the position of the open lesson in Lessons, from 1
-	Lessons []ShortLesson `json:"lessons"`
+// Tour describes "Raft in five minutes".
+type Tour struct {
+	Title   string         `json:"title"`
+	Lessons []DeeperLesson `json:"lessons"`
 }
 
-// ShortLesson is a lesson whose first stops are on the short path.
-type ShortLesson struct {
+// DeeperLesson is a lesson that the tour sums up.
+type DeeperLesson struct {
 	ID    string `json:"id"`
 	Title string `json:"title"`
-	Point string `json:"point"` // what to remember of those stops
 }
 
 // Closing holds the picture and the links of a lesson's closing card.

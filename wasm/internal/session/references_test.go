@@ -74,7 +74,7 @@ func TestWhatASentenceNamesIsDrawnAfterItsCause(t *testing.T) {
 func TestSentencesThatWentWrongAreBound(t *testing.T) {
 	shortrun.Skip(t)
 	for scene, phrases := range map[string][]string{
-		"cassandra-echo-race":   {"reply", "sells the bicycle", "the request thread waits"},
+		"cassandra-echo-race":   {"reply", "sells the bicycle", "out of date"},
 		"kudu-3266":             {"heartbeats", "their timeouts", "the question"},
 		"kudu-1353-stuck-alter": {"a report", "the tablet's leader"},
 	} {

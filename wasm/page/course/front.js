@@ -7,6 +7,7 @@ import { stopNumber } from "../lib/stops.js";
 import { showInList } from "./list.js";
 import { Progress } from "./progress.js";
 import { Results } from "./results.js";
+import { tourID, tourLink } from "./tour.js";
 
 /** @import { Lesson, State, View } from "../protocol.js" */
 
@@ -130,19 +131,22 @@ export class Front {
     const begun = all.flatMap(idsOf).some((id) => this.progress.lessons.has(id));
     const done = course.filter((card) => reached(card).done).length;
     element("done").textContent = begun ? `${done} of ${course.length} done.` : "";
-    element("forget").hidden = !begun;
+    element("forget").hidden = !begun && !this.progress.lessons.has(tourID);
 
     // Continue prefers the last lesson opened, even outside the course, then the lessons after it, and then skipped
     // ones.
     const last = all.filter((card) => idsOf(card).includes(this.progress.last));
     const next = [...last, ...course.slice(course.indexOf(last[0]) + 1), ...course].find((card) => !reached(card).done);
+    const toured = this.progress.lessons.get(tourID);
+    const isNew = !begun && next?.dataset.scene === "keeping-copies";
+    const offersTour = !element("lesson-list").dataset.own && !toured?.done && (isNew || this.progress.last === tourID);
     const start = /** @type {HTMLAnchorElement} */ (element("start"));
     if (element("lesson-list").dataset.own === "talk") {
       start.href = "#part=1";
       start.textContent = "Start";
-    } else if (!begun && !element("lesson-list").dataset.own && next?.dataset.scene === "keeping-copies") {
-      start.href = "#scene=keeping-copies&path=short";
-      start.textContent = "Raft in five minutes";
+    } else if (offersTour) {
+      start.href = toured?.stop ? `${tourLink}&at=${toured.stop}` : tourLink;
+      start.textContent = toured?.stop ? "Continue: Raft in five minutes" : "Raft in five minutes";
     } else if (next) {
       start.href = this.linkToContinue(next);
       start.textContent = begun ? `Continue: ${next.querySelector("h3")?.textContent}` : "Start the course";
@@ -176,14 +180,15 @@ export class Front {
     const hasProgress = !lesson.trace && !state.drill && !isDetour;
     if (covered || !hasProgress || currentLayout() === "embed") return;
     const guesses = Object.entries(view.guesses).map(([position, option]) => [stopNumber(lesson, Number(position)), option]);
-    if (lesson.original) this.guesses.set(state.scene, Object.fromEntries(guesses));
+    const id = view.tour ? tourID : state.scene;
+    if (lesson.original && !view.tour) this.guesses.set(state.scene, Object.fromEntries(guesses));
     const stop = state.challenge ? 0 : stopNumber(lesson, state.step);
-    const done = state.challenge ? state.challenge.solved : !view.short && state.step >= (view.path.at(-1) ?? 0);
-    const noted = `${state.scene} ${stop} ${done}`;
+    const done = state.challenge ? state.challenge.solved : state.step >= (view.path.at(-1) ?? 0);
+    const noted = `${id} ${stop} ${done}`;
     // Record a challenge as solved only if this page showed it unsolved just before. A link may open somebody else's
     // solution.
     const own = !state.challenge || this.noted === `${state.scene} 0 false`;
-    if (noted !== this.noted && own && (stop || done)) this.progress.note(state.scene, { stop, done });
+    if (noted !== this.noted && own && (stop || done)) this.progress.note(id, { stop, done });
     if (noted !== this.noted && own && state.challenge?.solved) this.results.solved(state, lesson);
     this.noted = noted;
   }

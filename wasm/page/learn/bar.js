@@ -101,11 +101,10 @@ export class LearnBar {
     if (learning() && !was) queueMicrotask(() => this.tabs.open("lesson", undefined));
     element("details").hidden = !view.switchable;
     setText(element("details"), learning() ? "Details" : "Learn");
-    for (const id of ["title", "heading"]) setText(element(id), this.title(state, lesson));
+    for (const id of ["title", "heading"]) setText(element(id), view.tour?.title ?? this.title(state, lesson));
     const { number, lessons } = view.onward;
-    const isInCourse = number > 0 && !view.talk?.part && !["results", "course-end", "card"].includes(state.screen);
-    const inCourse = isInCourse ? `Lesson ${number} of ${lessons}` : "";
-    setText(element("in-course"), view.short ? `Part ${view.short.number} of ${view.short.lessons.length}` : inCourse);
+    const isInCourse = number > 0 && !view.talk?.part && !view.tour && !["results", "course-end", "card"].includes(state.screen);
+    setText(element("in-course"), isInCourse ? `Lesson ${number} of ${lessons}` : "");
   }
 
   /**

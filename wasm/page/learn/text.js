@@ -7,7 +7,7 @@ import { learning } from "../lib/learning.js";
 import { lessonLink } from "../open/taught.js";
 import { wakingWords } from "../race/waking.js";
 import { screens, showsRun, showsStop } from "../screens/table.js";
-import { attemptWords, stopWords, watchWords } from "./lessonwords.js";
+import { attemptWords, stopWords, watchWords, whyOwnRunEnds } from "./lessonwords.js";
 import { liveWords } from "./livewords.js";
 import { withNames } from "./names.js";
 import { Overflow } from "./overflow.js";
@@ -119,14 +119,15 @@ export class LearnText {
    * @param {View} view
    * @returns {Words}
    */
-  ofRun(state, lesson, { replays, decision, logs, returns }) {
+  ofRun(state, lesson, { replays, decision, logs, returns, lessons_move: move, tour }) {
     if (state.live) return liveWords(state, lesson, this.hints);
     const aboutOrder = decision?.invites ? "Now try the other order." : replays && "This is the other order.";
     const order = aboutOrder ? { below: aboutOrder } : {};
     if (this.heading) return { ...watchWords(lesson, this.heading), ...order };
     if (logs?.between) return { caption: logs.between, note: [] };
-    if (state.attempt) return attemptWords(lesson, state.attempt, returns);
-    if (returns) return { ...stopWords(lesson, state.step), below: "Your run ends here. Step returns to the lesson's run." };
+    if (state.attempt) return attemptWords(lesson, state.attempt, returns ? move : "");
+    if (returns) return { ...stopWords(lesson, state.step), below: whyOwnRunEnds(move) };
+    if (tour && !state.step && !state.between) return { caption: lesson.question, note: [lesson.story] };
     return { ...(state.between ? { caption: state.caption, note: [] } : stopWords(lesson, state.step)), ...order };
   }
 

@@ -8,7 +8,7 @@ import { variantName } from "../lib/format.js";
 import { currentLayout } from "../lib/look.js";
 import { variantOf } from "./changes.js";
 import { drillOutcome } from "./drill.js";
-import { shortCard, shortEnding } from "./shortpath.js";
+import { tourCard, tourEnding } from "./tour.js";
 
 /** @import { Words } from "../learn/text.js" */
 /** @import { Context, Row } from "./table.js" */
@@ -25,7 +25,7 @@ export const remember = {
     const points = lesson.remember.length ? lesson.remember : [lesson.title];
     const stop = lesson.stops[(view.closing?.stop ?? 0) - 1];
     const recalled = stop && el("p", { class: "recalled" }, stop.occurred ? stop.caption : stop.instead);
-    if (view.short) return el("div", { class: "summary" }, recalled, ...shortCard(view.short, view.onward));
+    if (view.tour) return el("div", { class: "summary" }, recalled, ...tourCard(view.tour));
     return el("div", { class: !state.drill && "summary" },
       recalled,
       el("h2", {}, lesson.remember.length ? title : "The end"),
@@ -61,8 +61,8 @@ function realSystem({ state, lesson, view, act, simulator: { catalogue } }) {
  * @param {Context} context
  * @returns {Words}
  */
-function whatComesNext({ state, lesson, view: { coming, onward, short, talk } }) {
-  if (short) return shortEnding;
+function whatComesNext({ state, lesson, view: { coming, onward, tour, talk } }) {
+  if (tour) return tourEnding;
   /** @type {string[]} */
   const note = [];
   const { next } = onward;

@@ -4,10 +4,9 @@ import { otherWay } from "../learn/decision.js";
 import { courseLink, onwardLink } from "../lesson/ending.js";
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
-import { stopNumber } from "../lib/stops.js";
 import { nextIncident } from "./drill.js";
-import { deeperLink } from "./shortpath.js";
 import { showsRun } from "./table.js";
+import { deeperLink } from "./tour.js";
 
 /** @import { Lesson, State, View } from "../protocol.js" */
 /** @import { Context, Services } from "./table.js" */
@@ -28,7 +27,7 @@ export class Onward {
    */
   render(state, lesson, view) {
     const shown = JSON.stringify([state.screen, state.version, state.challenge?.solved, view.step, view.trying, view.decision,
-      view.short, view.short && state.step === view.path.at(-1), state.cure?.shown]);
+      view.tour, state.cure?.shown]);
     if (shown === this.shown) return;
     this.shown = shown;
     const hadFocus = this.box.contains(document.activeElement);
@@ -58,11 +57,8 @@ function buttons(context) {
       return [link("#course", "All lessons", true)];
   }
   const onLastCard = !showsRun(state) && !view.step && !view.question;
-  const goDeeper = () => (location.hash = deeperLink(stopNumber(context.lesson, state.step)));
-  if (view.short && !state.attempt && state.step === view.path.at(-1)) {
-    const title = "Go on through the whole lesson";
-    return [button("Go deeper", goDeeper, { class: onLastCard ? "big main" : "big", id: "go-deeper", title })];
-  }
+  const { tour } = view;
+  if (tour && onLastCard) return [button("Go deeper", () => (location.hash = deeperLink(tour)), { class: "big main", id: "go-deeper" })];
   if (onLastCard && state.drill?.revealed?.left) return [link(nextIncident(state), "Next incident", true)];
   if (onLastCard) return finds.has(state) ? finds.onward(state) : nextLesson(view);
   if (state.challenge?.solved) return nextLesson(view);

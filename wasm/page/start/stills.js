@@ -2,6 +2,7 @@
 // which the simulator then opens like any other link.
 
 import { articleOf, entryOf } from "../course/list.js";
+import { opensTour } from "../course/tour.js";
 import { redirect } from "../lib/address.js";
 import { element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
@@ -12,7 +13,7 @@ import { unpacked } from "../runtime/program.js";
 /**
  * The Go package material writes these types, and explains their fields.
  * @typedef {{at: string, caption: string, marked: string, note: string, picture: string, skipped: boolean,
- *   deeper: boolean, preview: boolean}} Still
+ *   preview: boolean}} Still
  * @typedef {{variant: string, seed: string, stops: Still[]}} Lesson
  */
 
@@ -32,7 +33,8 @@ const isStarting = () => document.body.classList.contains("starting");
 function stillsAddress(fields) {
   const article = articleOf(fields.get("scene") ?? "");
   const isPlain = [...fields.keys()].every((name) => plainFields.includes(name));
-  return article && isPlain && learning() ? `${article}stills.json.gz` : "";
+  const file = opensTour(fields) ? "tour.json.gz" : "stills.json.gz";
+  return article && isPlain && learning() ? article + file : "";
 }
 
 /**
@@ -43,7 +45,7 @@ function stillsAddress(fields) {
 function namesRunOf(fields, { variant, seed }) {
   // If the list's link names a variant, then an address without one opens a different variant.
   const listed = fieldsOf(entryOf(fields.get("scene") ?? "")?.getAttribute("href") ?? "");
-  const hasVariant = fields.has("variant") ? fields.get("variant") === variant : !listed.has("variant");
+  const hasVariant = fields.has("variant") ? fields.get("variant") === variant : !listed.has("variant") || opensTour(fields);
   return hasVariant && (fields.get("seed") ?? seed) === seed;
 }
 
@@ -78,6 +80,7 @@ export class Stills {
   goTo(still) {
     if (!still) return;
     const fields = fieldsOf();
+    if (opensTour(fields)) fields.set("variant", "tour");
     fields.set("at", still.at);
     redirect(`#${fields}`);
     this.render();
@@ -99,8 +102,7 @@ export class Stills {
 
   render() {
     const fields = fieldsOf(), lesson = this.lessons.get(stillsAddress(fields));
-    const isOnPath = (/** @type {Still} */ still) => !still.deeper || fields.get("path") !== "short";
-    const all = lesson && namesRunOf(fields, lesson) ? lesson.stops.filter(isOnPath) : [];
+    const all = lesson && namesRunOf(fields, lesson) ? lesson.stops : [];
     const position = all.findIndex((still) => still.at === (fields.get("at") ?? "0"));
     const stops = position < 0 ? [] : all;
     showStill(stops[position]);

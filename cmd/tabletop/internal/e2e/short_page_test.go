@@ -3,7 +3,6 @@
 package e2e
 
 import (
-	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -20,13 +19,26 @@ func TestANewcomerStepsThroughTheShortPathAndGoesDeeper(t *testing.T) {
 	}
 	p.seesCard("remember")
 	p.shot("short-path-end")
-	last := p.state()
-	assert.Equal(t, "raft-replication", last.Scene)
+	assert.Equal(t, "tour", p.state().Variant)
 
 	p.press("#go-deeper")
-	p.until(`!location.hash.includes("path=short")`)
-	p.seesStop(last.Step)
-	p.press("#step")
-	p.until(fmt.Sprintf(`(s => s.event > %d && !s.moving)(tabletop.state())`, last.Event))
+	p.until(`!location.hash.includes("path=short") && tabletop.state().variant === "default"`)
+	p.seesStop(3)
+	p.quiet()
+}
+
+func TestTheFrontPageRemembersThatALearnerIsOnTheTour(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "", 1280, 720)
+	p.press("#start")
+	p.shows("keeping-copies")
+	for range 4 {
+		assert.Empty(t, p.do(`{type: "next"}`))
+	}
+	p.press("#home")
+	p.until(`document.querySelector("#start").textContent === "Continue: Raft in five minutes"`)
+	p.press("#start")
+	p.until(`tabletop.state().screen !== "front" && tabletop.state().variant === "tour"`)
+	p.seesStop(4)
 	p.quiet()
 }

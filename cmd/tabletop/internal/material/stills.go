@@ -7,6 +7,7 @@ import (
 
 	"tabletop/internal/inlinepicture"
 	"tabletop/internal/reference"
+	"tabletop/internal/tour"
 	"tabletop/scenes"
 )
 
@@ -27,7 +28,6 @@ type Still struct {
 	Note    string `json:"note"`
 	Picture string `json:"picture"` // HTML
 	Skipped bool   `json:"skipped"` // Step passes over it.
-	Deeper  bool   `json:"deeper"`  // The short path through Raft leaves it out.
 	Preview bool   `json:"preview"` // The picture is that of a later stop.
 }
 
@@ -45,11 +45,19 @@ func (a *Article) Stills() Stills {
 		}
 		still.Marked = reference.HTML(still.Caption, a.lesson.Story.References(i+1))
 		still.Skipped = !slices.Contains(run.Path(), i+1)
-		still.Deeper = run.ShortPath() != nil && !slices.Contains(run.ShortPath(), i+1)
 		still.Picture = inlinepicture.Stop(&a.lesson.Story, i+1, still.Caption)
 		stops = append(stops, still)
 	}
 	return Stills{Variant: run.Variant.ID, Seed: strconv.FormatUint(run.Seed, 10), Stops: stops}
+}
+
+// TourStills returns the pictures and words of the tour, which is a variant of the given scene.
+func TourStills(sc *scenes.Scene) (Stills, error) {
+	lesson, err := Play(sc, scenes.Options{Variant: tour.Variant})
+	if err != nil {
+		return Stills{}, err
+	}
+	return (&Article{scene: sc, lesson: lesson.WithNamedStops()}).Stills(), nil
 }
 
 // openingStill has the picture that the player shows beside the story: the stop that the scene chooses as its preview,

@@ -11,6 +11,7 @@ import (
 	"tabletop/cmd/tabletop/internal/frontpage"
 	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/cmd/tabletop/internal/parallel"
+	"tabletop/internal/tour"
 	"tabletop/scenes"
 )
 
@@ -56,12 +57,27 @@ func newArticles(listed []*scenes.Scene, site Address, readerWaits bool) article
 			}
 			return cached(stillsFile, packedStills)
 		})
+		if _, err := sc.Variant(tour.Variant); sc.ID == tour.Scene && err == nil {
+			files[folder+tourStillsFile] = sync.OnceValues(func() ([]byte, error) { return packedTourStills(sc) })
+		}
 	}
 	return files
 }
 
 func packedStills(a *material.Article) ([]byte, error) {
 	text, err := json.Marshal(a.Stills())
+	return pack(text), err
+}
+
+// tourStillsFile is like stillsFile, for the tour.
+const tourStillsFile = "tour.json.gz"
+
+func packedTourStills(sc *scenes.Scene) ([]byte, error) {
+	stills, err := material.TourStills(sc)
+	if err != nil {
+		return nil, err
+	}
+	text, err := json.Marshal(stills)
 	return pack(text), err
 }
 

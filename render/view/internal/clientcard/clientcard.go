@@ -50,7 +50,7 @@ func Draw(b *canvas.Board, c *viewmodel.Client, place Place, rows []Row) part.Sh
 		rows = append(rows, Remark(c.Process.String(), part.Alarm))
 	}
 	for _, row := range rows {
-		row.Needed = slices.ContainsFunc(row.Subjects, b.About)
+		row.Needed = row.Needed || slices.ContainsFunc(row.Subjects, b.About)
 		card.Told = append(card.Told, row.Told)
 	}
 	shape, told := b.Pen.Client(place.Box, place.Room, card)
@@ -105,13 +105,20 @@ func Answer(c *viewmodel.Client, failed bool, wordings ...string) Row {
 	return row
 }
 
-// After returns the rows of an earlier answer and of the latest one.
-func After(earlier, latest Row) []Row {
-	earlier.Subjects = nil
-	if latest.Heading != "" {
-		latest.Heading = "then " + latest.Heading
+// InOrder words the headings of some answers so that each is read as coming after the one above it.
+func InOrder(rows ...Row) []Row {
+	for i := 1; i < len(rows); i++ {
+		if rows[i].Heading != "" {
+			rows[i].Heading = "then " + rows[i].Heading
+		}
 	}
-	return []Row{earlier, latest}
+	return rows
+}
+
+// after returns the rows of an earlier answer and of the latest one.
+func after(earlier, latest Row) []Row {
+	earlier.Subjects = nil
+	return InOrder(earlier, latest)
 }
 
 // Latest returns the rows of a client of a raft group or a ring: its latest request or answer. A wrong answer comes with
@@ -133,7 +140,7 @@ func Latest(c *viewmodel.Client) []Row {
 	// A scene may let one client act under several names, and an answer to alice is not one to bob.
 	before, found := c.Before()
 	if c.Wrong() && found && object(&before) == object(c) && eventtext.Caller(&before) == eventtext.Caller(c) {
-		return After(answerOf(&before), answerOf(c))
+		return after(answerOf(&before), answerOf(c))
 	}
 	return append([]Row{answerOf(c)}, rivals...)
 }

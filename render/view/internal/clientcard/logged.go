@@ -31,7 +31,7 @@ func ofChronicle(c *viewmodel.Client) (rows []Row, ok bool) {
 	case done < 1:
 		return append(rows, Awaited("waits: "+latest.Words, "waits")), true
 	case rows != nil:
-		return After(rows[0], loggedAnswer(c, latest)), true
+		return after(rows[0], loggedAnswer(c, latest)), true
 	}
 	return []Row{loggedAnswer(c, latest)}, true
 }

@@ -31,7 +31,7 @@ func Outcome(t *trace.Trace, invoke, end trace.EventID) (wordings []string, fail
 	case result == vocab.ResultNotFound:
 		return []string{"there is no " + target, "not found"}, true
 	case result == vocab.ResultAlreadyPresent && o.Verb == label.Create:
-		return []string{target + " exists already", "exists already"}, true
+		return ExistsAlready(target), true
 	case result == vocab.ResultTooFewServers:
 		return tooFewServers(t, end, target), true
 	case Refusal(result) != "":
@@ -41,6 +41,11 @@ func Outcome(t *trace.Trace, invoke, end trace.EventID) (wordings []string, fail
 	}
 	// Any other result comes from an imported client history, and is shown unchanged.
 	return []string{verb + ": " + result}, true
+}
+
+// ExistsAlready returns the wordings of a master's refusal to create a table a second time.
+func ExistsAlready(table string) []string {
+	return []string{table + " exists already", "exists already"}
 }
 
 // Refusal returns a short phrase for one of Kudu's error codes, which are too long for a picture. It returns "" for any

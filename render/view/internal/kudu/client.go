@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view/internal/clientcard"
@@ -11,6 +12,7 @@ import (
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/part"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // drawClient draws a client with what it remembers, and with the state of its latest request.
@@ -26,7 +28,7 @@ func (k *Picture) drawClient(c content.Client) {
 		rows = append(k.workloadOf(c), rows...)
 	case c.Invoke == trace.NoEvent && c.HasWorkload():
 		rows = []clientcard.Row{clientcard.Remark(eventtext.KeepsWorking, part.Quiet)}
-	case c.Locations != nil && !c.ShowsTold():
+	case c.Locations != nil:
 		rows = k.withLocations(c, rows)
 	}
 	card := clientcard.Draw(k.Board, c.Client, clientcard.Place{Box: place.Box, Room: place.Room, Crowd: k.Layout.Crowd}, rows)
@@ -41,41 +43,52 @@ func (k *Picture) drawClient(c content.Client) {
 	}
 }
 
-// answersOf returns the last change of a table that a master confirmed to a client, if that still matters, and the
-// outcome of the client's latest request.
+// answersOf returns a client's earlier answers and the outcome of its latest request, in the order in which it got them.
 func (k *Picture) answersOf(c content.Client) (rows []clientcard.Row) {
-	if c.Told != nil && (c.ShowsTold() || k.Layout.Writing) {
-		rows = []clientcard.Row{clientcard.Answer(c.Told, false, eventtext.Says(c.Told))}
-		if c.Guesses() {
-			rows[0].Told = part.Told{Heading: "only guesses", Wordings: []string{paint.Quoted("It is mine.")}, State: part.Held}
+	for i, earlier := range c.Earlier {
+		isLatest := earlier.Return == c.Return
+		isContradicted := i+1 < len(c.Earlier) && c.Earlier[i+1].Wrong() || c.HasOutcome && c.Wrong()
+		for _, row := range k.rowsOf(earlier) {
+			row.Needed = earlier.Wrong() || isContradicted || k.World.IsContradicted(earlier)
+			if !isLatest {
+				row.Subjects = nil
+			}
+			if !isLatest && !row.Needed {
+				row.Tone = part.Quiet
+			}
+			rows = append(rows, row)
 		}
 	}
-	isTold := rows != nil && c.Told.Return == c.Return && !c.Guesses()
-	if outcome, shown := k.outcomeOf(c); shown && !isTold {
-		if rows != nil {
-			rows = clientcard.After(rows[0], outcome)
-		} else {
-			rows = []clientcard.Row{outcome}
-		}
+	if c.HasOutcome {
+		rows = append(rows, k.rowsOf(c.Client)...)
 	}
 	for i := range rows {
-		if c.Faded {
+		if c.Faded && rows[i].Tone != part.Alarm {
 			rows[i].Tone = part.Quiet
 		}
 	}
-	return rows
+	return clientcard.InOrder(rows...)
 }
 
-// outcomeOf returns what a client waits for, or how its request ended. It reports false if that is not shown.
-func (k *Picture) outcomeOf(c content.Client) (clientcard.Row, bool) {
-	if !c.HasOutcome {
-		return clientcard.Row{}, false
+// rowsOf returns what a client waits for, or how its request ended.
+func (k *Picture) rowsOf(c *viewmodel.Client) (rows []clientcard.Row) {
+	t := k.Frame.Trace()
+	wordings, failed := eventtext.Outcome(t, c.Invoke, c.Return)
+	if master := content.ToldThatItExists(c); master != 0 {
+		refusal := part.Told{Heading: eventtext.Name(t, master) + " said", State: part.Held, Tone: part.Alarm, Sign: part.Cross}
+		refusal.Wordings, refusal.Needed = eventtext.ExistsAlready(label.OperationOf(t, c.Invoke).Object), true
+		rows = append(rows, clientcard.Row{Told: refusal})
 	}
-	wordings, failed := eventtext.Outcome(k.Frame.Trace(), c.Invoke, c.Return)
-	if c.Return == trace.NoEvent {
-		return clientcard.Awaited(wordings...), true
+	switch {
+	case c.Return == trace.NoEvent:
+		return append(rows, clientcard.Awaited(wordings...))
+	case rows != nil:
+		guess := part.Told{Heading: "it guesses", Wordings: []string{paint.Quoted("It is mine.")}, State: part.Held}
+		return append(rows, clientcard.Row{Told: guess, Subjects: []query.Subject{c.Answer()}})
+	case k.World.IsConfirmation(c):
+		wordings = []string{eventtext.Says(c)}
 	}
-	return clientcard.Answer(c.Client, failed, wordings...), true
+	return []clientcard.Row{clientcard.Answer(c, failed, wordings...)}
 }
 
 // withLocations adds the locations of tablets that a client has cached.

@@ -98,6 +98,9 @@ func (p *Painter) drawLog(s grouplayout.Spot, log query.Log, columns []column) {
 	}
 	entries, dropped := log.Entries(columns[0].index), p.dropped(s.Node, log, columns[0].index)
 	p.drawCommitBar(s, log, columns)
+	const droppedGap, droppedWidth = 16, 140
+	last := slotOf(s, columns[len(columns)-1], columns)
+	behindLog := draw.Box(last.Max.X+2*droppedGap, last.Min.Y, droppedWidth, last.Dy())
 	for _, c := range columns {
 		box := slotOf(s, c, columns)
 		if !c.earlier && !c.later {
@@ -113,6 +116,10 @@ func (p *Painter) drawLog(s grouplayout.Spot, log query.Log, columns []column) {
 			p.Pen.Value(box, unseen(indexRange(c.index, log.Last)))
 		case c.earlier || c.later:
 			continue
+		case held >= 0 && gone >= 0 && len(dropped) == 1 && behindLog.Max.X < s.Panel.Max.X-droppedGap:
+			p.drawDropped(s.Node, behindLog, dropped[gone])
+			p.Pen.Take(behindLog)
+			p.drawEntry(s.Node, box, entries[held], c)
 		case held >= 0 && gone >= 0 && !p.termsInside:
 			// The dropped entry and its replacement share the slot, with the dropped one on top.
 			upper, lower := splitSlot(box, s.Panel, columns)

@@ -41,7 +41,7 @@ func TestACloseUpDrawsWhatTheCaptionDependsOn(t *testing.T) {
 		{"kudu-1374", "before", 6, "unknown", "send alter"},
 		{"kudu-422-masters", "default", 5, "tablets", "voters (2 needed)"},
 		{"kudu-422-masters", "default", 6, "voters (2 needed)", "memory"},
-		{"create-through-failover", "default", 7, "only guesses", "M2 said"},
+		{"create-through-failover", "default", 7, "then it guesses", "then M2 said"},
 		{"create-through-failover", "result-cache", 6, "M2 said", "unknown"},
 	} {
 		l := playOnce(t, sceneNamed(t, c.scene), scenes.Options{Variant: c.variant})

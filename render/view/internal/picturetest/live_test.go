@@ -111,7 +111,7 @@ func TestAnArrowGoesWhereTheClientSendsItsWrites(t *testing.T) {
 		{"crash ts-2; wait 800ms", "", "seeks a leader"},
 		{"pause M1; wait 2s; crash ts-2; wait 4s", "", "Who leads tablet 2?"},
 		{"stop-workload; wait 100ms", "", "Client"},
-		{"delete-table orders; wait 3s", "", "orders deleted"},
+		{"delete-table orders; wait 3s", "", "orders is deleted"},
 		{"crash client; wait 1s", "", "crashed"},
 	} {
 		m := liveAfter(t, c.commands)
@@ -140,7 +140,7 @@ func TestAMarkIsThereOnlyWhileItIsTrue(t *testing.T) {
 		{"ts-4: full report", "crash M1; wait 4s", "wait 4s"},
 		{"still trusts the leader", "cut M1 M2; wait 3s", "heal; wait 5s"},
 		{"M1 → ts-1 cut", "cut M1 ts-1; wait 1s", "cut ts-1 M1; wait 1s"},
-		{"table-1 created", "create-table table-1; wait 2s", "wait 6s"},
+		{"table-1 is created", "create-table table-1; wait 2s", "wait 6s"},
 	} {
 		settings := []string{"considered-failed=10s", "presumed-dead=5s", "tablet-copy-time=5s"}
 		assert.Contains(t, liveText(liveAfter(t, c.begins, settings...)), c.words, c.begins)

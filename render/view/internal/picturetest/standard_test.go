@@ -8,6 +8,7 @@ import (
 
 	"tabletop/engine/trace/query"
 	"tabletop/internal/shortrun"
+	"tabletop/internal/tour"
 	"tabletop/scenes"
 )
 
@@ -37,7 +38,8 @@ func TestEveryListedLessonHasAQuestionOneArrangementAndSomethingToDo(t *testing.
 			}
 		}
 		// With tablet servers, all diagrams share one arrangement, so a lesson may use several.
-		if len(sc.Servers) == 0 {
+		// The tour adds terms and timeouts to the same arrangement.
+		if len(sc.Servers) == 0 && l.Run.Variant.ID != tour.Variant {
 			assert.Len(t, slices.Compact(diagrams), 1, l.name())
 		}
 		assert.True(t, hasTask || l.Run.Variant.ID != sc.DefaultVariant, l.name())

@@ -170,7 +170,7 @@ func (r *reader) readRacers() {
 		case !racer.Happens() && r.GoesOn:
 			m.at, m.absent, m.text = r.length, true, "Not yet: "+racer.Text
 		case !racer.Happens():
-			m.at, m.absent, m.text = r.length, true, "Not in this run: "+racer.Text
+			m.at, m.absent, m.text = r.length, true, racer.Text+" (not in this run)"
 		case m.at > r.length:
 			m.at, m.absent, m.text = r.length, true, "Only at "+trace.Duration(m.at)+": "+racer.Text
 		}

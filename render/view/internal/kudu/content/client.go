@@ -16,9 +16,8 @@ type Client struct {
 	// HasOutcome is true if the state of the client's latest request is shown. Usually the request is still open, or
 	// has ended since the previous stop.
 	HasOutcome bool
-	// Told is a snapshot of the client from when a master last confirmed a table change to it, such as "table created".
-	// It is nil if the picture has no reason to show that confirmation.
-	Told *viewmodel.Client
+	// Earlier has the client as it was at some answers before that outcome, in order.
+	Earlier []*viewmodel.Client
 	// Faded is true if the stop is not about this client's answers, which are then drawn muted.
 	Faded     bool
 	Locations []Locations
@@ -53,21 +52,15 @@ func (w *World) readClient(c *viewmodel.Client) Client {
 	if f.Unscripted() && f.History.HasWriters() && !c.HasNews() {
 		client.HasOutcome = false
 	}
-	if c.Process != trace.Crashed {
-		client.Told, client.Writers = client.lastConfirmed(), WritersOf(c)
-	}
+	client.Writers = WritersOf(c)
 	// Omit the cached locations in a run with a write workload, whose arrows already show where each tablet is.
 	if c.Process != trace.Crashed && !f.History.HasWriters() {
 		client.Locations = w.locationsOf(c)
 	}
-	if client.Told != nil && !w.confirmationMatters(client) {
-		client.Told = nil
-	}
 	if client.Locations == nil && client.HasOutcome && about(f, c.ID, query.ShelfSubject) {
 		client.Locations = client.lookedUp()
 	}
-	remembered := client.ShowsTold() && client.Told.Return == c.Return
-	if c.Invoke != trace.NoEvent && about(f, c.ID, query.AnswerSubject) && !remembered {
+	if c.Invoke != trace.NoEvent && about(f, c.ID, query.AnswerSubject) {
 		client.HasOutcome = true
 	}
 	// An answer from before a step would be taken for the outcome of that step's request, unless the step is about it.
@@ -75,7 +68,11 @@ func (w *World) readClient(c *viewmodel.Client) Client {
 	if f.Playback != nil && !waits && c.Return <= f.Since {
 		client.HasOutcome = client.HasOutcome && slices.ContainsFunc(f.Focus.Subjects, isRecalled)
 	}
-	client.Faded = isBystander(c) && !c.Wrong() && !w.isContradicted(client)
+	client.Earlier = w.earlierAnswers(client)
+	client.Faded = isBystander(c) && !c.Wrong() && !slices.ContainsFunc(client.Earlier, w.IsContradicted)
+	if c.Wrong() && client.Earlier != nil { // The card needs its room for the two answers that contradict each other.
+		client.Locations = nil
+	}
 	return client
 }
 
@@ -88,37 +85,6 @@ func WritersOf(c *viewmodel.Client) []viewmodel.Writer {
 	return slices.DeleteFunc(c.Frame.Writers(c.ID), func(w viewmodel.Writer) bool {
 		_, exists := statusOf(c.Frame, w.Tablet.Tablet)
 		return w.Tablet.Tablet != "" && !exists
-	})
-}
-
-// confirmationMatters reports whether to show the last table change that a master confirmed to a client. The
-// confirmation matters while a master could contradict it, and stops mattering once the client has moved on to
-// something else.
-func (w *World) confirmationMatters(c Client) bool {
-	t := c.Frame.Trace()
-	change, current := label.OperationOf(t, c.Told.Invoke), label.OperationOf(t, c.Invoke)
-	switch {
-	case c.Wrong() && c.HasOutcome, w.isContradicted(c):
-		return true
-	case c.Frame.History.HasWriters(), w.isBeingCreated(change.Object):
-		return false
-	case c.Told.Invoke == c.Invoke:
-		// A picture without tablet servers is only about the masters' catalog, so it keeps showing the confirmation.
-		mastersAlone := len(c.Frame.Nodes) == c.Frame.Members
-		return mastersAlone || c.HasOutcome || about(c.Frame, c.ID, query.AnswerSubject, query.ShelfSubject)
-	}
-	sameTable := current.Object == "" || current.Object == change.Object || slices.Contains(change.Arguments, current.Object)
-	return sameTable && !c.usesRows() && !current.Verb.ChangesTable()
-}
-
-// isBeingCreated reports whether the leading master still waits for one of a table's tablets to start. Until then, an
-// "ok" to the client means only that its request was accepted.
-func (w *World) isBeingCreated(name string) bool {
-	isPending := func(table Table) bool {
-		return table.Name == name && slices.ContainsFunc(table.Tablets, func(t Tablet) bool { return t.Pending })
-	}
-	return slices.ContainsFunc(w.Masters, func(m Master) bool {
-		return m.Leads() && !m.Stale() && slices.ContainsFunc(m.Disk.Tables, isPending)
 	})
 }
 
@@ -179,60 +145,8 @@ func isBystander(c *viewmodel.Client) bool {
 	return len(subjects) > 0 && !slices.ContainsFunc(subjects, involves)
 }
 
-// isContradicted reports whether some master's memory lacks the table whose change was confirmed to the client.
-func (w *World) isContradicted(c Client) bool {
-	if c.Told == nil {
-		return false
-	}
-	table := label.OperationOf(c.Frame.Trace(), c.Told.Invoke).Object
-	return slices.ContainsFunc(w.Masters, func(m Master) bool { return slices.Contains(m.Memory.Lacks, table) })
-}
-
 // HasAnswers reports whether the client's card shows a request or an answer.
-func (c Client) HasAnswers() bool { return c.HasOutcome || c.Told != nil }
-
-// ShowsTold reports whether the client's memory shows the confirmed change in Told, instead of the tablets' locations.
-func (c Client) ShowsTold() bool { return c.Told != nil && (c.Locations == nil || c.Wrong()) }
-
-// Guesses reports whether the client counts a create as its own success, although a master has answered that the table
-// exists already.
-func (c Client) Guesses() bool {
-	t := c.Frame.Trace()
-	return slices.ContainsFunc(t.Events[c.Told.Invoke:c.Told.Return], func(e trace.Event) bool {
-		return e.Kind == trace.Refusal && e.Peer == c.ID && t.Text(e.Text) == vocab.ResultAlreadyPresent
-	})
-}
-
-// lastConfirmed returns the client as it was when a master last confirmed a table change, or nil. It prefers a change
-// to the table of the client's current request, because the answer to that request may contradict the change.
-func (c Client) lastConfirmed() (latest *viewmodel.Client) {
-	const mostCalls = 64
-	if c.Invoke == trace.NoEvent {
-		return nil
-	}
-	t := c.Frame.Trace()
-	table := label.OperationOf(t, c.Invoke).Object
-	calls := c.Frame.History.UpTo(c.ID, viewmodel.UserCalls, max(c.Return, c.Frame.State.Event()))
-	for _, id := range slices.Backward(calls[max(0, len(calls)-mostCalls):]) {
-		e := &t.Events[id]
-		if e.Kind != trace.Return || t.Text(e.Text) != vocab.ResultOK {
-			continue
-		}
-		change := label.OperationOf(t, e.Cause)
-		if !change.Verb.ChangesTable() {
-			continue
-		}
-		confirmed := &viewmodel.Client{Frame: c.Frame, ID: c.ID, Invoke: e.Cause, Return: id}
-		aboutTable := table == "" || change.Object == table || slices.Contains(change.Arguments, table)
-		if c.HasOutcome && aboutTable {
-			return confirmed
-		}
-		if latest == nil {
-			latest = confirmed
-		}
-	}
-	return latest
-}
+func (c Client) HasAnswers() bool { return c.HasOutcome || c.Earlier != nil }
 
 func (w *World) locationsOf(c *viewmodel.Client) []Locations {
 	const mostKept = 8

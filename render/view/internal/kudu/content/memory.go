@@ -73,7 +73,9 @@ func (r masterReader) readMemory() Memory {
 	// Two masters in close-up are there to be compared, and only what reports have told them may differ.
 	isCompared := r.isCloseUp() && len(r.CloseUp) > 1 && !r.known.MapsLeaders
 	hasVersions := showsVersions && (hasLed || reported)
-	withReports := hasVersions || aboutReports(f, r.ID) || isCompared
+	// Once a new leader's reports have been shown, they must not seem to be lost again.
+	hasTakenOver := r.isCloseUp() && r.Leads() && !r.known.MapsLeaders && r.succeedsRunningMaster()
+	withReports := hasVersions || aboutReports(f, r.ID) || isCompared || hasTakenOver
 	for _, t := range tablets {
 		tablet := Tablet{TabletName: t.TabletName, Pending: t.State != vocab.Running, Leader: t.Leader, Version: t.Reported}
 		if r.known.MapsLeaders {
@@ -94,6 +96,18 @@ func (r masterReader) readMemory() Memory {
 		m.FullReports = r.fullReports()
 	}
 	return m
+}
+
+// succeedsRunningMaster reports whether another master still has the tables in memory that it loaded when it led.
+func (r masterReader) succeedsRunningMaster() bool {
+	for _, other := range r.Frame.Nodes[:r.Frame.Members] {
+		for range query.Cells(r.Frame.Trace(), other.State, trace.Memory, vocab.Table) {
+			if other.ID != r.ID {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 func (r masterReader) server(s query.Server) Server {

@@ -139,8 +139,12 @@ func (m *Matrix) drawStored(p *part.Pen, in Instant, c *column, server trace.Nod
 		mark.State = part.OnPausedServer
 	}
 	const numberWidth, roomForBoth = 14, 34
-	hasRoom := box.Dx() >= roomForBoth && part.RowsFit(box, data.Rows)
-	addsRows := showsNumber && !in.Writing && data.Rows > 0 && hasRoom
+	committed, waiting := data.Rows, 0
+	if !in.Writing || !showsNumber {
+		committed, waiting = countRows(in, server, c.first.Group, data.Rows)
+	}
+	hasRoom := box.Dx() >= roomForBoth && part.RowsFit(box, committed)
+	addsRows := showsNumber && !in.Writing && committed > 0 && hasRoom
 	mark.Blank = !hasContents || !showsNumber || addsRows
 	// Of the tablet that a stop points at, the leader stands out. Contents could not be read on its solid colour.
 	mark.Loud = state == legend.ReplicaLeads && !mark.Blank && slices.Contains(in.PointedAt, mark.Number)
@@ -164,14 +168,6 @@ func (m *Matrix) drawStored(p *part.Pen, in Instant, c *column, server trace.Nod
 	if in.View.ListsRows() && len(keys) == data.Rows && drawKeys(p, box, keys, unappliedKeys(in.State, server, c.first.Group)) {
 		return
 	}
-	log, committed, waiting := in.Log(server, c.first.Group), data.Rows, 0
-	for _, e := range log.Entries(log.Applied + 1) {
-		if rows := vocab.RowsOfEntry(e.Name); rows > 0 && content.Committed(in.State, c.first.Group, e) {
-			committed += rows
-		} else {
-			waiting += rows
-		}
-	}
 	// A count beside the tablet's number would be read as a part of that number.
 	if !p.Rows(box, mark, committed, waiting) && !addsRows {
 		count := strconv.Itoa(committed)
@@ -180,4 +176,18 @@ func (m *Matrix) drawStored(p *part.Pen, in Instant, c *column, server trace.Nod
 		}
 		p.Write(box, text, count, "…")
 	}
+}
+
+// countRows returns how many of a replica's rows are committed, including those that it has not applied yet, and how many
+// are only in its log.
+func countRows(in Instant, server trace.NodeID, tablet trace.GroupID, applied int) (committed, waiting int) {
+	log, committed := in.Log(server, tablet), applied
+	for _, e := range log.Entries(log.Applied + 1) {
+		if rows := vocab.RowsOfEntry(e.Name); rows > 0 && content.Committed(in.State, tablet, e) {
+			committed += rows
+		} else {
+			waiting += rows
+		}
+	}
+	return committed, waiting
 }

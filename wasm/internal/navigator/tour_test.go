@@ -32,7 +32,7 @@ func wordsOnScreen(n *Navigator) []string {
 }
 
 // The time is that of the page's own clock, so it does not depend on the machine.
-func TestTheShortPathReachesAFailoverAndACommitWithinFiveMinutes(t *testing.T) {
+func TestOnTheTourAWriteSurvivesACrashWithinFiveMinutes(t *testing.T) {
 	const tick, microsPerWord, fiveMinutes = 50_000, 250_000, 300_000_000
 	n := newPage(t, desktop)
 	follow(t, n, shortAddress, nil)
@@ -50,15 +50,16 @@ func TestTheShortPathReachesAFailoverAndACommitWithinFiveMinutes(t *testing.T) {
 	t.Logf("%d s of motion and %d s of reading", motion/1e6, reading/1e6)
 	assert.Positive(t, motion)
 	assert.Less(t, motion+reading, int64(fiveMinutes))
-	assert.Contains(t, text, "B wins term 2")
-	assert.Contains(t, text, "A commits it and tells the client OK")
+	assert.Regexp(t, "That is a majority.*Crash the leader.*B leads term", text)
+	assert.Contains(t, text, "Her write has survived the crash")
+	assert.Equal(t, "keeping-copies", n.scene().ID)
 
 	assert.Equal(t, screen.Remember, n.shown.Kind)
 	assert.False(t, n.View().Step)
-	assert.Len(t, n.View().Short.Lessons, len(scenes.ShortPath()))
+	assert.Len(t, n.View().Tour.Lessons, len(scenes.ShortPath()))
 }
 
-func TestBackRetracesTheShortPathAndEveryPlaceHasALink(t *testing.T) {
+func TestBackRetracesTheTourAndEveryPlaceHasALink(t *testing.T) {
 	n := newPage(t, desktop)
 	follow(t, n, shortAddress, nil)
 	var way []string
@@ -74,15 +75,26 @@ func TestBackRetracesTheShortPathAndEveryPlaceHasALink(t *testing.T) {
 	assert.False(t, n.View().Back)
 }
 
-func TestWithoutTheShortPathALessonGoesOn(t *testing.T) {
-	for address, scene := range map[string]string{
-		"#scene=keeping-copies&path=short&at=7": "raft-leader-election",
-		"#scene=keeping-copies&at=7":            "keeping-copies",
-		"#scene=raft-partition&path=short&at=5": "raft-partition",
+func TestReleasedLinksIntoTheTourOpenTheStopsThatTheyNamed(t *testing.T) {
+	for address, caption := range map[string]string{
+		"#scene=keeping-copies&path=short&at=7":       "One server, the leader, puts all writes in order.",
+		"#scene=raft-leader-election&path=short&at=3": "gives A its vote",
 	} {
 		n := newPage(t, desktop)
 		follow(t, n, address, nil)
-		do(t, n, next)
-		assert.Equal(t, scene, n.scene().ID, address)
+		assert.Contains(t, n.State().Caption, caption, address)
+		assert.Nil(t, n.View().Tour, address)
 	}
+}
+
+func TestTheToursRightAnswersAreNotAlwaysFirst(t *testing.T) {
+	n := newPage(t, desktop)
+	follow(t, n, shortAddress, nil)
+	var answers []int
+	for _, stop := range n.session.Run().Stops {
+		if stop.Question != nil {
+			answers = append(answers, stop.Question.Answer)
+		}
+	}
+	assert.Subset(t, answers, []int{0, 1})
 }

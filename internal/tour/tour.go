@@ -1,0 +1,8 @@
+// Package tour names the run that the page offers as "Raft in five minutes".
+package tour
+
+// The tour is a variant of the course's first lesson.
+const (
+	Scene   = "keeping-copies"
+	Variant = "tour"
+)
