@@ -136,7 +136,7 @@ func TestTheExamplesOfTheManual(t *testing.T) {
 	manual, err := os.ReadFile("../docs/scenes.md")
 	require.NoError(t, err)
 	lesson := strings.Split(string(manual), "```\n")[1]
-	assert.Equal(t, 32, strings.Count(lesson, "\n"))
+	assert.Equal(t, 36, strings.Count(lesson, "\n"))
 	s, err := Parse("lesson", []byte(lesson))
 	require.NoError(t, err)
 	r := run(t, s, Options{})

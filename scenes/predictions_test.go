@@ -49,6 +49,10 @@ func TestWhatTheLessonsPredict(t *testing.T) {
 			"answered rename orders purchases OK and not answered rename orders purchases OK by M1", 100},
 		{"failover", "heartbeat-leader-only", "a leader without tablet servers creates no table",
 			"mark asked", "may-time-out create-table early within=8s\nwait 9s", "not answered create early OK", 100},
+		{"failover", "parallel", "today a new leader places a table right after its election",
+			"mark asked", "create-table early\nwait 1s", "answered create early OK", 100},
+		{"kudu-1374", "before", "no deadline is long enough",
+			"mark killed", "crash first\nheal\nwait 5m", "cell leader disk table/orders *ALTERING", 100},
 		{"create-through-failover", "default", "a tablet of which no server was told is replaced after 30 s",
 			"mark asked", "fail-tasks M1\ncreate-table orders within=90s\nwait 2s\ncrash M1\nwait 27s\n" +
 				"expect not answered create orders : not before\nwait 15s", "answered create orders OK", 100},
@@ -72,7 +76,8 @@ func TestWhatTheLessonsPredict(t *testing.T) {
 			tally := hunt(t, s, Options{Variant: c.variant}, n)
 			assert.Zero(t, tally.ExpectationsFailed)
 			assert.Zero(t, tally.Refusing)
-			assert.GreaterOrEqual(t, uint64(tally.Counts[0].Runs)*100, n*c.percent, "%d of %d seeds", tally.Counts[0].Runs, n)
+			holds := tally.Counts[len(tally.Counts)-1].Runs
+			assert.GreaterOrEqual(t, uint64(holds)*100, n*c.percent, "%d of %d seeds", holds, n)
 		})
 	}
 }

@@ -42,7 +42,7 @@ var stepsOfTickets = map[string][]ticketStep{
 		{"Now A is resumed", "6", "tells A to resume"},
 		{"While A is coming back up, B is paused", "6", "pauses B before A is running again"},
 		{"C becomes candidate", "7", "C becomes a candidate, and asks A for its vote"},
-		{"C becomes candidate", "8", "A reads C's request and refuses"},
+		{"C becomes candidate", "8", "But A refuses"},
 		{"Open table request", "9", "there is no table-1"},
 		{"Moments later B resumes", "10", "B is back, and its news makes A step down"},
 	},

@@ -1194,7 +1194,6 @@ export interface View {
   onward: Onward;
   trying: boolean;
   returns: boolean;
-  lessons_move: string;
   solved: string;
   changes: Changes | null;
   question: DrillQuestion | null;

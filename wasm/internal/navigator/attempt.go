@@ -75,18 +75,6 @@ func (n *Navigator) stepReturnsToLesson() bool {
 	return n.session.Attempt() != nil || n.session.Status().InSight < n.pathEnd()
 }
 
-// lessonsMove returns the command that the learner's own moves have replaced, or "" in the lesson's run.
-func (n *Navigator) lessonsMove() string {
-	attempt := n.session.Attempt()
-	if own := n.session.Continuation(); own != nil {
-		attempt = own.From.Attempt
-	}
-	if attempt == nil {
-		return ""
-	}
-	return attempt.Turn.Command.String()
-}
-
 func (n *Navigator) stepInOwnRun(animate bool) error {
 	if n.session.Attempt() != nil {
 		if err := n.switchRun(n.session.ContinueAttempt); err != nil {

@@ -30,7 +30,6 @@ func TestAnotherMoveThatReachesTheGoalGoesOnWithTheLesson(t *testing.T) {
 
 	// The next stop asks to wake A.
 	assert.True(t, n.View().Returns)
-	assert.Equal(t, "pause A", n.View().LessonsMove)
 	do(t, n, protocol.Intent{Type: "next"})
 	assert.Equal(t, learning(t, "kudu-3266&at=6").State().Caption, n.State().Caption)
 }

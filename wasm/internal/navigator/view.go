@@ -96,7 +96,7 @@ func (n *Navigator) View() protocol.View {
 		step = o.Step()
 	}
 	out.Talk = n.describeTalk(step)
-	out.Returns, out.LessonsMove = n.stepReturnsToLesson(), n.lessonsMove()
+	out.Returns = n.stepReturnsToLesson()
 	if n.shown.Kind == screen.Live && n.learning() {
 		out.Waking = n.session.Waking()
 	}

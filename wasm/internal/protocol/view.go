@@ -33,8 +33,6 @@ type View struct {
 	Trying bool `json:"trying"`
 	// Returns says that Step leads from the run with the learner's own moves at a task to the lesson's run.
 	Returns bool `json:"returns"`
-	// LessonsMove is the command that the lesson gives in place of the learner's own moves, if those are shown.
-	LessonsMove string `json:"lessons_move"`
 	// Solved is the text of the task that the learner has just solved, at the stop that shows its result.
 	Solved   string         `json:"solved"`
 	Changes  *Changes       `json:"changes"`

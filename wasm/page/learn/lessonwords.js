@@ -39,20 +39,19 @@ export function watchWords(lesson, number) {
   return stop?.watch ? { caption: stop.watch, note: [], watch: true } : stopWords(lesson, number);
 }
 
-/** @param {string} move the command that the lesson gives in place of the learner's moves */
-export const whyOwnRunEnds = (move) => `The next stop needs the lesson's own move, “${move}”, so Step goes on with that.`;
+export const whyOwnRunEnds = "The next stop is about the lesson's own move, so Step leaves your run.";
 
 /**
  * Returns the text about the result of the learner's own move at a task.
  * @param {Lesson} lesson the run of the attempt, whose last stop describes the result
  * @param {Attempt} attempt
- * @param {string} move the lesson's own move if Step goes on with that, and otherwise empty
+ * @param {boolean} returns whether Step leads to the lesson's run
  * @returns {Words}
  */
-export function attemptWords(lesson, { solved, task, moves }, move) {
+export function attemptWords(lesson, { solved, task, moves }, returns) {
   const caption = lesson.stops.at(-1)?.caption ?? "";
   const replayed = moves > 1 ? `This is a new run, with your ${moves} moves made at once. ` : "";
-  const onward = move ? whyOwnRunEnds(move) : "Step goes on from your run.";
+  const onward = returns ? whyOwnRunEnds : "Step goes on from your run.";
   if (solved) return { caption, tone: "good", note: [`${replayed}✓ That works. ${onward}`] };
   return { caption, note: [`${replayed}Goal: ${task} Add a move or try again. Step returns to the lesson's run.`] };
 }

@@ -119,14 +119,14 @@ export class LearnText {
    * @param {View} view
    * @returns {Words}
    */
-  ofRun(state, lesson, { replays, decision, logs, returns, lessons_move: move, tour }) {
+  ofRun(state, lesson, { replays, decision, logs, returns, tour }) {
     if (state.live) return liveWords(state, lesson, this.hints);
     const aboutOrder = decision?.invites ? "Now try the other order." : replays && "This is the other order.";
     const order = aboutOrder ? { below: aboutOrder } : {};
     if (this.heading) return { ...watchWords(lesson, this.heading), ...order };
     if (logs?.between) return { caption: logs.between, note: [] };
-    if (state.attempt) return attemptWords(lesson, state.attempt, returns ? move : "");
-    if (returns) return { ...stopWords(lesson, state.step), below: whyOwnRunEnds(move) };
+    if (state.attempt) return attemptWords(lesson, state.attempt, returns);
+    if (returns) return { ...stopWords(lesson, state.step), below: whyOwnRunEnds };
     if (tour && !state.step && !state.between) return { caption: lesson.question, note: [lesson.story] };
     return { ...(state.between ? { caption: state.caption, note: [] } : stopWords(lesson, state.step)), ...order };
   }
@@ -176,7 +176,8 @@ export class LearnText {
    * @param {Lesson} lesson
    * @param {View} view
    */
-  ask(state, lesson, { solved }) {
+  ask(state, lesson, view) {
+    const solved = !view.decision && view.solved; // A decision needs the room, and on a phone its picture would shrink.
     const box = element("ask"), turn = this.heading ? null : state.turn;
     if (this.quiz.box.parentNode !== box) box.append(this.quiz.box);
     if (JSON.stringify(turn) !== this.turn) {
