@@ -50,7 +50,7 @@ func Parse(text string, scope Scope) (Condition, error) {
 	}
 	i := slices.IndexFunc(kinds, func(k *Kind) bool { return len(words) > 0 && k.Name == words[0] })
 	if i < 0 {
-		return Condition{}, fmt.Errorf("condition %q: want %s, or not and one of these", strings.TrimSpace(text), usages())
+		return Condition{}, fmt.Errorf("condition %q: %s", strings.TrimSpace(text), adviceFor(words, scope))
 	}
 	r.Kind = kinds[i]
 	if scope.Recorded && r.onlySimulated {
@@ -63,14 +63,6 @@ func Parse(text string, scope Scope) (Condition, error) {
 }
 
 func (k *Kind) usage() string { return strings.TrimSpace(k.Name + " " + k.arguments) }
-
-func usages() string {
-	var all []string
-	for _, k := range kinds {
-		all = append(all, k.usage())
-	}
-	return strings.Join(all, ", ")
-}
 
 // reader parses the words after a condition's keyword into a Condition.
 type reader struct {
