@@ -27,7 +27,7 @@ func (s *System) Verbs(resolve sim.Resolver) []sim.Verb {
 		request(casVerb, "KEY OLD NEW", "a client sets a key if it has the old value; NotFound as OLD: if it has none", 3, 3),
 		request(deleteVerb, "KEY", "a client deletes a key", 1, 1),
 		s.clients.Verb(sim.Verb{Name: "workload", Usage: "KEY [steady] [every=DURATION]", Args: [2]int{1, 3},
-			Help: "a client keeps putting a new value and getting it, by default every 300ms; steady: without waiting for answers"},
+			Help: "a client keeps putting a new value and getting it, by default every 300ms; steady: without waiting for answers, and at the members in turn"},
 			resolve, s.workload),
 		{Name: "stop-workload", Help: "all clients end their workloads", Do: s.stopWorkload},
 		{Name: "campaign", Usage: "MEMBER", Help: "a member starts an election now", Args: one, Use: uses["campaign"],

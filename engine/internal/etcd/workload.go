@@ -17,8 +17,8 @@ const (
 	shortestPause = 10_000
 )
 
-// steadyOption makes a workload send at a fixed rate. A client that waits for each answer is blocked by one lost
-// request until its deadline, so it measures that deadline rather than the cluster's outage.
+// steadyOption makes a workload send at a fixed rate, and to the members in turn, like a program that uses clientv3 from
+// many goroutines. A client that waits for each answer is blocked by one lost request until its deadline.
 const steadyOption = "steady"
 
 // workload parses the command "workload", which makes a client put and get one key over and over.
@@ -41,7 +41,7 @@ func (s *System) workload(words []string) (client.Action, error) {
 		afterPut = every / 2
 	}
 	return func(c *client.Client, given client.Order, cause trace.EventID) {
-		reads := true
+		reads, turn := true, -1
 		next := func() (client.Order, trace.Time) {
 			// The waiting workload imitates the clients of our recordings. They used etcd's HTTP gateway, which does not
 			// retry a get.
@@ -52,10 +52,26 @@ func (s *System) workload(words []string) (client.Action, error) {
 				o.verb, o.value, wait = putVerb, strconv.Itoa(s.written[key]), afterPut
 			}
 			order.Text, order.Body, order.Server = o.text(), o, cmp.Or(given.Server, s.defaultServer())
+			if steady && given.Server == 0 {
+				turn = s.nextInTurn(turn)
+				order.Server = s.members[turn].process.ID
+			}
 			return order, wait
 		}
 		c.Repeat(&client.Workload{Next: next, Steady: steady}, cause)
 	}, client.CheckWord("key", key)
+}
+
+// nextInTurn returns the index of the member that gets a steady client's next request. Like gRPC's round_robin, it skips
+// the members that refuse connections. A paused member keeps its connection, and clientv3 has no keep-alive by default.
+func (s *System) nextInTurn(last int) int {
+	for step := 1; step <= len(s.members); step++ {
+		next := (last + step) % len(s.members)
+		if s.members[next].process.State() != trace.Crashed {
+			return next
+		}
+	}
+	return (last + 1) % len(s.members)
 }
 
 func (s *System) stopWorkload(_ []string, cause trace.EventID) error {

@@ -32,3 +32,18 @@ func TestTheManyOpenRequestsOfASteadyWorkloadGetAVerdict(t *testing.T) {
 		assert.Equal(t, &want, run(t, "", script).Report().Linearizable)
 	}
 }
+
+// The real figures are those in calibration.md.
+func TestASteadyWorkloadFailsAsOftenAsClientV3(t *testing.T) {
+	for fault, realPercent := range map[string]float64{"pause B": 33, "pause A": 35, "crash A": 2} {
+		operations := trace.Operations(run(t, "", led+"workload x steady within=5s\n"+fault+"\nwait 30s\nstop-workload\nwait 6s").Trace)
+		failed := 0
+		for _, o := range operations {
+			if o.Result == "TimedOut" || o.Result == "Unavailable" {
+				failed++
+			}
+		}
+		t.Logf("%s: %d of %d", fault, failed, len(operations))
+		assert.InDelta(t, realPercent, 100*float64(failed)/float64(len(operations)), 10, fault)
+	}
+}
