@@ -57,8 +57,8 @@ func (d *Display) stepAlong(leg *motion.Leg) *view.Step {
 	for _, node := range leg.Nodes {
 		to.Focus.Played = append(to.Focus.Played, query.Subject{Kind: query.NodeSubject, Node: node})
 	}
-	for _, send := range leg.Messages {
-		if e := &d.run.Trace.Events[send]; to.Prominence(send) == query.Shown {
+	for _, send := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(leg.Messages, leg.Causes)))) {
+		if e := &d.run.Trace.Events[send]; to.Prominence(send) == query.Shown || slices.Contains(leg.Causes, send) {
 			to.Focus.Played = append(to.Focus.Played, query.Subject{Kind: query.MessageSubject, Node: e.Node, Peer: e.Peer, Event: send})
 		}
 	}

@@ -58,7 +58,6 @@ func (d *Display) compose() {
 	case d.Learning():
 		d.markTargets(m)
 		d.player.SetPace(d.slowsFor)
-		d.player.SetLingering(d.lingers)
 		d.picture.layOut(d.placeLanes(d.player.StopInSight()))
 	case d.beside == nil:
 		d.picture.layOut(d.size)
@@ -193,11 +192,7 @@ func (d *Display) slowsFor(send trace.EventID) bool {
 	}
 	m := &d.picture.model
 	m.Cursor = d.player.Cursor()
-	return d.lingers(send) || m.Prominence(send) == query.Shown
-}
-
-func (d *Display) lingers(send trace.EventID) bool {
-	return d.run.Narrator != nil && d.run.Narrator.Lingers(send)
+	return m.Prominence(send) == query.Shown
 }
 
 // placeLanes puts the lanes in the right half of a wide stage if the stop asks for them. It returns the size that is

@@ -36,8 +36,12 @@ type Leg struct {
 	From, To Position
 	// Messages are those that the narration follows. The picture may leave some out.
 	Messages []trace.EventID
+	// Causes are played in any case, because a sentence tells what they have done.
+	Causes []trace.EventID
 	// Nodes lists the nodes that campaign or are elected during the leg.
 	Nodes []trace.NodeID
+	// IsBrisk plays the leg half as fast again as a lesson's step. The viewer waits for what comes of a fault or a campaign.
+	IsBrisk bool
 	// RestMicros is how long the picture stands still afterwards, in wall time, so that the outcome can be read.
 	RestMicros int64
 }
@@ -58,6 +62,9 @@ type Queue struct {
 
 // Add appends a leg.
 func (q *Queue) Add(leg Leg) { q.legs = append(slices.Clip(q.legs), &leg) }
+
+// Halt stops the queue's clock until the next Tick.
+func (q *Queue) Halt() { q.lastTick = 0 }
 
 // Busy reports whether a leg is queued.
 func (q *Queue) Busy() bool { return len(q.legs) > 0 }
@@ -97,7 +104,11 @@ func (q *Queue) Tick(now int64, planOf Planner) Position {
 	if plan != nil {
 		q.lasts = plan.Micros()
 	}
-	q.played += min(now-before, longestFrame)
+	elapsed := min(now-before, longestFrame)
+	if leg.IsBrisk && q.played < q.lasts {
+		elapsed += elapsed / 2
+	}
+	q.played += elapsed
 	if q.played < q.lasts {
 		event, at := plan.Position(q.played)
 		return Position{Event: event, At: at}

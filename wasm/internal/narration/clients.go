@@ -32,6 +32,7 @@ type call struct {
 	workload *workloadState // nil for a user's request
 	isSlow   bool
 	refusals int
+	server   trace.NodeID // the last server that a user's request was sent to, apart from questions about who leads
 	// coordinator is the node of a ring that a user's request was last sent to.
 	coordinator trace.NodeID
 	ballot      uint32 // ballot is the latest that the coordinator has used for the request, or 0.
@@ -56,6 +57,9 @@ type workloadState struct {
 	// isExplained says that the narration has explained this series' outage by the state of the server that the client
 	// waits for. The explanation must be updated when the client turns to another server.
 	isExplained bool
+	// atSilentMember has the requests that went to a member which could not answer, if the client takes the members in turn.
+	atSilentMember map[trace.EventID]bool
+	countedEnd     trace.Time // the end of the last outage that was announced with all its results
 }
 
 func (c *clients) callOf(invoke trace.EventID) *call {
@@ -110,7 +114,7 @@ func (c *clients) routineRequest(invoke trace.EventID) (*workloadState, service.
 			continue
 		}
 		if c.workloads[series] == nil {
-			c.workloads[series] = &workloadState{}
+			c.workloads[series] = &workloadState{atSilentMember: map[trace.EventID]bool{}}
 		}
 		return c.workloads[series], made[len(made)-1]
 	}
@@ -138,8 +142,13 @@ func (n *Narrator) followRequests(id trace.EventID) {
 		if open := c.callOf(query.InvokeBehind(n.trace, id)); open != nil && open.workload != nil {
 			n.noteAttempt(open.workload, e)
 			open.workload.unansweredSince = e.At
+			if n.cluster.nodes[e.Node].takesTurns && n.cluster.silenceOf(e.Peer, e.Node) != noObstacle {
+				open.workload.atSilentMember[open.invoke] = true
+			}
 		} else if open != nil && vocab.TraitsOf(n.trace).Ring {
 			n.noteCoordinator(open, e.Peer)
+		} else if open != nil {
+			n.noteServer(open, e)
 		}
 	case e.Kind == trace.Request && e.Term != 0 && vocab.TraitsOf(n.trace).Ring:
 		n.noteBallot(id)
@@ -150,6 +159,9 @@ func (n *Narrator) followRequests(id trace.EventID) {
 	case e.Kind == trace.Refusal && isClient(e.Peer):
 		if open := c.callOf(query.InvokeBehind(n.trace, id)); open != nil {
 			open.refusals++
+			if open.server == e.Node {
+				open.server, n.cluster.changed = 0, true
+			}
 			n.endAttempt(open.workload)
 		}
 	}
@@ -162,6 +174,14 @@ func (n *Narrator) noteCoordinator(open *call, coordinator trace.NodeID) {
 		n.announce(f, func() bool { return n.clients.callOf(open.invoke) != nil })
 	}
 	open.coordinator = coordinator
+}
+
+// noteServer records which server a user's request waits for. A client asks all masters at once who leads, and waits for none
+// of them in particular.
+func (n *Narrator) noteServer(open *call, send *trace.Event) {
+	if text := n.trace.Text(send.Text); text != vocab.DiscoveryLabel && text != vocab.HandshakeLabel {
+		open.server, n.cluster.changed = send.Peer, true
+	}
 }
 
 // endAttempt records that a workload's request no longer waits for a server. The workload is nil for a user's request.
@@ -204,6 +224,9 @@ func (n *Narrator) beginCall(invoke trace.EventID) {
 		client.lostWork = false
 		n.announceMove(fact{topic: topic{kind: workloadBack, node: e.Node}, event: invoke}, always)
 	}
+	if action := n.step.action; action != nil && action.Command.Verb == "workload" {
+		n.cluster.nodes[e.Node].takesTurns = takesTurns(action.Command)
+	}
 	workload.lastCall, n.cluster.nodes[e.Node].stopped = e.At, false
 	n.cluster.changed = n.cluster.changed || workload.troubled
 }
@@ -240,7 +263,8 @@ func (n *Narrator) judgeOutages() map[*group][]cost {
 			continue
 		}
 		g, made, outages := n.cluster.groupOf(series), series.MadeBy(n.now()), series.OutagesAt(n.now())
-		if len(outages) == 0 {
+		outages = workload.withoutTurnsAtSilentMembers(outages, made)
+		if len(outages) == 0 || outages[len(outages)-1].Over && outages[len(outages)-1].To == workload.countedEnd {
 			continue
 		}
 		last := outages[len(outages)-1]
@@ -257,7 +281,7 @@ func (n *Narrator) judgeOutages() map[*group][]cost {
 			}
 		case last.Over:
 			n.announceEndOfOutage(g, series, last)
-			workload.master, workload.sentBack = 0, false
+			workload.master, workload.sentBack, workload.countedEnd = 0, false, last.To
 			workload.troubled, workload.cause = false, cause{}
 		case last.Last < len(made)-1: // Another workload has begun.
 			workload.troubled, workload.cause = false, cause{}
@@ -271,6 +295,7 @@ func (n *Narrator) judgeOutages() map[*group][]cost {
 			n.confirm(f)
 		}
 	}
+	n.judgeTurns()
 	return ofStalled
 }
 

@@ -53,6 +53,7 @@ type node struct {
 	emptyDisk  bool       // whether the node has lost its disk since it last ran
 	lostWork   bool       // whether the node is a client whose workload ended in a crash, and has not begun again
 	stopped    bool       // whether the node is a client whose workload was stopped, and has not begun again
+	takesTurns bool       // whether the node is a client whose workload goes to each of etcd's members in turn
 	generation int        // how many disks the node has had before its current one
 	syncsUntil trace.Time // the end of the node's last slow sync
 	oddClock   bool       // whether the node's clock was ever disturbed, so that its timers cannot be predicted

@@ -12,7 +12,9 @@ func (n *Narrator) judge() {
 	groups := slices.DeleteFunc(c.allGroups(), func(g *group) bool { return !c.exists(g) })
 	for _, g := range groups {
 		n.updateHealth(g)
+		n.noteAbsences(g)
 	}
+	n.judgeWaitingUsers()
 	n.judgeMaintenance()
 	costs := n.judgeOutages()
 	for _, g := range groups {

@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // Exchange is a burst of messages that the narration follows, such as a campaign, a report or a user's request. It is
@@ -13,8 +14,8 @@ type Exchange struct {
 	First    trace.EventID // First is the first event of the step that sends its first message.
 	Messages []trace.EventID
 	Until    trace.Time // Until is when it ends, unless a further message follows by then.
-	// Decides is true if a vote is refused or a leader is elected during the exchange.
-	Decides bool
+	// Causes are messages that are played even if they are of a routine kind, because a sentence tells what they have done.
+	Causes []trace.EventID
 
 	began      trace.Time
 	hasElected bool
@@ -26,7 +27,7 @@ const (
 	// longestExchange limits how far the engine runs ahead of the picture.
 	longestExchange = second
 	// exchangesShown is how many exchanges of one purpose are played after a command, unless they serve a user's
-	// request. A node without a majority campaigns for ever, and a leader keeps calling a follower that is down.
+	// request. A leader keeps calling a follower that is down, for example.
 	exchangesShown = 4
 )
 
@@ -39,7 +40,8 @@ func (n *Narrator) markExchange(send trace.EventID, p purpose) {
 		}
 		return
 	}
-	if n.exchangeCounts[p] >= exchangesShown && !n.servesUser(send) {
+	isRepeated := n.exchangeCounts[p] >= exchangesShown || p == informsLeader && n.exchangeCounts[p] > 0
+	if isRepeated && !n.servesUser(send) {
 		return
 	}
 	n.exchangeCounts[p]++
@@ -47,18 +49,31 @@ func (n *Narrator) markExchange(send trace.EventID, p purpose) {
 	n.exchanges = append(n.exchanges, begun)
 }
 
-// markOutcome notes if an event decides a campaign of the exchange that is under way.
+// showCause has a message played that has just turned out to matter, such as a heartbeat whose answer deposes a leader. It may
+// have waited in an inbox since before the user's last action.
+func (n *Narrator) showCause(send trace.EventID) {
+	if send == 0 || n.isScripted() || n.examples[bringsBack] >= bringsBack.examplesShown() {
+		return
+	}
+	n.examples[bringsBack]++
+	x := n.openExchange()
+	causes := slices.Compact([]trace.EventID{vocab.RequestOf(n.trace, send), send})
+	if x == nil {
+		first := max(causes[0], n.afterAction)
+		if len(n.exchanges) > 0 {
+			first = max(first, n.exchanges[len(n.exchanges)-1].First+1)
+		}
+		n.exchanges = append(n.exchanges, Exchange{First: min(first, n.step.first), began: n.step.at})
+		x = &n.exchanges[len(n.exchanges)-1]
+	}
+	x.Causes, x.Until = appendNew(x.Causes, causes...), max(x.Until, n.step.at+longestLull)
+}
+
+// markOutcome ends the exchange that is under way, if an event is the election that it has led to.
 func (n *Narrator) markOutcome(id trace.EventID) {
 	e, x := &n.trace.Events[id], n.openExchange()
-	if x == nil || e.Kind != trace.Elected && e.Kind != trace.VoteDenied {
-		return
-	}
 	isOfGroup := func(send trace.EventID) bool { return n.trace.Events[send].Group == e.Group }
-	if !slices.ContainsFunc(x.Messages, isOfGroup) {
-		return
-	}
-	x.Decides = true
-	if e.Kind == trace.Elected && !x.hasElected {
+	if x != nil && e.Kind == trace.Elected && !x.hasElected && slices.ContainsFunc(x.Messages, isOfGroup) {
 		x.hasElected, x.Until = true, n.step.at+longestLull
 	}
 }
@@ -77,6 +92,18 @@ func (n *Narrator) ExchangeAt(here trace.EventID, now trace.Time) (Exchange, boo
 		return Exchange{}, false
 	}
 	return n.exchanges[i-1], true
+}
+
+// CausesBetween returns the Causes of the exchanges that are under way between two events.
+func (n *Narrator) CausesBetween(after, last trace.EventID) (all []trace.EventID) {
+	for _, x := range slices.Backward(before(n.exchanges, last+1, func(x Exchange) trace.EventID { return x.First })) {
+		isOver := after != trace.NoEvent && x.Until <= n.trace.TimeOf(after)
+		if x.First <= after && isOver {
+			break
+		}
+		all = append(all, x.Causes...)
+	}
+	return slices.DeleteFunc(all, func(send trace.EventID) bool { return send > last })
 }
 
 // FollowedBetween returns what the narration follows after one event and up to another: the latest of its messages, and

@@ -24,6 +24,9 @@ const (
 	majorityBack
 	served // an outage is over
 	deposed
+	tookEffect // the event is the timeout of a write that was committed
+	rejoined   // node follows the leader peer again, and has got count entries that it lacked
+	inTurn     // a client that takes the members in turn keeps coming to some that cannot serve it
 	copied     // node now has a replica that replaces peer's
 	copying    // node is copying a replica from peer
 	copyFailed // node could not finish a copy
@@ -44,8 +47,7 @@ const (
 
 	// These kinds normally appear only in the line of narration below the headline.
 	outage
-	tookEffect // the event is the timeout of a write that was committed
-	detour     // the event is the end of a workload's request that met another request
+	detour // the event is the end of a workload's request that met another request
 	staleLeader
 	voteRefused // the event is the refusal, and peer is the leader if there is one
 	leaderless
@@ -61,11 +63,11 @@ func (k kind) isFeltByClients() bool { return noMajority <= k && k <= served }
 // isAftermath reports whether a kind is only a consequence of an election or an outage, which remains the better
 // headline.
 func (k kind) isAftermath() bool {
-	return k == deposed || k == healthy || k == rebuilt || k.isDiscard()
+	return k == deposed || k == rejoined || k == healthy || k == rebuilt || k.isDiscard()
 }
 
-// isBelief reports whether a kind says what a node lastingly believes or still has to learn.
-func (k kind) isBelief() bool { return k == staleLeader || k == rebuilding }
+// isBelief reports whether a kind says what a node lastingly believes, tries, or still has to learn.
+func (k kind) isBelief() bool { return k == staleLeader || k == rebuilding || k == cannotWin }
 
 func (k kind) isDiscard() bool { return k == truncated || k == tombstoned }
 
@@ -88,6 +90,8 @@ type fact struct {
 	topic
 	event     trace.EventID // the event that "Why?" explains
 	peer      trace.NodeID
+	message   trace.EventID // the message that has brought the fact about, or 0
+	waitsAt   trace.NodeID  // the server that keeps a user's request waiting, because of the obstacle
 	causes    []cause
 	costs     []cost
 	count, of int        // how many voters work, or how many servers have reported, and out of how many
@@ -100,7 +104,7 @@ type fact struct {
 	// again says that the elected node was also the last leader, that the started node has run before, or that the
 	// replica has recently got other hints.
 	again bool
-	// unnoticed says that a workload ran during a tablet copy, and had no outage.
+	// unnoticed says that a workload ran during a tablet copy and had no outage, or that a deposed leader was never stale.
 	unnoticed   bool
 	wasReplaced bool           // whether a starting server has only replicas that their tablets have evicted
 	wasStale    bool           // whether the node still believed that it led when a fault hit it
@@ -193,6 +197,7 @@ const (
 	staleLocations
 	slowLinkToClient
 	slowLinksToMajority
+	leaderStillHeard
 )
 
 // defeatsTry reports whether the try that has met an obstacle cannot succeed, so that only a later one can.

@@ -44,6 +44,7 @@ type member struct {
 	answered trace.Time // when the leader last heard from the node, or began to wait for it
 	givenUp  bool       // whether the leader counts the node as failed
 	copy     *tabletCopy
+	absence
 	replicas electorate // for a key: its replicas according to this node
 }
 

@@ -208,9 +208,12 @@ func (j *judge) claims() (all []claim) {
 	add(`NODES [a-z ]+, and still believes that it leads GROUPS`, func(w []string, g id) bool {
 		return j.LaterTerm(j.trace.Lookup(w[1]), g) != 0
 	})
-	add(`NODES (?:learns of a later term[a-z, ]+ leads|stops leading|steps down as the leader of) GROUPS`,
+	add(`NODES (?:hears of a later term, and stops leading|stops leading|steps down as the leader of) GROUPS`,
 		func(w []string, g id) bool { return !j.believesItLeads(w[1], g) })
-	add(`NODES campaigns to lead GROUPS`, func(w []string, g id) bool {
+	add(`NODES hears of term \d+ from \S+ and steps down`, func(w []string, g id) bool { return !j.believesItLeads(w[1], g) })
+	add(`(?:sends it|follows) the leader NODES|the leader NODES sends`, func(w []string, g id) bool { return j.believesItLeads(w[1]+w[2], g) })
+	add(`GROUPS, but the others still hear from NODES`, func(w []string, g id) bool { return j.leads(w[2], g) })
+	add(`NODES campaigns to lead GROUPS, but cannot`, func(w []string, g id) bool {
 		return j.is(w[1], trace.Running) && !j.hasQuorum(w[1], g)
 	})
 	add(`GROUPS ha\w+ (\d)`, func(w []string, g id) bool { return j.hasWorking(w[2], g) })

@@ -49,9 +49,24 @@ func (n *Narrator) followProposals(id trace.EventID) {
 		if !p.applied || p.timedOut == 0 {
 			return false
 		}
-		n.announce(fact{topic: topic{kind: tookEffect}, event: p.timedOut}, always)
+		n.announceLateEffect(p)
 		return true
 	})
+}
+
+// announceLateEffect makes the user's own request the headline. Of a workload's many writes, one stands for all.
+func (n *Narrator) announceLateEffect(p *proposal) {
+	f := fact{topic: topic{kind: tookEffect}, event: p.timedOut}
+	isOfWorkload := vocab.FromWorkload(n.trace, p.invoke)
+	if !isOfWorkload {
+		f.request = p.invoke
+	} else if n.news.find(f.topic) != nil {
+		return
+	}
+	n.announce(f, always)
+	if it := n.news.find(f.topic); it != nil {
+		it.awaits, it.isMinor = !isOfWorkload, isOfWorkload
+	}
 }
 
 func (n *Narrator) noteProposal(invoke trace.EventID, entry entryID) {
@@ -75,5 +90,5 @@ func (w wording) lateEffect(f *fact) string {
 	if invoke.Tablet() != 0 {
 		request = fmt.Sprintf("A write to tablet %d", invoke.Tablet())
 	}
-	return request + " timed out, but took effect."
+	return request + " timed out, but has taken effect after all."
 }

@@ -193,9 +193,10 @@ func (w wording) layOut(b *bulletin, wrong *fact) *layout {
 	if len(b.troubles) > 0 && b.troubles[0].isGrave() {
 		addTrouble(b.troubles[0])
 	}
-	// Users look for what they have just done, and the second line still says who waits. Over a slow link one short outage
+	// Users look for what they have just done and for who has won, and the second line still says who waits. Over a slow link one short outage
 	// follows another, and the first line would flicker if each took the place of the last one's end.
-	if b.headline != nil && (b.isHeld && b.headline.kind.isMove() || recurs(b.headline, b.facts)) {
+	isAwaited := func(f *fact) bool { return f.kind.isMove() || f.kind == elected && len(f.costs) == 0 }
+	if b.headline != nil && (b.isHeld && isAwaited(b.headline) || recurs(b.headline, b.facts)) {
 		addFact(b.headline)
 	}
 	for _, f := range b.facts {

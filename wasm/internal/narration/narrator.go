@@ -47,13 +47,14 @@ type Narrator struct {
 	news      news
 	proposals []*proposal
 
-	bulletins  []bulletin
-	named      namedSubjects
-	changes    []Change
-	highlights []Highlight
-	slowed     []trace.EventID
-	lingering  []trace.EventID
-	exchanges  []Exchange
+	bulletins     []bulletin
+	named         namedSubjects
+	changes       []Change
+	highlights    []Highlight
+	slowed        []trace.EventID
+	exchanges     []Exchange
+	firstCampaign trace.Time    // when the main group's first campaign since the last command began, or 0
+	afterAction   trace.EventID // the first event after the user's last command
 	// exchangeCounts says how many exchanges of each purpose have begun since the last command.
 	exchangeCounts [purposes]int
 	examples       [purposes]int // how many messages of each purpose have been slowed since the last command
@@ -91,7 +92,7 @@ func (n *Narrator) UpTo(earlier *trace.Trace) *Narrator {
 	past.bulletins = before(n.bulletins, end, func(b bulletin) trace.EventID { return b.since })
 	past.changes = before(n.changes, end, func(c Change) trace.EventID { return c.End })
 	past.highlights = before(n.highlights, end, func(h Highlight) trace.EventID { return h.End })
-	past.slowed, past.lingering = n.slowed, n.lingering // They are only asked about events of the trace.
+	past.slowed = n.slowed // It is only asked about events of the trace.
 	return past
 }
 
@@ -153,6 +154,7 @@ func (n *Narrator) readStep() {
 		n.noteEvent(id)
 		n.followRequests(id)
 		n.followProposals(id)
+		n.followReturns(id)
 		n.lastChanges = 0
 		n.readEffects(id)
 	}
@@ -174,11 +176,15 @@ func (n *Narrator) readEffects(id trace.EventID) {
 func (n *Narrator) isScripted() bool { return n.step.last < n.options.First }
 
 func (n *Narrator) bulletinAt(here trace.EventID) *bulletin {
-	i := sort.Search(len(n.bulletins), func(i int) bool { return n.bulletins[i].since > here })
-	if i == 0 {
-		return &bulletin{}
+	if i := n.Edition(here); i >= 0 {
+		return &n.bulletins[i]
 	}
-	return &n.bulletins[i-1]
+	return &bulletin{}
+}
+
+// Edition returns a number that changes whenever the news may have changed. It is -1 before the first news.
+func (n *Narrator) Edition(here trace.EventID) int {
+	return sort.Search(len(n.bulletins), func(i int) bool { return n.bulletins[i].since > here }) - 1
 }
 
 func (n *Narrator) wordingOf(b *bulletin) wording {
@@ -188,7 +194,10 @@ func (n *Narrator) wordingOf(b *bulletin) wording {
 // NewsAt returns the narration at an instant, or nil if there is nothing to tell. The alarms are the findings that show
 // a failure.
 func (n *Narrator) NewsAt(here trace.EventID, alarms []check.Finding) *protocol.News {
-	b := n.bulletinAt(here)
+	return n.newsOf(n.bulletinAt(here), here, alarms)
+}
+
+func (n *Narrator) newsOf(b *bulletin, here trace.EventID, alarms []check.Finding) *protocol.News {
 	w := n.wordingOf(b)
 	w.alarms = alarms
 	isWrong := func(f *fact) bool {

@@ -8,13 +8,8 @@ import (
 	"tabletop/engine/trace"
 )
 
-// These are the times for which a headline stays before another may replace it, unless it stops being true or the user
-// acts.
-const (
-	readingTime = 4 * second
-	faultTime   = 1 * second  // Users know what they have just done, and the next headline names it as the cause.
-	answerTime  = 10 * second // The answer to a user's own request is what they were waiting for.
-)
+// answerTime is how long the answer to a user's own request comes before all troubles. The user was waiting for it.
+const answerTime = 10 * second
 
 // recentTime is how long an occurrence may be told.
 const recentTime = 20 * second
@@ -42,6 +37,7 @@ type item struct {
 	since     trace.Time
 	isNew     bool // whether the fact began in the current step
 	awaits    bool // whether the fact waits for its turn as the headline
+	isMinor   bool // whether the fact stays in the second line, although others of its kind make the headline
 }
 
 // bulletin is a snapshot of the news. It is valid from the event since until the next bulletin.
@@ -82,7 +78,7 @@ func (w *news) find(t topic) *item {
 // isSpent reports whether a fact has been the headline, and is not worth repeating in the second line.
 func (it *item) isSpent() bool {
 	isOfOneMoment := it.holds != nil && it.kind != request || it.kind == presumedDead
-	return isOfOneMoment && it.kind.makesHeadline() && !it.awaits
+	return isOfOneMoment && it.kind.makesHeadline() && !it.awaits && !it.isMinor
 }
 
 func (w *news) isInHeadline(it *item) bool {
@@ -180,8 +176,11 @@ func (n *Narrator) lasts(it *item) bool {
 	}
 	worth := recentTime
 	// Drop these facts sooner, because they would leave no room in the second line for the cluster's present state.
-	if it.kind == deposed || it.kind == tookEffect {
-		worth = 2 * readingTime
+	switch it.kind {
+	case deposed:
+		worth = recentTime / 4
+	case rejoined, tookEffect:
+		worth = recentTime * 3 / 5
 	}
 	// A user's action is kept, because a later check may find that the answer to a request was wrong.
 	return n.news.isInHeadline(it) || it.kind.isMove() || n.until(it.since+worth)()
@@ -211,10 +210,16 @@ func (n *Narrator) chooseHeadline() {
 	if w.headline != nil {
 		n.holdHeadline()
 	}
-	next := slices.IndexFunc(w.items, func(it *item) bool { return it.awaits && n.isRecent(it) && !w.outranks(it) })
+	next := slices.IndexFunc(w.items, func(it *item) bool {
+		return it.awaits && n.isRecent(it) && !w.outranks(it) && !n.waitsForRebuild(it)
+	})
 	if next >= 0 {
 		turn := w.turnOf(w.items[next])
 		if n.step.at >= turn {
+			// A return is over in an instant. If it has not had its time as the headline, the second line takes it.
+			if h := w.headline; h != nil && n.step.at < w.heldUntil && (h.kind == deposed || h.kind == rejoined) {
+				h.awaits = true
+			}
 			w.headline = w.items[next]
 			n.holdHeadline()
 			turn = w.heldUntil
@@ -226,7 +231,7 @@ func (n *Narrator) chooseHeadline() {
 
 // isRecent reports whether an item began a short while ago, or tells of something that still goes on.
 func (n *Narrator) isRecent(it *item) bool {
-	goesOn := it.kind == copying || it.lostWork || n.isOpenRequest(it.fact)
+	goesOn := it.kind == copying || it.kind == inTurn || it.lostWork || n.isOpenRequest(it.fact)
 	return goesOn || n.until(it.since+recentTime)()
 }
 
@@ -244,7 +249,7 @@ func (w *news) outranks(next *item) bool {
 	}
 	outage := w.headline.longestOutage()
 	isRecovery := next.kind == copying || next.kind == copied || next.kind.isFeltByClients() && !next.isHarm()
-	followsLongOutage := outage >= lastingTime && next.since < w.headline.since+readingTime
+	followsLongOutage := outage >= lastingTime && next.since < w.heldUntil
 	return next.kind.isAftermath() || isRecovery && followsLongOutage && next.longestOutage() < outage
 }
 
@@ -255,15 +260,18 @@ func (f *fact) longestOutage() (longest trace.Time) {
 	return longest
 }
 
-// turnOf returns when a fact may take the headline's place.
+// turnOf returns when a fact may take the headline's place. What clients feel, and what becomes of a node that has just
+// returned, is told at once, because the picture shows it. The page stops the clock if the last sentence needs more time.
 func (w *news) turnOf(next *item) trace.Time {
 	switch {
 	case w.headline == nil, next.kind == request && w.headline.kind != request:
 		return 0
-	case next.longestOutage() >= max(lastingTime, w.headline.longestOutage()) && !w.headline.kind.isMove():
-		return 0 // The viewer has been reading about this outage, so its end comes next.
-	case next.kind.isFeltByClients() && !w.headline.kind.isFeltByClients() && !w.headline.kind.isMove():
-		return w.heldUntil - readingTime/2
+	case w.headline.kind == request:
+		return w.heldUntil
+	case next.kind.isFeltByClients() && next.longestOutage() >= w.headline.longestOutage():
+		return 0
+	case w.headline.kind == fault && (next.kind == deposed || next.kind == rejoined):
+		return 0
 	}
 	return w.heldUntil
 }
@@ -281,10 +289,8 @@ func (n *Narrator) holdHeadline() {
 			w.heldUntil = never
 		case it.kind == request:
 			w.heldUntil = n.step.at + answerTime
-		case it.kind == fault:
-			w.heldUntil = n.step.at + faultTime
 		default:
-			w.heldUntil = n.step.at + readingTime
+			w.heldUntil = n.step.at + trace.Time(ReadingMicros(wording{trace: n.trace}.sentence(story{it.fact})))
 		}
 	}
 }
@@ -301,7 +307,7 @@ func (n *Narrator) publish() {
 		if it == n.news.headline {
 			b.headline = it.fact
 		}
-		if !it.isSpent() || n.news.isInHeadline(it) {
+		if !it.isSpent() && !n.waitsForRebuild(it) || n.news.isInHeadline(it) {
 			b.facts = append(b.facts, it.fact)
 		}
 	}
@@ -330,7 +336,7 @@ func shareSentence(a, b *fact) bool {
 		return alike && sameCount
 	case copied, outage, countedDown, countedUp:
 		return alike && sameCount && a.peer == b.peer && a.referrer == b.referrer
-	case givenUp, tombstoned, staleLeader, deposed, cannotWin, copyFailed:
+	case givenUp, tombstoned, staleLeader, deposed, cannotWin, copyFailed, rejoined:
 		return alike && sameCauses && a.node == b.node
 	}
 	return false

@@ -14,8 +14,8 @@ import (
 // noteAction announces a command of the user's. It is called before the command's events are read, so that the
 // sentence can say what a node was doing.
 func (n *Narrator) noteAction() {
-	n.cluster.main.campaigns, n.examples = 0, [purposes]int{}
-	n.cluster.suspicions, n.exchangeCounts = nil, [purposes]int{}
+	n.cluster.main.campaigns, n.firstCampaign, n.examples = 0, 0, [purposes]int{}
+	n.cluster.suspicions, n.exchangeCounts, n.afterAction = nil, [purposes]int{}, n.step.last+1
 	if x := n.openExchange(); x != nil { // What the user has done begins something new.
 		x.Until = n.step.at - 1
 	}
@@ -121,15 +121,24 @@ func (n *Narrator) noteCampaign(g *group, id trace.EventID) {
 	default:
 		m.motive = cause{}
 	}
-	isHopeless := func() bool {
-		couldElect := c.exists(g) && !g.lacksMajority
-		return couldElect && g.hasVoter(candidate) && !c.reachesMajority(g, candidate)
+	// A campaign fails for lack of a majority, or because the others will not leave their leader.
+	obstacleNow := func() obstacle {
+		switch {
+		case !c.exists(g) || g.lacksMajority || !g.hasVoter(candidate) || !c.runs(candidate):
+			return noObstacle
+		case !c.reachesMajority(g, candidate):
+			return serverInMinority
+		case g.leader != 0 && g.leader != candidate && !c.linked(g.leader, candidate):
+			return leaderStillHeard
+		}
+		return noObstacle
 	}
-	about := topic{kind: cannotWin, group: g.name, node: candidate}
-	if it := n.news.find(about); it != nil {
+	f := fact{topic: topic{kind: cannotWin, group: g.name, node: candidate}, event: id, obstacle: obstacleNow(), peer: g.leader}
+	if it := n.news.find(f.topic); it != nil {
 		it.since = e.At
-	} else if isHopeless() {
-		n.announce(fact{topic: about, event: id}, isHopeless)
+	} else if f.obstacle != noObstacle {
+		isSameLeader := func() bool { return f.obstacle != leaderStillHeard || g.leader == f.peer }
+		n.announce(f, func() bool { return obstacleNow() == f.obstacle && isSameLeader() })
 	}
 }
 
@@ -208,7 +217,8 @@ func (n *Narrator) noteStepDown(g *group, id trace.EventID) {
 	if send := query.MessageOf(n.trace, id); send != trace.NoEvent && node == g.leader {
 		g.deposedBy = n.trace.Events[send].Node
 	}
-	follows := func() bool { return !g.members[node].leads() }
+	isUnseated := node == g.leader && g.deposedBy != 0 && g.members[g.deposedBy].isAway
+	hasStepped := func() bool { return !g.members[node].leads() }
 	switch {
 	case n.step.action != nil && node == g.elected:
 		g.loss = cause{what: steppedDown, node: node}
@@ -216,9 +226,16 @@ func (n *Narrator) noteStepDown(g *group, id trace.EventID) {
 	case g.lacksMajority && node == g.elected: // The lost majority is the more important news.
 	case !n.cluster.reachesMajority(g, node) && n.trace.Events[id].Cause == trace.NoEvent:
 		f.causes = []cause{{what: lostMajority, node: node}}
-		n.announce(f, follows)
-	case n.news.find(topic{kind: staleLeader, group: g.name, node: node}) != nil:
-		n.announce(f, follows)
+		n.announce(f, hasStepped)
+	case n.news.find(topic{kind: staleLeader, group: g.name, node: node}) != nil, g.members[node].isAway, isUnseated:
+		if send := query.MessageOf(n.trace, id); send != trace.NoEvent {
+			f.message, f.count = send, int(n.trace.Events[send].Term)
+		}
+		f.unnoticed = n.news.find(topic{kind: staleLeader, group: g.name, node: node}) == nil
+		n.announce(f, hasStepped)
+		if g == n.cluster.main {
+			n.showCause(f.message)
+		}
 	}
 }
 

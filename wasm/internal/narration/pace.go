@@ -1,6 +1,7 @@
 package narration
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -15,14 +16,6 @@ func (n *Narrator) Slows(send trace.EventID) bool {
 	return found
 }
 
-// Lingers reports whether time should slow down even more for a message, whether or not the message is drawn. Such a
-// message registers a server with a restarted master or copies a tablet, which would otherwise be over before its
-// sentence can be read.
-func (n *Narrator) Lingers(send trace.EventID) bool {
-	_, found := slices.BinarySearch(n.lingering, send)
-	return found
-}
-
 // SlowsAfter reports whether a message that slows time down has been sent after an event.
 func (n *Narrator) SlowsAfter(event trace.EventID) bool {
 	return len(n.slowed) > 0 && n.slowed[len(n.slowed)-1] > event
@@ -34,15 +27,26 @@ func (n *Narrator) SlowsAfter(event trace.EventID) bool {
 func (n *Narrator) markPace(send trace.EventID, followed bool) {
 	purpose := n.purposeOf(send)
 	isExample := purpose != noPurpose && n.examples[purpose] < purpose.examplesShown()
-	if !followed && !isExample || query.ProminenceOf(n.trace, send, trace.NoEvent) != query.Shown {
+	if !followed && !isExample || n.repeatsCampaign(send) || query.ProminenceOf(n.trace, send, trace.NoEvent) != query.Shown {
 		return
 	}
 	n.examples[purpose]++
 	n.slowed = append(n.slowed, send)
 	n.markExchange(send, purpose)
-	if purpose == rebuildsMemory || purpose == copiesTablet {
-		n.lingering = append(n.lingering, send)
+}
+
+// repeatsCampaign reports whether a message belongs to a campaign in the main group that is like one which has been shown.
+// Only the first campaign after a command is shown, and any later round of votes that can elect a leader.
+func (n *Narrator) repeatsCampaign(send trace.EventID) bool {
+	c, g := &n.cluster, n.cluster.main
+	asked := &n.trace.Events[vocab.RequestOf(n.trace, send)]
+	kind := vocab.KindOf(n.trace, asked)
+	if kind != vocab.Vote && kind != vocab.PreVote || asked.Group != g.name.id {
+		return false
 	}
+	canElect := kind == vocab.Vote && g.leader == 0 && c.reachesMajority(g, asked.Node)
+	n.firstCampaign = cmp.Or(n.firstCampaign, asked.At)
+	return asked.At > n.firstCampaign+longestLull && !canElect
 }
 
 // servesUser reports whether an event helps to carry out a request of the user's. A client that is refused again and
@@ -74,7 +78,8 @@ const (
 	informsLeader
 	rebuildsMemory
 	copiesTablet
-	purposes // the number of purposes
+	bringsBack // It tells a member that has returned of a later term, or brings it the entries that it lacks.
+	purposes   // the number of purposes
 )
 
 // examplesShown returns how many messages of the purpose slow time down after a command. There may be hundreds of

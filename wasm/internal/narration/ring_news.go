@@ -86,7 +86,7 @@ func (n *Narrator) noteDetours(end trace.EventID) {
 		return
 	}
 	if p, _ := coordination.AtEnd(n.trace, end); p.Any() && p.Step != coordination.Unavailable {
-		n.announce(fact{topic: topic{kind: detour}, event: end}, n.until(n.step.at+2*readingTime))
+		n.announce(fact{topic: topic{kind: detour}, event: end}, n.until(n.step.at+recentTime/2))
 	}
 }
 

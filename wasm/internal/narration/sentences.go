@@ -23,7 +23,7 @@ func (w wording) sentence(s story) string {
 			return inspect.RetrySentence(w.trace, f.event, f.peer)
 		}
 		text, _ := inspect.RequestSentence(w.trace, f.event, w.alarms)
-		return strings.TrimSpace(text + " " + cmp.Or(w.outbidding(f.outbids), w.detours(f.event)))
+		return strings.TrimSpace(text + " " + cmp.Or(w.outbidding(f.outbids), w.whyItWaits(f), w.detours(f.event)))
 	case detour:
 		return w.detours(f.event)
 	case hintsDelivered:
@@ -32,6 +32,10 @@ func (w wording) sentence(s story) string {
 		return w.droppedEntries(f)
 	case tombstoned:
 		return w.tombstones(s)
+	case rejoined:
+		return w.rejoining(s)
+	case inTurn:
+		return w.turns(f)
 	case tookEffect:
 		return w.lateEffect(f)
 	case noMajority, majorityBack, leaderless, elected:
@@ -175,7 +179,7 @@ func (w wording) winners(s story) string {
 
 // refusalWords has the reasons that a voter gives, as a clause about the voter.
 var refusalWords = map[string]string{
-	vocab.DeniedLeaderAlive:   ", because it had heard from a leader too recently",
+	vocab.DeniedLeaderAlive:   ": it had just heard from a leader",
 	vocab.DeniedJustRestarted: ", because it had only just restarted",
 	vocab.DeniedStaleTerm:     ", because it knew a later term",
 	vocab.DeniedAlreadyVoted:  ", because it had already voted in that term",
@@ -196,16 +200,19 @@ func (w wording) loser(s story) string {
 		send := query.MessageOf(w.trace, f.event)
 		if send >= 0 && vocab.KindOf(w.trace, &w.trace.Events[send]) == vocab.PreVote {
 			// No vote is cast in a pre-vote, and beginners do not know that word.
-			return fmt.Sprintf("%s %s to support %s as the next leader%s.", w.name(e.Node), refused, w.name(e.Peer), reason)
+			return fmt.Sprintf("%s %s to support %s%s.", w.name(e.Node), refused, w.name(e.Peer), reason)
 		}
 		return fmt.Sprintf("%s %s %s its vote%s.", w.name(e.Node), refused, w.name(e.Peer), reason)
 	case cannotWin:
+		if f.obstacle == leaderStillHeard {
+			return fmt.Sprintf("%s campaigns to lead %s, but the others still hear from %s, and refuse.", node, groups, w.name(f.peer))
+		}
 		return fmt.Sprintf("%s campaigns to lead %s, but cannot reach a majority.", node, groups)
 	case deposed:
 		if len(f.causes) > 0 {
 			return fmt.Sprintf("%s stops leading %s, because it no longer hears from a majority.", node, groups)
 		}
-		return fmt.Sprintf("%s learns of a later term, and no longer believes that it leads %s.", node, groups)
+		return w.newsOfTerm(s)
 	}
 	state := "has not heard of the election"
 	if len(f.causes) > 0 {

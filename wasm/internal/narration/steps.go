@@ -105,16 +105,23 @@ func (n *Narrator) markNews() {
 		n.changes = append(n.ChangesUpTo(end-1), change)
 	}
 	isListed := len(n.highlights) > 0 && n.highlights[len(n.highlights)-1].End >= end
-	if n.listsNews && !isListed {
-		n.highlights = append(n.highlights, Highlight{Event: event, End: end, Caption: w.sentence(storyOf(first, begun))})
+	if begun = slices.DeleteFunc(begun, (*fact).isUnnumbered); n.listsNews && !isListed && len(begun) > 0 {
+		event = max(begun[0].event, n.step.first)
+		n.highlights = append(n.highlights, Highlight{Event: event, End: end, Caption: w.sentence(storyOf(begun[0], begun))})
 	}
+}
+
+// isUnnumbered reports whether a fact gets no highlight. Released links number the highlights, so no kind may add any.
+func (f *fact) isUnnumbered() bool {
+	isNewKind := f.kind == tookEffect || f.kind == rejoined || f.kind == inTurn
+	return isNewKind || f.obstacle == leaderStillHeard || f.kind == deposed && f.unnoticed
 }
 
 // isWorthStopping reports whether Step should stop for a new fact. It should not for a fact that only accompanies
 // another, or that keeps recurring between two actions of the user's.
 func (n *Narrator) isWorthStopping(it *item) bool {
 	switch it.kind {
-	case tookEffect, masterJoined, truncated, tombstoned: // Links number the highlights, so no kind may add any.
+	case masterJoined, truncated, tombstoned:
 		return false
 	case outage, served, detour, voteRefused, cannotWin, copyFailed, slowSync, taskWithoutLeader:
 		if slices.Contains(n.news.marked, it.topic) {

@@ -23,9 +23,11 @@ func (n *Narrator) SubjectsAt(here trace.EventID, wrong map[trace.EventID]bool) 
 	misled := b.lastRequest(func(f *fact) bool { return wrong[f.event] })
 	if n.named.since != b.since || n.named.misled != misled {
 		lines := n.wordingOf(b).layOut(b, misled)
-		// A client's card has only the request of the first line.
-		isAnswer := func(s query.Subject) bool { return s.Kind == query.AnswerSubject }
-		subjects := slices.Concat(lines.first.subjects, slices.DeleteFunc(lines.second.subjects, isAnswer))
+		// A client's card has only the request of the first line, and the picture has room for the messages of one line.
+		isMessage := func(s query.Subject) bool { return s.Kind == query.MessageSubject }
+		hasMessage := slices.ContainsFunc(lines.first.subjects, isMessage)
+		isLeftOut := func(s query.Subject) bool { return s.Kind == query.AnswerSubject || hasMessage && isMessage(s) }
+		subjects := slices.Concat(lines.first.subjects, slices.DeleteFunc(lines.second.subjects, isLeftOut))
 		n.named = namedSubjects{since: b.since, misled: misled, subjects: slices.Clip(subjects)}
 	}
 	return n.named.subjects
@@ -75,7 +77,20 @@ func (w wording) subjects(s story) []query.Subject {
 		}
 	case truncated:
 		return one(query.Subject{Kind: query.DroppedSubject, Node: f.node}, drops)
-	case elected, tombstoned, copying, copied, givenUp, staleLeader, deposed, cannotWin:
+	case deposed:
+		if f.group.isTablet() {
+			return w.replicas(s)
+		}
+		return w.subjectsOfMessages(s, hearsOf)
+	case rejoined:
+		if f.group.isTablet() {
+			return w.replicas(s)
+		}
+		if f.count == 0 {
+			return w.subjectsOfMessages(s, follows)
+		}
+		return w.subjectsOfMessages(s, catchesUp)
+	case elected, tombstoned, copying, copied, givenUp, staleLeader, cannotWin:
 		return w.replicas(s)
 	}
 	return nil

@@ -127,6 +127,9 @@ func (n *Navigator) goToAddress(fragment string) error {
 	if a.Seek != nil {
 		return n.seek(n.withinRun(a.Seek), false)
 	}
+	if a.Open.Until == "" {
+		return n.awaitFirstLeader()
+	}
 	return nil
 }
 

@@ -30,12 +30,22 @@ func (n *Navigator) resumeSandbox() error {
 	})
 }
 
+func (n *Navigator) awaitFirstLeader() error {
+	return n.session.Apply(false, func() error {
+		n.session.AwaitFirstLeader()
+		return nil
+	})
+}
+
 // enterSandboxSlide plays a sandbox as a slide of a talk. Those that the page's switch offers begin with a workload, as
 // they do there, so that the first fault has a visible cost. Any other begins as its author has set it up.
 func (n *Navigator) enterSandboxSlide() error {
 	sc := n.scene()
 	isOnSwitch := sc.Sandbox && !sc.InCourse() && !sc.Unlisted && sc.Chapter != ""
 	if isOnSwitch && n.sandboxes[n.sandboxKey()] == nil {
+		if err := n.awaitFirstLeader(); err != nil {
+			return err
+		}
 		for _, request := range n.session.Menus().Requests("", "") {
 			if request.Verb != "workload" {
 				continue

@@ -260,7 +260,11 @@ func (r *Live) DescribePlace(out *protocol.State, p *player.Player) {
 		out.Caption = strings.ToUpper(out.Live.Stopped[:1]) + out.Live.Stopped[1:] + "."
 	}
 	here, now := p.Position()
-	out.News = r.Narrator.NewsAt(here, r.alarms())
+	if p.Playing() {
+		out.News = r.Narrator.PlayedNewsAt(here, r.alarms())
+	} else {
+		out.News = r.Narrator.NewsAt(here, r.alarms())
+	}
 	out.Live.Timer = r.Narrator.TimerAt(here, now)
 	out.Live.Troubles, out.Live.Changed = []protocol.Trouble{}, []string{}
 	if r.Scene.Challenge == nil {

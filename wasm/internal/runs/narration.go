@@ -1,10 +1,11 @@
 package runs
 
 import (
+	"slices"
+
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/engine/trace/vocab"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/narration"
@@ -90,18 +91,15 @@ func (r *Live) alarms() (all []check.Finding) {
 	return all
 }
 
-// Moments returns the events that the narrator has captioned. It leaves out the stops of the lesson's script, and the
-// results of the background workload's requests unless they are wrong.
-func (r *Live) Moments() (all []scenes.Moment) {
-	for i, stop := range r.Stops {
-		if stop.Line != 0 {
-			continue
-		}
-		subject := r.Subject(i)
-		isRoutine := r.Trace.Events[subject].Kind == trace.Return && vocab.FromWorkload(r.Trace, subject)
-		if !isRoutine || r.Illegal[subject] {
-			all = append(all, scenes.Moment{Event: subject, Caption: stop.Caption})
-		}
-	}
-	return all
+// RunToFirstLeader runs the engine until the main group's first leader has committed an entry, and the others know that.
+func (r *Live) RunToFirstLeader() (grew bool) {
+	const longestWait, settling = 120_000_000, 300_000
+	seen := 0
+	r.Engine.Until(engine.Position{At: longestWait}, func() bool {
+		fresh := r.Engine.Events()[seen:]
+		seen += len(fresh)
+		return slices.ContainsFunc(fresh, func(e trace.Event) bool { return e.Kind == trace.Ready })
+	})
+	r.Engine.Until(engine.Position{At: r.Engine.Trace().End() + settling}, func() bool { return false })
+	return true
 }

@@ -11,15 +11,19 @@ import (
 
 // This file decides which parts of a live run are animated message by message, as the steps of a lesson are.
 
-// outcomeMicros is how long the result of a campaign stands before the run goes on, so that a room can read it.
-const outcomeMicros = 2_000_000
-
 // advance moves the run on to a time of the wall clock, and reports whether the picture has changed.
 func (s *Session) advance(now int64) bool {
-	before := motion.Of(s.player)
+	before, queued := motion.Of(s.player), s.motion
+	if s.waitsForReader(now) {
+		return false
+	}
 	if !s.motion.Busy() {
 		changed := s.player.Tick(now)
-		if changed && s.player.Playing() {
+		switch {
+		case !changed || !s.player.Playing():
+		case !s.mayGoOnTo(s.player.Cursor().Event(), now):
+			before.MoveTo(s.player)
+		default:
 			s.followExchange(before)
 		}
 		return changed
@@ -27,6 +31,11 @@ func (s *Session) advance(now int64) bool {
 	shown := s.motion.Frame()
 	// A leg may begin before the player's position, as that of an action does. Its sentence must not go back.
 	if at := s.motion.Tick(now, s.Display.PlanOf); at.Event > before.Event || at.Event == before.Event && at.At > before.At {
+		if !s.mayGoOnTo(at.Event, now) {
+			s.motion = queued
+			s.motion.Halt()
+			return false
+		}
 		at.MoveTo(s.player)
 	}
 	rests := shown.Leg == nil && s.motion.Busy() && s.motion.Frame().Leg == nil
@@ -39,31 +48,35 @@ func (s *Session) followExchange(from motion.Position) {
 	if narrator == nil || !s.Display.Animates() {
 		return
 	}
-	exchange, found := narrator.ExchangeAt(here.Event, here.At)
-	if !found || !s.Display.Follows(exchange.Messages) {
+	exchange, found := narrator.ExchangeAt(here.Event, from.At)
+	if !found || len(exchange.Causes) == 0 && !s.Display.Follows(exchange.Messages) {
 		return
 	}
 	s.grow(func(r *runs.Live) bool { return r.RunToEndOf(exchange) })
 	s.review()
-	exchange, _ = narrator.ExchangeAt(here.Event, here.At)
+	exchange, _ = narrator.ExchangeAt(here.Event, from.At)
 	t := s.Trace()
-	if from.Event < exchange.First { // What lies between has been shown in this very frame, and is routine.
-		from = motion.Position{Event: exchange.First - 1, At: t.TimeOf(exchange.First)}
-	}
 	until := min(exchange.Until, t.End())
-	if until <= here.At { // The run has reached its limit.
+	if until <= from.At { // The run has reached its limit.
 		return
 	}
-	leg := s.legBetween(from, motion.Position{Event: t.At(until), At: until})
-	if exchange.Decides {
-		leg.RestMicros = outcomeMicros
+	// What lies before the exchange has been shown in this very frame, and is routine. A cause is known to be one only
+	// once it has had its effect, so its leg goes back a little.
+	if from.Event < exchange.First || len(exchange.Messages) == 0 {
+		from = motion.Position{Event: exchange.First - 1, At: t.TimeOf(exchange.First)}
 	}
-	s.motion.Add(leg)
+	to := motion.Position{Event: t.At(until), At: until}
+	if until <= here.At {
+		to = here
+	}
+	s.motion.Add(s.legBetween(from, to))
 }
 
 func (s *Session) legBetween(from, to motion.Position) motion.Leg {
-	messages, nodes := s.run.Data().Narrator.FollowedBetween(from.Event, to.Event)
-	return motion.Leg{From: from, To: to, Messages: messages, Nodes: nodes}
+	narrator := s.run.Data().Narrator
+	messages, nodes := narrator.FollowedBetween(from.Event, to.Event)
+	causes := narrator.CausesBetween(from.Event, to.Event)
+	return motion.Leg{From: from, To: to, Messages: messages, Causes: causes, Nodes: nodes, IsBrisk: nodes != nil}
 }
 
 // stepTo sets out for an event of a live run, after any legs that are queued, and then rests there for some time.
@@ -100,7 +113,7 @@ func (s *Session) isFault(first trace.EventID) bool {
 func (s *Session) showFault(first trace.EventID) {
 	if t := s.Trace(); s.Display.Animates() && s.isFault(first) {
 		from := motion.Position{Event: first - 1, At: t.End()}
-		s.motion.Add(motion.Leg{From: from, To: motion.Position{Event: protocol.EventID(len(t.Events)), At: t.End()}})
+		s.motion.Add(motion.Leg{From: from, To: motion.Position{Event: protocol.EventID(len(t.Events)), At: t.End()}, IsBrisk: true})
 	}
 }
 

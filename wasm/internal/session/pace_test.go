@@ -42,7 +42,7 @@ func TestSkippingRightAfterACrashSoonShowsTheWholeRepair(t *testing.T) {
 	timer := v.Place().Live.Timer
 	require.NotNil(t, timer)
 	v.do(protocol.Intent{Type: "seek", AtUs: new(timer.AtUs - 1e6)})
-	assert.Less(t, v.secondsUntil(t, "Tablets 1 and 2 are healthy again"), 8.0)
+	assert.Less(t, v.secondsUntil(t, "Tablets 1 and 2 are healthy again"), 16.0, "four sentences come before it")
 	assert.Nil(t, v.Place().Live.Timer)
 }
 
@@ -66,7 +66,7 @@ func (v viewer) secondsDrawn(t *testing.T, words string) map[string]float64 {
 	return seconds
 }
 
-func TestACrashedMastersMemoryDropsAwayAndEachOutcomeOfTheElectionIsHeld(t *testing.T) {
+func TestACrashedMastersMemoryDropsAwayAndEachOutcomeOfTheElectionIsDrawn(t *testing.T) {
 	v := viewer{learning(t, "kudu-live"), t}
 	v.do(protocol.Intent{Type: "seek", AtUs: new(trace.Time(9e6))})
 	ops := frameOf(v.Session).Ops
@@ -82,8 +82,8 @@ func TestACrashedMastersMemoryDropsAwayAndEachOutcomeOfTheElectionIsHeld(t *test
 	assert.True(t, slices.ContainsFunc(record(t, v.Session), hasDropped))
 
 	seconds := v.secondsDrawn(t, "M2 is elected")
-	assert.Greater(t, seconds["still trusts the"], 2.0)
-	assert.Greater(t, seconds["elected:"], 2.0)
+	assert.Greater(t, seconds["still trusts the"], 1.5)
+	assert.Greater(t, seconds["elected:"], 0.8)
 	assert.NotContains(t, v.Place().News.Aside.Text, "refused", "the refusal is no news any more")
 }
 

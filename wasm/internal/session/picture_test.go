@@ -14,6 +14,7 @@ import (
 	"tabletop/render/view"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/display"
+	"tabletop/wasm/internal/narration"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -85,7 +86,7 @@ func TestEachMessageOfAWriteIsSeenToTravel(t *testing.T) {
 				onWire[f.Send] += frameMicros
 			}
 		}
-		assert.Less(t, s.Trace().End()-s.player.At(), trace.Time(100_000), "the engine is ahead by one exchange at most")
+		assert.Less(t, s.Trace().End()-s.player.At(), narration.Lookahead+100_000, "the engine is ahead only by what the sentences need")
 		return strings.Contains(s.Place().Caption, "returns")
 	})
 	assert.GreaterOrEqual(t, len(onWire), 6, "a request, two appends, two acknowledgements and an answer")

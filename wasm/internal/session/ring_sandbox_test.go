@@ -35,7 +35,7 @@ func TestTheHeadlineFollowsARequestToAnotherCoordinator(t *testing.T) {
 	v.do(protocol.Intent{Type: "act", Text: "crash node3", Animate: true})
 	v.do(protocol.Intent{Type: "act", Text: "insert 0 red", Animate: true})
 	assert.Contains(t, v.headline(), "asks node3")
-	assert.Less(t, v.secondsUntil(t, "Client now asks node4"), 3.0)
+	assert.Less(t, v.secondsUntil(t, "Client now asks node4"), 5.0)
 }
 
 func TestTheRingShowsTheRequestOfTheHeadline(t *testing.T) {

@@ -110,12 +110,19 @@ func (s *Session) newCluster() error {
 		opened = s.earlier[0].tree.Options
 	}
 	// A sandbox whose script has no workload begins with the one that the page or the user has started.
-	var workload []scenes.Action
+	var workload *engine.Command
 	if own := r.OwnActions(); len(own) > 0 && own[0].Command.Verb == "workload" {
-		workload = []scenes.Action{{Position: r.Script().End, Command: own[0].Command}}
+		workload = &own[0].Command
 	}
-	if err := s.replaceSandbox(was, opened, workload, r.Script().End); err != nil {
+	if err := s.replaceSandbox(was, opened, nil, r.Script().End); err != nil {
 		return err
+	}
+	s.AwaitFirstLeader()
+	if workload != nil {
+		if err := s.actAt(s.cursor(), *workload, false); err != nil {
+			return err
+		}
+		s.earlier[len(s.earlier)-1].became = s.tree.Current
 	}
 	s.player.Play()
 	return nil
@@ -145,8 +152,22 @@ func (s *Session) ResumeSandbox(kept *KeptSandbox) {
 		s.tree, s.earlier = kept.tree, kept.earlier
 		s.reenter(kept.cursor)
 	}
+	s.AwaitFirstLeader()
 	if s.Display.Learning() {
 		s.player.Play()
+	}
+}
+
+// AwaitFirstLeader moves an untouched sandbox of etcd on to when it has a leader, so that the first fault is not blamed
+// for the first election. Other sandboxes have a script for that, but released links count on etcd's being empty.
+func (s *Session) AwaitFirstLeader() {
+	r, err := s.sandbox()
+	if err != nil || !s.Display.Learning() || r.Config.System != "etcd" {
+		return
+	}
+	if len(r.Journal) == 0 && s.Trace().End() == 0 {
+		s.grow((*runs.Live).RunToFirstLeader)
+		s.player.SeekTime(s.Trace().End())
 	}
 }
 

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -14,7 +15,14 @@ import (
 
 func (v viewer) narration() (captions []string) {
 	for _, stop := range v.run.Data().Stops {
-		captions = append(captions, stop.Caption)
+		if stop.Line != 0 {
+			captions = append(captions, stop.Caption)
+		}
+	}
+	if narrator := v.run.Data().Narrator; narrator != nil {
+		for _, moment := range narrator.Moments() {
+			captions = append(captions, strings.Join(strings.Fields(moment.Caption), " "))
+		}
 	}
 	return captions
 }
@@ -93,8 +101,9 @@ func TestAUsersTextStaysTextInASavedScene(t *testing.T) {
 
 func TestALongNarrationEndsAtTheLimitOfAFile(t *testing.T) {
 	shortrun.Skip(t)
-	v := open(t, protocol.Intent{Scene: "sandbox-etcd", Settings: map[string]any{"prevote": false}})
-	v.script("isolate A", "isolate B", "590s", "590s", "590s", "heal", "1s")
+	v := open(t, protocol.Intent{Scene: "sandbox-etcd"})
+	v.script("3s")
+	v.script(slices.Repeat([]string{"put x 1", "20ms"}, 450)...)
 	assert.Contains(t, v.savedLesson().SceneSource(), "# Later moments have no stops")
 }
 

@@ -37,6 +37,7 @@ type Session struct {
 	rehearsal *runs.Rehearsal // the most recent rehearsal; nil for none
 	timeline  timeline
 	pacing    pacing
+	reading   reading
 	motion    motion.Queue
 	readCache readCommandCache
 	offers    []engine.Offer // the commands that the system supports; cached when a menu first needs them
@@ -91,7 +92,7 @@ func (s *Session) start(main runs.Source, o scenes.Options) {
 	s.run = main.Open()
 	s.tree, s.earlier = runs.NewTree(s.run.Data().Scene, o, main), nil
 	s.player = player.New(s.playable())
-	s.pacing, s.motion = pacing{}, motion.Queue{}
+	s.pacing, s.motion, s.reading = pacing{}, motion.Queue{}, reading{}
 	s.Display.Reset(s.run.Data(), s.player)
 	s.show()
 }
@@ -110,7 +111,7 @@ func (s *Session) enter(n int) {
 
 // enterWith is like enter, but takes the branch's run from the caller, so that a live run need not be replayed.
 func (s *Session) enterWith(n int, r runs.Run) {
-	s.tree.Current, s.run, s.motion = n, r, motion.Queue{}
+	s.tree.Current, s.run, s.motion, s.reading = n, r, motion.Queue{}, reading{}
 	s.player.Switch(s.playable())
 	s.show()
 }

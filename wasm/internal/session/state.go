@@ -117,7 +117,7 @@ func (s *Session) SceneFile() string {
 	s.checkLinearizability()
 	var moments []scenes.Moment
 	if r, ok := s.run.(*runs.Live); ok {
-		moments = r.Moments()
+		moments = r.Narrator.Moments()
 	}
 	return live.Lesson(s.run.Data().Run, simulated.Script().Run, moments)
 }

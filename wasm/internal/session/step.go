@@ -64,7 +64,7 @@ func (s *Session) stepForward(animate bool) {
 
 // Stop halts the run, and completes a step under way.
 func (s *Session) Stop() {
-	s.pacing = pacing{}
+	s.pacing, s.reading = pacing{}, reading{}
 	s.FinishMotion()
 }
 

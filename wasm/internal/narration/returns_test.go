@@ -1,0 +1,98 @@
+package narration
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"tabletop/engine/sweeptest"
+	"tabletop/engine/trace"
+	"tabletop/internal/shortrun"
+)
+
+// untoldReturns returns the recoveries after which a node stepped down or got entries that it had missed, although no line
+// said so. It leaves out those that the user's next move follows too soon for that.
+func untoldReturns(s sandbox, lines func(at trace.Time) string) (untold []string, checked int) {
+	const effectTime, tellingTime = second, 12 * second
+	for i, a := range s.run.Journal {
+		end := s.trace.End()
+		if i+1 < len(s.run.Journal) {
+			end = s.run.Journal[i+1].At
+		}
+		if !slices.Contains([]string{"resume", "restart", "heal"}, a.Command.Verb) || end < a.At+tellingTime {
+			continue
+		}
+		told := ""
+		for at := a.At; at < a.At+tellingTime; at += second / 4 {
+			told += lines(at) + "\n"
+		}
+		for _, e := range s.trace.Events[a.After:] {
+			if e.At > a.At+effectTime {
+				break
+			}
+			isMissed := func(old trace.Event) bool {
+				isSameEntry := old.Group == e.Group && old.Index == e.Index && old.Term == e.Term
+				return old.Kind == trace.Append && isSameEntry && old.At < a.At-effectTime
+			}
+			words := ""
+			switch {
+			case e.Kind == trace.StepDown:
+				words = "steps down|stops leading|is elected|now leads?"
+			case e.Kind == trace.Append && slices.ContainsFunc(s.trace.Events[:a.Before], isMissed):
+				words = "catches up|cop(y|ies)|is elected|now leads?"
+			default:
+				continue
+			}
+			if checked++; !regexp.MustCompile(words).MatchString(told) {
+				untold = appendNew(untold, fmt.Sprintf("%s at %s: %s of %s", a.Command, trace.Duration(a.At), e.Kind, s.trace.Node(e.Node).Name))
+			}
+		}
+	}
+	return untold, checked
+}
+
+func (s sandbox) linesAt(at trace.Time) string {
+	return told{news: s.NewsAt(s.trace.At(at), nil)}.text()
+}
+
+func TestEveryReturnThatChangesARoleOrALogIsTold(t *testing.T) {
+	total := 0
+	for _, p := range playgrounds {
+		for seed := range sweeptest.Size(shortrun.Choose[uint64](2, 8), 150) {
+			s, script := p.improvise(t, seed)
+			untold, checked := untoldReturns(s, s.linesAt)
+			assert.Empty(t, untold, "%s, seed %d: %q", p.scene, seed, script)
+			total += checked
+		}
+	}
+	assert.True(t, total > 0 || shortrun.Is())
+}
+
+func TestTheCheckOfReturnsCatchesASilentOne(t *testing.T) {
+	s := openSandbox(t, "sandbox-etcd")
+	s.play("3s", "workload x", "split C", "8s", "heal", "15s")
+	untold, _ := untoldReturns(s, s.linesAt)
+	assert.Empty(t, untold)
+	untold, _ = untoldReturns(s, func(trace.Time) string { return "Every link works again." })
+	assert.NotEmpty(t, untold)
+}
+
+func TestALastingStateHasItsReason(t *testing.T) {
+	for _, c := range []struct {
+		scene  string
+		script []string
+		reason string
+	}{
+		{"sandbox-etcd", []string{"3s", "partition A C", "17s"}, "the others still hear from A"},
+		{"sandbox-etcd", []string{"3s", "workload x steady within=5s", "pause C", "40s"}, "1 in 3 requests hangs at C"},
+		{"kudu-live", []string{"500ms", "split M1", "7806927us", "create-table t replicas=3 by=client", "3s"}, "It waits at M1"},
+		{"kudu-live", []string{"crash M2 M3", "1s", "create-table t replicas=3 by=client", "35s", "restart M2 M3", "5s"}, "taken effect"},
+	} {
+		s := openSandbox(t, c.scene)
+		s.play(c.script...)
+		assert.Contains(t, s.linesAt(s.trace.End()), c.reason)
+	}
+}
