@@ -12,9 +12,13 @@ package scenes
 import (
 	"embed"
 	"fmt"
+	"io/fs"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
+
+	"tabletop/internal/spelling"
 
 	"tabletop/engine"
 	"tabletop/engine/check"
@@ -108,19 +112,15 @@ func (e *UsageError) Error() string { return e.message }
 
 func usage(format string, args ...any) error { return &UsageError{fmt.Sprintf(format, args...)} }
 
-//go:embed lessons/*.scene
+//go:embed lessons/*.scene lessons/replaced/*.scene
 var files embed.FS
 
 // Outlines returns the scenes that come with the program as a list shows them, in the order in which they are taught: without
 // variants and script, for to read a script takes a cluster to try it on, and a page that starts has no time for a dozen.
 func Outlines() []*Scene {
-	entries, err := files.ReadDir("lessons")
-	if err != nil {
-		panic("scenes: " + err.Error())
-	}
-	all := make([]*Scene, len(entries))
-	for i, e := range entries {
-		all[i] = placedOutline(e.Name(), read(e.Name()))
+	var all []*Scene
+	for _, id := range builtInIDs() {
+		all = append(all, placedOutline(id+".scene", read(id+".scene")))
 	}
 	slices.SortStableFunc(all, func(a, b *Scene) int {
 		_, i := course.Place(a.ID)
@@ -138,8 +138,22 @@ func placedOutline(file string, source []byte) *Scene {
 	return s
 }
 
+func builtInIDs() (ids []string) {
+	for _, pattern := range []string{"lessons/*.scene", "lessons/replaced/*.scene"} {
+		names, _ := fs.Glob(files, pattern) // Only a malformed pattern fails.
+		for _, name := range names {
+			ids = append(ids, strings.TrimSuffix(path.Base(name), ".scene"))
+		}
+	}
+	return ids
+}
+
 func read(name string) []byte {
-	source, err := files.ReadFile("lessons/" + name)
+	folder := "lessons/"
+	if course.Successor(strings.TrimSuffix(name, ".scene")) != "" {
+		folder += "replaced/"
+	}
+	source, err := files.ReadFile(folder + name)
 	if err != nil {
 		panic("scenes: " + err.Error()) // each lies in a file with its id
 	}
@@ -168,17 +182,15 @@ func (s *Scene) whole() *Scene {
 	return sc
 }
 
-// Find returns the scene with the given id.
+// Find returns the scene with the given id, in any letter case.
 func Find(id string) (*Scene, error) {
-	source, err := files.ReadFile("lessons/" + id + ".scene")
-	if err == nil {
-		return placedOutline(id+".scene", source).whole(), nil
+	ids := builtInIDs()
+	i := spelling.Index(ids, id)
+	if i < 0 {
+		return nil, usage("%s", spelling.UnknownScene(id, ids))
 	}
-	var ids []string
-	for _, s := range Outlines() {
-		ids = append(ids, s.ID)
-	}
-	return nil, usage("unknown scene %q: want one of %s", id, strings.Join(ids, ", "))
+	file := ids[i] + ".scene"
+	return placedOutline(file, read(file)).whole(), nil
 }
 
 // Variant returns the variant with the given id, the default one for an empty id.

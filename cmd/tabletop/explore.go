@@ -202,7 +202,7 @@ func exploreArgs(args []string) (f exploreFlags, target string, err error) {
 	case err != nil:
 		return f, "", err
 	case len(rest) != 1:
-		return f, "", usagef("explore: one scene or file is expected, not %d; valid scenes: %s", len(rest), sceneIDs())
+		return f, "", usagef("explore: one scene or file is expected, not %d; %s", len(rest), listsScenes)
 	case f.runs == 0 || f.runs > maxSeeds:
 		return f, "", usagef("explore: --runs %d: a number from 1 to %d is expected", f.runs, maxSeeds)
 	case f.from == 0 || f.from > last:

@@ -72,6 +72,9 @@ type form struct {
 
 const cureForm = "cure"
 
+// formOfExtension has the form that --out implies. It lacks ".html", which is as likely a handout as a page.
+var formOfExtension = map[string]string{".png": "png", ".svg": "svg", ".gif": "gif", ".scene": "scene", ".ndjson": "ndjson"}
+
 func forms() []form {
 	return []form{
 		{"png", true, func(w io.Writer, x *exported) error { return export.PNG(w, &x.story, x.place, x.theme) }},
@@ -124,6 +127,9 @@ func exportRun(args []string, s streams) error {
 	}
 	all := forms()
 	i := slices.IndexFunc(all, func(form form) bool { return form.name == f.to })
+	if f.to == "" {
+		return usagef("export: the name %q does not tell the form, so choose one with --to: %s", f.out, strings.Join(formNames(), ", "))
+	}
 	if i < 0 {
 		return usagef("export: unknown form %q for --to; valid: %s", f.to, strings.Join(formNames(), ", "))
 	}
@@ -150,7 +156,7 @@ func exportArgs(args []string) (exportFlags, []string, error) {
 	set := flags("export")
 	f := exportFlags{reading: reading()}
 	f.reading.Workers = runtime.NumCPU()
-	set.StringVar(&f.to, "to", "", "write this `FORMAT`: "+strings.Join(formNames(), ", ")+" (required)")
+	set.StringVar(&f.to, "to", "", "write this `FORMAT`: "+strings.Join(formNames(), ", ")+" (default: by the extension of --out)")
 	set.StringVar(&f.out, "out", "", "write to `FILE`, or to standard output if it is -; for slides, a folder (required)")
 	set.BoolVar(&f.noCaptions, "no-captions", false, "for slides, draw the stage alone")
 	set.StringVar(&f.at, "at", "", "for png, svg and html, show this `STEP`: a stop (4, or its name), an event (e123) or a time (12.345s) "+
@@ -163,6 +169,7 @@ func exportArgs(args []string) (exportFlags, []string, error) {
 	runOptions(set, &f.run)
 	readingOptions(set, &f.reading)
 	rest, err := parse(set, args)
+	f.to = cmp.Or(f.to, formOfExtension[strings.ToLower(filepath.Ext(f.out))])
 	set.Visit(func(given *flag.Flag) {
 		if slices.Contains([]string{"cluster", "incident", "year", "zone", "since", "until", "field"}, given.Name) {
 			f.ofLogs = append(f.ofLogs, "--"+given.Name)
@@ -186,7 +193,7 @@ func exportArgs(args []string) (exportFlags, []string, error) {
 	case f.to == slidesForm && f.out == "-":
 		return f, nil, usagef("export: slides are many files: --out takes a folder")
 	case len(rest) == 0:
-		return f, nil, usagef("export: a scene, a file or logs are expected; valid scenes: %s", sceneIDs())
+		return f, nil, usagef("export: a scene, a file or logs are expected; %s", listsScenes)
 	case f.out == "":
 		return f, nil, usagef("export: --out FILE is missing; - is the standard output")
 	}
@@ -314,7 +321,7 @@ func (f *exportFlags) scene(sc *scenes.Scene, target string) (*exported, error) 
 		x.trace = lesson.Import.Trace
 		return x, nil
 	}
-	if _, unknown := scenes.Find(target); unknown != nil {
+	if builtIn, _ := scenes.Find(target); builtIn == nil || builtIn.Text != sc.Text {
 		text, err := os.ReadFile(target)
 		if err != nil {
 			return nil, err

@@ -102,7 +102,7 @@ func huntArgs(args []string) (huntFlags, string, error) {
 		return f, "", err
 	}
 	if len(rest) != 1 {
-		return f, "", usagef("hunt: one scene or file is expected, not %d; valid scenes: %s", len(rest), sceneIDs())
+		return f, "", usagef("hunt: one scene or file is expected, not %d; %s", len(rest), listsScenes)
 	}
 	if f.Seeds == 0 || f.Seeds > maxSeeds {
 		return f, "", usagef("hunt: --seeds %d: a number from 1 to %d is expected", f.Seeds, maxSeeds)

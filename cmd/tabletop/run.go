@@ -43,7 +43,7 @@ func runScene(args []string, s streams) error {
 		return err
 	}
 	if len(rest) != 1 {
-		return usagef("run: one scene or file is expected, not %d; valid scenes: %s", len(rest), sceneIDs())
+		return usagef("run: one scene or file is expected, not %d; %s", len(rest), listsScenes)
 	}
 	return runTarget(rest[0], f, s)
 }
@@ -103,11 +103,10 @@ func runTarget(target string, f runFlags, s streams) error {
 // sceneOf returns the scene of an id or a file, or the trace that a file holds.
 func sceneOf(target string) (*scenes.Scene, *trace.Trace, error) {
 	sc, unknown := scenes.Find(target)
-	if unknown == nil {
-		return sc, nil, nil
-	}
 	info, err := os.Stat(target)
 	switch {
+	case unknown == nil && (sc.ID == target || err != nil): // A file outranks an id that differs in case.
+		return sc, nil, nil
 	case errors.Is(err, fs.ErrNotExist) && !looksLikePath(target):
 		return nil, nil, asUsage(unknown)
 	case err != nil:
@@ -224,13 +223,7 @@ func asUsage(err error) error {
 	return err
 }
 
-func sceneIDs() string {
-	var ids []string
-	for _, sc := range scenes.Catalogue() {
-		ids = append(ids, sc.ID)
-	}
-	return strings.Join(ids, ", ")
-}
+const listsScenes = `"tabletop scenes" lists the scenes`
 
 // traceOption adds the flag that names a file for the trace.
 func traceOption(set *flag.FlagSet, path *string) {

@@ -4,7 +4,13 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
+	"strings"
+	"text/tabwriter"
 
+	"tabletop/cmd/tabletop/internal/frontpage"
+	"tabletop/cmd/tabletop/internal/material"
+	"tabletop/internal/stopcount"
 	"tabletop/scenes"
 )
 
@@ -41,36 +47,50 @@ func listScenes(args []string, s streams) error {
 			describeScene(s.out, sc)
 		}
 	default:
-		printChapters(s.out, chosen)
+		printChapters(s.out, chosen, terminalOf(s.out) != nil)
 	}
 	return nil
 }
 
-// printChapters gives each scene one line, the unlisted ones last.
-func printChapters(w io.Writer, all []*scenes.Scene) {
+// printChapters gives each scene one line, in the front page's groups, followed by those that the page does not list.
+// With folds, the replaced lessons share one line.
+func printChapters(w io.Writer, all []*scenes.Scene, folds bool) {
 	width := 0
 	for _, sc := range all {
 		width = max(width, len(sc.ID))
 	}
-	last := ""
-	printBelow := func(heading string, sc *scenes.Scene) {
-		if heading != last {
-			fmt.Fprintln(w, heading)
-		}
-		last = heading
-		fmt.Fprintf(w, "  %-*s  %s\n", width, sc.ID, sc.Title)
-	}
-	for _, sc := range all {
-		if !sc.Unlisted {
-			printBelow(sc.Chapter, sc)
+	printGroup := func(heading string, entries []frontpage.Entry) {
+		fmt.Fprintln(w, heading)
+		for _, e := range entries {
+			fmt.Fprintf(w, "  %-*s  %s\n", width, e.ID, e.Title)
 		}
 	}
-	for _, sc := range all {
-		if sc.Unlisted {
-			printBelow("Unlisted: recordings, and lessons that repeat another", sc)
+	list := frontpage.NewList(nil, all, nil)
+	for _, c := range list.Chapters {
+		printGroup(c.Title, slices.Concat(c.Entries, c.Further))
+	}
+	for _, g := range list.Others {
+		printGroup(g.Title, g.Entries)
+	}
+	var unlisted, replaced []frontpage.Entry
+	for _, e := range list.Unlisted {
+		if frontpage.SuccessorOf(e.ID, all) != nil {
+			replaced = append(replaced, e)
+		} else {
+			unlisted = append(unlisted, e)
 		}
 	}
-	fmt.Fprintln(w, "\n\"tabletop scenes ID\" shows a lesson's variants and settings.")
+	printGroup("Unlisted: recordings, and lessons that repeat another", unlisted)
+	if folds {
+		var ids []string
+		for _, e := range replaced {
+			ids = append(ids, e.ID)
+		}
+		fmt.Fprintln(w, "Replaced:", strings.Join(ids, ", "))
+	} else {
+		printGroup("Replaced by newer lessons", replaced)
+	}
+	fmt.Fprintln(w, "\n\"tabletop scenes ID\" shows a lesson's variants, settings and stops.")
 }
 
 func printScenesJSON(w io.Writer, all []*scenes.Scene) error {
@@ -83,7 +103,8 @@ func printScenesJSON(w io.Writer, all []*scenes.Scene) error {
 
 func describeScene(w io.Writer, sc *scenes.Scene) {
 	fmt.Fprintf(w, "%s  %s\n  %s, %s, seed %d, %d stops, from %s\n", sc.ID, sc.Title, sc.System, sc.Kind, sc.Seed,
-		sc.Steps(), sc.Source)
+		sc.PathLength(), sc.Source)
+	sayIfReplaced(w, sc)
 	for _, v := range sc.Variants {
 		mark := " "
 		if v.ID == sc.DefaultVariant {
@@ -97,7 +118,33 @@ func describeScene(w io.Writer, sc *scenes.Scene) {
 	for _, set := range sc.Settings {
 		fmt.Fprintf(w, "    --set %s=%s  %s\n", set.Key, set.Default, set.Help)
 	}
+	describeStops(w, sc)
 	fmt.Fprintln(w)
+}
+
+func sayIfReplaced(w io.Writer, sc *scenes.Scene) {
+	if successor := frontpage.SuccessorOf(sc.ID, scenes.Outlines()); successor != nil {
+		fmt.Fprintf(w, "  This lesson was replaced by %s.\n", successor.ID)
+	}
+}
+
+// describeStops lists the stops that the front page leads to, each as a reader counts it and as a link names it.
+func describeStops(w io.Writer, sc *scenes.Scene) {
+	if sc.IsDrill() || sc.Steps() == 0 {
+		return
+	}
+	lesson, err := material.Play(sc, scenes.Options{Variant: sc.AsTaught().DefaultVariant})
+	if err != nil {
+		fmt.Fprintf(w, "  Its stops cannot be listed: %v\n", err)
+		return
+	}
+	run := lesson.WithNamedStops().Run
+	fmt.Fprintf(w, "  The stops of %s, as the page shows them, and as at=, --at and course files name them:\n", run.Variant.ID)
+	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	for i, stop := range run.Stops {
+		fmt.Fprintf(table, "    %s\tat=%s\t%s\n", stopcount.Label(run.Path(), i+1), run.StopLabel(i+1), stop.Caption)
+	}
+	_ = table.Flush() // Like the other lines, these are lost if the reader has gone.
 }
 
 func printJSON(w io.Writer, v any) error {

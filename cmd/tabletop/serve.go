@@ -85,6 +85,9 @@ func servePage(s streams, o *serveOptions, mount func(*site.Page) (http.Handler,
 	if err != nil {
 		return err
 	}
+	if at, isTCP := l.Addr().(*net.TCPAddr); isTCP && o.port != 0 && at.Port != o.port {
+		say(s.err, "tabletop: port %d is taken, so the page is on port %d\n", o.port, at.Port)
+	}
 	url := "http://" + l.Addr().String() + "/" + path
 	fmt.Fprintln(s.out, url)
 	if o.open {

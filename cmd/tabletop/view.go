@@ -37,7 +37,11 @@ func viewFiles(args []string, s streams) error {
 		return usagef("view: --addr %s: your files are served to this machine only; use 127.0.0.1, [::1] or localhost", o.addr)
 	}
 	if _, missing := os.Stat(paths[0]); missing != nil && len(paths) == 1 {
-		if sc, _ := scenes.Find(paths[0]); sc != nil {
+		sc, unknown := scenes.Find(paths[0])
+		if isBareWord := !looksLikePath(paths[0]) && !strings.ContainsAny(paths[0], "*?[") && paths[0] != "-"; isBareWord && sc == nil {
+			return usagef("view: no such file or directory, and %v", unknown)
+		}
+		if sc != nil {
 			return servePage(s, o, func(page *site.Page) (http.Handler, string, error) {
 				handler, _, err := page.Handler("")
 				return handler, "#scene=" + sc.ID, err

@@ -3,14 +3,13 @@
 package lessonpage
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/internal/reference"
+	"tabletop/internal/stopcount"
 	"tabletop/scenes"
 )
 
@@ -25,7 +24,7 @@ type Lesson struct {
 	Lines      [][]trace.LogLine // for a recorded lesson, the log lines that support each stop
 	// Figures are the pictures that follow the last stop: the diagram of the lesson's race, and the proposed cures.
 	Figures []Figure
-	// OnScreen numbers the stops as the player does, folds those that Step skips, and links to the ticket.
+	// OnScreen folds the stops that Step skips, and links to the ticket.
 	OnScreen bool
 }
 
@@ -102,16 +101,12 @@ func (l Lesson) origin() string {
 	return strings.Join(parts, " · ")
 }
 
-// number returns the number that the page gives the stop at a position, or "" if it gives none.
+// number returns the number that the page gives the stop at a position, or "" for a stop that it folds.
 func (l Lesson) number(position int) string {
-	onPath := slices.Index(l.Run.Path(), position)
-	switch {
-	case l.OnScreen && onPath >= 0:
-		return strconv.Itoa(onPath + 1)
-	case l.OnScreen || l.Run.Stops[position-1].Name != "":
+	if l.isFolded(position) {
 		return ""
 	}
-	return l.Run.StopLabel(position)
+	return stopcount.Label(l.Run.Path(), position)
 }
 
 // name returns how the page refers to the stop at a position.
@@ -119,10 +114,12 @@ func (l Lesson) name(position int) string {
 	if l.isFolded(position) {
 		return "“" + l.Run.Stops[position-1].Caption + "”"
 	}
-	return cmp.Or(l.number(position), l.Run.StopLabel(position))
+	return l.number(position)
 }
 
-func (l Lesson) isFolded(position int) bool { return l.OnScreen && l.number(position) == "" }
+func (l Lesson) isFolded(position int) bool {
+	return l.OnScreen && !slices.Contains(l.Run.Path(), position)
+}
 
 func (l Lesson) stop(p *page, i int) {
 	stop, number := l.Run.Stops[i], l.number(i+1)

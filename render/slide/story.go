@@ -18,6 +18,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/stopcount"
 	"tabletop/render/player"
 )
 
@@ -50,8 +51,10 @@ type Story struct {
 type Stop struct {
 	Event            trace.EventID
 	Caption, Instead string
-	// Name is set for a stop that has no number. The other stops are counted without it.
+	// Name is set for a stop that has no number in an address. The other stops are numbered without it.
 	Name string
+	// Skipped says that the page's Step button passes over the stop, so that a slide's foot does not count it.
+	Skipped bool
 }
 
 // Grounds is what stands below the caption of a stop.
@@ -109,16 +112,15 @@ func (s *Story) labels() (labels []string, numbered int) {
 	return labels, numbered
 }
 
-// counter returns what a slide's foot says of the stop at a position: "3/9", or the name of a stop without a number.
+// counter returns what a slide's foot says of the stop at a position, such as "3/9".
 func (s *Story) counter(position int) string {
-	labels, numbered := s.labels()
-	switch {
-	case position == 0:
-		return fmt.Sprintf("0/%d", numbered)
-	case s.Stops[position-1].Name != "":
-		return labels[position-1]
+	var path []int
+	for i, stop := range s.Stops {
+		if !stop.Skipped {
+			path = append(path, i+1)
+		}
 	}
-	return fmt.Sprintf("%s/%d", labels[position-1], numbered)
+	return fmt.Sprintf("%s/%d", stopcount.Label(path, position), len(path))
 }
 
 // Place reads a place as the page's address has it: the number or name of a stop, e and the number of an event, or

@@ -5,6 +5,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/lanes"
 	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/statetext"
 	"tabletop/render/view/internal/subject"
 )
@@ -52,6 +53,13 @@ func (m *Model) DiagramAt(layout Layout, at draw.Point) string {
 
 // LegendEntry describes one symbol of the picture: what it looks like and what it means.
 type LegendEntry = legend.Entry
+
+// DrawLegendSample draws an example of an entry's symbol into a box. It draws nothing for the symbols of the lanes.
+func DrawLegendSample(l *draw.List, e LegendEntry, box draw.Rect) {
+	if mark, found := legend.MarkOf(e); found {
+		part.NewPen(l, box).Sample(mark, box)
+	}
+}
 
 // Legend returns an entry for each symbol that the stage currently shows. If area is not empty, it also includes the
 // symbols of l, the chart with a row for each node, as drawn in that area.

@@ -58,6 +58,8 @@ type Question struct {
 	place int // the position of the question's lesson in the course
 	asked *scenes.Question
 	votes []int
+
+	stopLabel string // the number that a learner sees at Stop
 }
 
 // Refusal is a link that could not be read, and so does not count.
@@ -235,6 +237,8 @@ func (c *Class) vote(sc *scenes.Scene, grade Grade) {
 			place:  c.place(sc),
 			asked:  asked,
 			votes:  make([]int, len(asked.Options)),
+
+			stopLabel: c.graders[sc.ID].stopLabels[key.id],
 		}
 	}
 	// Look the guessed option up by its text, because an earlier release may have listed the options in another order.

@@ -3,6 +3,7 @@ package class
 import (
 	"slices"
 
+	"tabletop/internal/stopcount"
 	"tabletop/scenes"
 )
 
@@ -41,6 +42,8 @@ type Grader struct {
 	released []askedQuestion
 	builtIn  bool
 	recorded bool // the lesson is played from logs, so its questions are never graded
+	// stopLabels has the number that a learner sees at each current question, by the question's id.
+	stopLabels map[string]string
 }
 
 type askedQuestion struct {
@@ -51,7 +54,7 @@ type askedQuestion struct {
 
 // NewGrader runs a lesson to find its questions. A lesson that fails to run has no questions.
 func NewGrader(sc *scenes.Scene) *Grader {
-	g := &Grader{recorded: sc.Kind == scenes.Recorded}
+	g := &Grader{recorded: sc.Kind == scenes.Recorded, stopLabels: map[string]string{}}
 	original, err := scenes.Find(sc.ID)
 	if err == nil && original.Text == sc.Text {
 		g.builtIn = true
@@ -61,8 +64,10 @@ func NewGrader(sc *scenes.Scene) *Grader {
 	if err != nil {
 		return g
 	}
+	whole := run.WithNamedStops()
 	for i, id := range run.QuestionIDs() {
 		if id != "" {
+			g.stopLabels[id] = stopcount.Label(whole.Path(), whole.StopPosition(i+1))
 			g.current = append(g.current, askedQuestion{Question: run.Stops[i].Question, id: id, stop: i + 1})
 		}
 	}

@@ -29,11 +29,18 @@ func (r Report) QuestionRows() [][]string {
 	rows := [][]string{{"wrong", "lesson", "question", "commonest wrong guess", "answer"}}
 	for _, q := range r.Questions {
 		if q.Wrong > 0 {
-			rows = append(rows, []string{share(q.Wrong, q.Guesses), fmt.Sprintf("%s, stop %d", q.Title, q.Stop), q.Text,
-				q.Mistake, q.Answer})
+			rows = append(rows, []string{share(q.Wrong, q.Guesses), q.askedIn(q.Title), q.Text, q.Mistake, q.Answer})
 		}
 	}
 	return rows
+}
+
+// askedIn adds the question's stop to the name of its lesson, unless only an earlier release asked the question.
+func (q Question) askedIn(lesson string) string {
+	if q.stopLabel == "" {
+		return lesson
+	}
+	return lesson + ", stop " + q.stopLabel
 }
 
 // numberRows returns numeric columns for a spreadsheet, with one row for each row of Rows. The cell of a question that
@@ -44,7 +51,7 @@ func (r Report) numberRows() [][]string {
 	})
 	heading := []string{"questions answered", "questions right", "drills answered", "drills solved"}
 	for _, q := range questions {
-		heading = append(heading, fmt.Sprintf("%s, stop %d: %s", q.Scene, q.Stop, q.Text))
+		heading = append(heading, q.askedIn(q.Scene)+": "+q.Text)
 	}
 	rows := [][]string{heading}
 	for _, l := range r.Learners {

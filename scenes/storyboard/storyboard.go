@@ -93,7 +93,9 @@ func StoryOf(run *scenes.Run, illegal map[trace.EventID]bool) slide.Story {
 		Opening: cmp.Or(run.Scene.Question, strings.TrimSuffix(run.Variant.Text, ".")+".")}
 	for i, event := range run.StopEvents() {
 		stop := run.Stops[i]
-		story.Stops = append(story.Stops, slide.Stop{Event: event, Caption: stop.Caption, Instead: stop.Instead, Name: stop.Name})
+		story.Stops = append(story.Stops, slide.Stop{
+			Event: event, Caption: stop.Caption, Instead: stop.Instead, Name: stop.Name, Skipped: stop.Skipped,
+		})
 		story.Shown = append(story.Shown, stop.Focus())
 	}
 	return story

@@ -562,6 +562,7 @@ export interface Leaving {
 export interface LegendEntry {
   shape: string;
   meaning: string;
+  sample: string;
 }
 
 export interface Lesson {
@@ -749,6 +750,7 @@ export interface Offer {
 export interface Onward {
   next: CatalogueEntry | null;
   lesson: CatalogueEntry | null;
+  successor: CatalogueEntry | null;
   number: number;
   lessons: number;
   ends_course: boolean;

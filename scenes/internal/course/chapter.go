@@ -116,6 +116,9 @@ var successors = map[string]string{
 	"cassandra-17461":       "cassandra-echo-race",
 }
 
+// Successor returns the id of the lesson that has replaced the given one, or "" if there is none.
+func Successor(id string) string { return successors[id] }
+
 // Predecessor returns the id of the lesson that the given lesson has replaced, or "" if there is none.
 func Predecessor(id string) string {
 	for old, successor := range successors {

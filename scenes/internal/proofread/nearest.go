@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"tabletop/internal/spelling"
 )
 
 // correction pairs a misspelt word with a valid word that may have been meant.
@@ -24,7 +26,7 @@ func corrections(wrong, valid []string) (all []correction) {
 			if v == w || len(a) > longestWord || max(len(a)-len(b), len(b)-len(a)) > most {
 				continue
 			}
-			if c := (correction{w, v, edits(a, b)}); c.edits <= most && !slices.Contains(all, c) {
+			if c := (correction{w, v, spelling.Edits(a, b)}); c.edits <= most && !slices.Contains(all, c) {
 				all = append(all, c)
 			}
 		}
@@ -39,27 +41,4 @@ func Nearest(wrong string, valid []string) string {
 		return all[0].right
 	}
 	return ""
-}
-
-// edits returns the optimal string alignment distance between two words: the number of insertions, deletions,
-// replacements and swaps of neighbouring letters.
-func edits(a, b []rune) int {
-	d := make([][]int, len(a)+1)
-	for i := range d {
-		d[i] = make([]int, len(b)+1)
-		for k := range d[i] {
-			switch {
-			case i == 0 || k == 0:
-				d[i][k] = i + k
-			case a[i-1] == b[k-1]:
-				d[i][k] = d[i-1][k-1]
-			default:
-				d[i][k] = 1 + min(d[i-1][k], d[i][k-1], d[i-1][k-1])
-				if i > 1 && k > 1 && a[i-1] == b[k-2] && a[i-2] == b[k-1] {
-					d[i][k] = min(d[i][k], 1+d[i-2][k-2])
-				}
-			}
-		}
-	}
-	return d[len(a)][len(b)]
 }

@@ -8,7 +8,9 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
 	"tabletop/render/player"
+	"tabletop/render/raster"
 	"tabletop/render/view"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
@@ -268,12 +270,22 @@ func (d *Display) Legend() []protocol.LegendEntry {
 		entries = append(entries, b.picture.model.Legend(b.picture.layout, b.lanes, d.ownLanes(), d.zoom)...)
 	}
 	out := []protocol.LegendEntry{}
-	for _, e := range entries {
-		if !slices.Contains(out, protocol.LegendEntry(e)) {
-			out = append(out, protocol.LegendEntry(e))
+	for i, e := range entries {
+		if slices.Index(entries, e) == i {
+			out = append(out, protocol.LegendEntry{Shape: e.Shape, Meaning: e.Meaning, Sample: legendSample(e, i)})
 		}
 	}
 	return out
+}
+
+func legendSample(e view.LegendEntry, index int) string {
+	var l draw.List
+	size := draw.Point{X: 52, Y: 44}
+	view.DrawLegendSample(&l, e, draw.Rect{Max: size}.Grow(-4))
+	if len(l.Ops) == 0 {
+		return ""
+	}
+	return raster.InlineSVG(&l, fmt.Sprintf("legend-%d-", index), size)
 }
 
 // Diagrams returns the diagrams that have something to show at the cursor.

@@ -8,6 +8,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -26,7 +27,7 @@ func (d *Display) Task() *scenes.Turn {
 		return nil
 	}
 	if d.numberedOnly && d.run.Stops[n-1].Name == "" {
-		return d.run.WithoutNamedStops().Stops[d.run.StopNumber(n)-1].Turn
+		return d.run.WithoutNamedStops().Stops[intent.StopPosition(n).Number(d.run.Run)-1].Turn
 	}
 	return d.run.Stops[n-1].Turn
 }

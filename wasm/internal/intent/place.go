@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"tabletop/engine/trace"
+	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -29,6 +30,24 @@ func (StopName) isPlace()     {}
 func (StopPosition) isPlace() {}
 func (Event) isPlace()        {}
 func (Instant) isPlace()      {}
+
+// Position converts a stop's number to its position in a run. Nothing else in the page's code does.
+func (s Stop) Position(run *scenes.Run) StopPosition { return StopPosition(run.StopPosition(int(s))) }
+
+// Number converts a stop's position in a run to its number. A named stop gets that of the last numbered stop before it.
+func (p StopPosition) Number(run *scenes.Run) Stop { return Stop(run.StopNumber(int(p))) }
+
+// PositionOf returns the position of the stop that an intent names, 0 for none. The page itself names stops by position,
+// and scripts name them by number.
+func PositionOf(x protocol.Intent, run *scenes.Run) StopPosition {
+	switch {
+	case x.Step == nil:
+		return 0
+	case x.ByPosition:
+		return StopPosition(*x.Step)
+	}
+	return Stop(*x.Step).Position(run)
+}
 
 // PlaceOf reads the fields of the intent "seek".
 func PlaceOf(x protocol.Intent) (Place, error) {

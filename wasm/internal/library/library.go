@@ -12,6 +12,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/internal/spelling"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
@@ -49,25 +50,23 @@ func New() (l Library) {
 
 // Find returns a scene of the catalogue or one that the page was given.
 func (l *Library) Find(id string) (*scenes.Scene, error) {
-	for i := range l.catalogue {
-		e := &l.catalogue[i]
-		if e.ID != id {
-			continue
-		}
-		if e.outline {
-			sc, err := scenes.Find(id)
-			if err != nil {
-				return nil, err
-			}
-			*e = entry{Scene: sc}
-		}
-		return e.Scene, nil
-	}
 	var ids []string
 	for _, e := range l.catalogue {
 		ids = append(ids, e.ID)
 	}
-	return nil, fmt.Errorf("unknown scene %q: want one of %s", id, strings.Join(ids, ", "))
+	i := spelling.Index(ids, id)
+	if i < 0 {
+		return nil, errors.New(spelling.UnknownScene(id, ids))
+	}
+	e := &l.catalogue[i]
+	if e.outline {
+		sc, err := scenes.Find(e.ID)
+		if err != nil {
+			return nil, err
+		}
+		*e = entry{Scene: sc}
+	}
+	return e.Scene, nil
 }
 
 // FindInFile returns a scene that the user has opened from a file. The page never stores files, so such a scene is gone

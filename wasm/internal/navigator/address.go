@@ -35,7 +35,7 @@ func (n *Navigator) guessesByNumber() map[int]int {
 	}
 	guesses := map[int]int{}
 	for position, option := range n.answers.Guesses {
-		guesses[n.lessonRun().StopNumber(position)] = option
+		guesses[int(intent.StopPosition(position).Number(n.lessonRun()))] = option
 	}
 	return guesses
 }
@@ -150,7 +150,7 @@ func (n *Navigator) takeAnswers(a screen.Answers) error {
 		n.answers.Handle = a.Handle
 	}
 	for _, stop := range slices.Sorted(maps.Keys(a.Guesses)) {
-		if err := n.guess(n.session.Run().StopPosition(stop), a.Guesses[stop]); err != nil {
+		if err := n.guess(int(intent.Stop(stop).Position(n.session.Run())), a.Guesses[stop]); err != nil {
 			return err
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
 	"tabletop/scenes/drag"
+	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
 	"tabletop/wasm/internal/screen"
@@ -44,7 +45,7 @@ func (c *cure) steps() int {
 func (c *cure) stopOn(s screen.Screen) int {
 	switch {
 	case c.isRace || len(c.Stops) == 0:
-		return c.Run.StopPosition(c.Changed.Stop)
+		return int(intent.Stop(c.Changed.Stop).Position(c.Run))
 	case s.Outcomes:
 		return c.Stops[len(c.Stops)-1]
 	}

@@ -310,10 +310,10 @@ func decodeGuess(n *Navigator, x protocol.Intent) error {
 
 // positionIn returns the position of the lesson's stop that an intent names, nil if it names none.
 func (n *Navigator) positionIn(x protocol.Intent) *int {
-	if x.Step == nil || x.ByPosition {
-		return x.Step
+	if x.Step == nil {
+		return nil
 	}
-	return new(n.lessonRun().StopPosition(*x.Step))
+	return new(int(intent.PositionOf(x, n.lessonRun())))
 }
 
 func decodeCheck(n *Navigator, x protocol.Intent) error {

@@ -32,7 +32,7 @@ type Navigator struct {
 	// takenWays has the variant that was chosen at a lesson's decision, by the number of the lesson's part in the
 	// course.
 	takenWays map[int]string
-	sandboxes map[sandboxKey]*session.KeptSandbox
+	sandboxes map[sandboxKey]*session.Bookmark
 	packed    scenes.PackedCourse // a trainer's course; zero if there is none
 
 	course  syllabus.Course
@@ -70,7 +70,7 @@ func New(s *session.Session) *Navigator {
 		counter:     seedcache.Counter{},
 		prepared:    map[string]*preparedCure{},
 		takenWays:   map[int]string{},
-		sandboxes:   map[sandboxKey]*session.KeptSandbox{},
+		sandboxes:   map[sandboxKey]*session.Bookmark{},
 	}
 }
 
@@ -153,7 +153,7 @@ func (n *Navigator) identity() runIdentity {
 func (n *Navigator) guess(stop, option int) error {
 	stops := n.session.Run().Stops
 	if stop < 1 || stop > len(stops) || stops[stop-1].Question == nil {
-		return fmt.Errorf("guess: stop %d has no question", n.session.Run().StopNumber(stop))
+		return fmt.Errorf("guess: stop %d has no question", n.session.NumberOf(stop))
 	}
 	if options := len(stops[stop-1].Question.Options); option < 0 || option >= options {
 		return fmt.Errorf("guess: there is no option %d; valid: 0 to %d", option, options-1)

@@ -48,7 +48,7 @@ func (n *Navigator) chosenStops() (positions []int) {
 		numbers = stopsOfWay(run.WithoutNamedStops(), numbers)
 	}
 	for _, number := range numbers {
-		position := run.StopPosition(number)
+		position := int(intent.Stop(number).Position(run))
 		if position <= len(run.Stops) { // Another variant may have fewer stops.
 			positions = append(positions, position)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
+	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 )
@@ -16,7 +17,7 @@ import (
 // default variant, so it is not used where it might be false: at a missed stop, or in another variant. The exception is
 // a variant chosen at the lesson's decision, for the stops that it shares with the default one.
 func (n *Navigator) talkCaption(stop int) string {
-	caption, run := n.part().Captions[strconv.Itoa(n.numberInTalk(stop))], n.session.Run()
+	caption, run := n.part().Captions[strconv.Itoa(int(n.numberInTalk(stop)))], n.session.Run()
 	if caption == "" || stop > len(run.Stops) || n.session.Attempt() != nil {
 		return ""
 	}
@@ -49,7 +50,8 @@ func (n *Navigator) withTalkCaptions(out *protocol.State) {
 	if n.showsOnlyChosen() {
 		out.Turn = nil
 	}
-	if stops := n.chosenStops(); stops != nil && !slices.Contains(stops, run.StopPosition(run.StopNumber(stop)+1)) {
+	result := intent.StopPosition(stop).Number(run) + 1
+	if stops := n.chosenStops(); stops != nil && !slices.Contains(stops, int(result.Position(run))) {
 		out.Turn = nil // The talk leaves out the stop that would show the task's result.
 	}
 }
@@ -98,7 +100,7 @@ func (n *Navigator) describeTalk(step screen.Move) *protocol.Talk {
 	case screen.Cure:
 		out.Note = p.Notes[n.shown.Variant]
 	case screen.Stop, screen.Live:
-		stop := n.numberInTalk(n.session.Status().Stop)
+		stop := int(n.numberInTalk(n.session.Status().Stop))
 		if n.scene().Sandbox { // Its one note stays, however far the run has come.
 			stop = 0
 		}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tabletop/scenes"
+	"tabletop/wasm/internal/intent"
 )
 
 // A talk names stops by their numbers in the default variant. Another variant of the lesson's decision numbers its
@@ -22,18 +23,18 @@ func (n *Navigator) takesOtherWay() bool {
 
 // numberInTalk returns the number by which the talk names a stop of the lesson's run. It returns -1 for a named stop,
 // and for a stop that the default variant lacks.
-func (n *Navigator) numberInTalk(stop int) int {
+func (n *Navigator) numberInTalk(stop int) intent.Stop {
 	run := n.lessonRun()
 	switch {
 	case stop < 1 || stop > len(run.Stops):
-		return stop
+		return intent.Stop(stop)
 	case run.Stops[stop-1].Name != "":
 		return -1
 	case !n.takesOtherWay():
-		return run.StopNumber(stop)
+		return intent.StopPosition(stop).Number(run)
 	}
 	if i := slices.Index(run.Scene.StopLines(), run.Stops[stop-1].Line); i >= 0 {
-		return i + 1
+		return intent.Stop(i + 1)
 	}
 	return -1
 }

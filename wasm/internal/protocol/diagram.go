@@ -11,6 +11,7 @@ type DiagramChoice struct {
 type LegendEntry struct {
 	Shape   string `json:"shape"`
 	Meaning string `json:"meaning"`
+	Sample  string `json:"sample"` // an <svg> element with the symbol, empty if it has only words
 }
 
 // LogEntry is an entry of a node's raft log. Committed and Applied say what that node knows, not what the cluster has

@@ -131,6 +131,8 @@ type Coming struct {
 type Onward struct {
 	Next   *CatalogueEntry `json:"next"`
 	Lesson *CatalogueEntry `json:"lesson"` // the lesson after Next, if Next is a challenge
+	// Successor is the lesson that has replaced the open one. It is nil if none has, or if a trainer chose the old one.
+	Successor *CatalogueEntry `json:"successor"`
 	// Number is the open lesson's number in the course, from 1. It is 0 for a challenge, and outside the course.
 	Number     int  `json:"number"`
 	Lessons    int  `json:"lessons"` // how many lessons the course has

@@ -116,13 +116,13 @@ func (s *Session) BackToLesson() error {
 // last thing that the user did was to change the variant, the seed or a setting, undo takes that change back instead.
 func (s *Session) undo() error {
 	b := s.tree.Branch()
-	if last := len(s.earlier) - 1; last >= 0 && (b.Parent < 0 || s.tree.Current == s.earlier[last].became) {
-		stop, left := s.player.StopNumber(), s.earlier[last].left
-		s.tree, s.earlier = s.earlier[last].tree, s.earlier[:last]
-		if left != nil {
-			s.reenter(*left)
+	if last := len(s.earlier) - 1; last >= 0 && (b.Parent < 0 || s.tree.Current == s.earlier[last].replacedBy) {
+		stop, was := s.player.StopNumber(), s.earlier[last]
+		if was.cursor != nil {
+			s.reenter(was)
 			return nil
 		}
+		s.tree, s.earlier = was.tree, was.earlier
 		s.player.Stop()
 		s.enter(s.tree.Current)
 		s.resume(s.player, stop)

@@ -122,13 +122,7 @@ func (s *Session) decode(x protocol.Intent) error {
 
 // stopOf returns the position of the stop that an intent names, 0 for none.
 func (s *Session) stopOf(x protocol.Intent) int {
-	switch {
-	case x.Step == nil:
-		return 0
-	case x.ByPosition:
-		return *x.Step
-	}
-	return s.run.Data().StopPosition(*x.Step)
+	return int(intent.PositionOf(x, s.run.Data().Run))
 }
 
 func decodeOpen(s *Session, x protocol.Intent) error {

@@ -9,18 +9,25 @@ import (
 )
 
 // A lesson's stops are numbered, except for "named stops", which an author can add later without changing the numbers
-// that scripts and links use. The page counts stops by position, which includes the named ones. This file translates
-// between positions and numbers.
+// that scripts and links use. The page counts stops by position, which includes the named ones. This file makes
+// scripts and links see only numbers.
 
 // withStopNumbers converts the stop positions in a state to stop numbers, which scripts expect.
 func (s *Session) withStopNumbers(state protocol.State) protocol.State {
-	r := s.run.Data()
-	state.Step, state.Steps, state.InSight = r.StopNumber(state.Step), r.StopNumber(state.Steps), r.StopNumber(state.InSight)
 	state.Questions = slices.Clone(state.Questions)
+	stops := []*int{&state.Step, &state.Steps, &state.InSight}
 	for i := range state.Questions {
-		state.Questions[i].Stop = r.StopNumber(state.Questions[i].Stop)
+		stops = append(stops, &state.Questions[i].Stop)
+	}
+	for _, stop := range stops {
+		*stop = int(s.NumberOf(*stop))
 	}
 	return state
+}
+
+// NumberOf returns the number of the open run's stop at a position.
+func (s *Session) NumberOf(position int) intent.Stop {
+	return intent.StopPosition(position).Number(s.run.Data().Run)
 }
 
 // LinkToStop returns how a link names the stop at a position.
@@ -28,7 +35,7 @@ func (s *Session) LinkToStop(position int) intent.Place {
 	if s.isNamedStop(position) {
 		return intent.StopName(s.run.Data().Stops[position-1].Name)
 	}
-	return intent.Stop(s.run.Data().StopNumber(position))
+	return s.NumberOf(position)
 }
 
 func (s *Session) isNamedStop(position int) bool {

@@ -8,18 +8,8 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/player"
 	"tabletop/scenes"
-	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/runs"
 )
-
-// replaced keeps, for Undo, the tree that was shown before another variant, seed or setting was chosen.
-type replaced struct {
-	tree runs.Tree
-	// became is the branch of the new tree that was shown right after the switch. Undo from there restores tree.
-	became int
-	// left is where the viewer was when another run replaced the tree. It is nil if the new run repeats the old one.
-	left *live.Cursor
-}
 
 func (s *Session) set(key, value string) error {
 	o := s.tree.Options
@@ -63,7 +53,7 @@ func (s *Session) rerun(o scenes.Options) error {
 			stop = len(r.Branch.LessonStops())
 		}
 	}
-	s.earlier = append(was.earlier, replaced{tree: was.tree, became: s.tree.Current})
+	s.keepForUndo(was.Bookmark())
 	if len(was.tree.Branches) > len(s.tree.Branches) && s.notice == "" {
 		s.notice = "This is a new run. Undo (U) brings back the one before, with your actions and branches."
 	}

@@ -5,9 +5,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
-	"tabletop/render/player"
 	"tabletop/scenes"
-	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
 	"tabletop/wasm/internal/whatif"
@@ -78,14 +76,14 @@ func (s *Session) watchChange() error {
 }
 
 // replaceSandbox opens the sandbox anew, repeats some actions until the given present, and keeps the old run for Undo.
-func (s *Session) replaceSandbox(was *KeptSandbox, o scenes.Options, actions []scenes.Action, present engine.Position) error {
+func (s *Session) replaceSandbox(was *Bookmark, o scenes.Options, actions []scenes.Action, present engine.Position) error {
 	if err := s.openScene(s.tree.Scene, o); err != nil {
 		return err
 	}
 	if fresh, isLive := s.run.(*runs.Live); isLive && len(actions) > 0 {
 		s.redoActions(fresh.Script(), fresh.From(), actions, present)
 	}
-	s.earlier = append(was.earlier, replaced{tree: was.tree, became: s.tree.Current, left: &was.cursor})
+	s.keepForUndo(*was)
 	return nil
 }
 
@@ -122,35 +120,19 @@ func (s *Session) newCluster() error {
 		if err := s.actAt(s.cursor(), *workload, false); err != nil {
 			return err
 		}
-		s.earlier[len(s.earlier)-1].became = s.tree.Current
+		s.earlier[len(s.earlier)-1].replacedBy = s.tree.Current
 	}
 	s.player.Play()
 	return nil
 }
 
-// KeptSandbox is the run of a sandbox while something else is shown.
-type KeptSandbox struct {
-	tree    runs.Tree
-	earlier []replaced
-	cursor  live.Cursor
-}
-
-// KeepSandbox returns what ResumeSandbox needs, or nil if no sandbox is shown.
-func (s *Session) KeepSandbox() *KeptSandbox {
-	if _, err := s.sandbox(); err != nil {
-		return nil
-	}
-	return &KeptSandbox{tree: s.tree, earlier: s.earlier, cursor: s.cursor()}
-}
-
 // ResumeSandbox plays a sandbox that has just been opened. If a kept run is given, it goes on from there.
-func (s *Session) ResumeSandbox(kept *KeptSandbox) {
+func (s *Session) ResumeSandbox(kept *Bookmark) {
 	if _, err := s.sandbox(); err != nil {
 		return
 	}
 	if kept != nil {
-		s.tree, s.earlier = kept.tree, kept.earlier
-		s.reenter(kept.cursor)
+		s.reenter(*kept)
 	}
 	s.AwaitFirstLeader()
 	if s.Display.Learning() {
@@ -169,13 +151,4 @@ func (s *Session) AwaitFirstLeader() {
 		s.grow((*runs.Live).RunToFirstLeader)
 		s.player.SeekTime(s.Trace().End())
 	}
-}
-
-// reenter shows the current branch of a tree that has just been put back.
-func (s *Session) reenter(at live.Cursor) {
-	tree, earlier := s.tree, s.earlier
-	s.start(tree.Branch().Source, tree.Options)
-	s.tree, s.earlier = tree, earlier
-	s.player.SetUnit(player.UnitStop)
-	seekCursor(s.player, protocol.EventID(at.Events), at.At)
 }

@@ -29,7 +29,7 @@ type Session struct {
 	Display display.Display
 
 	tree    runs.Tree
-	earlier []replaced // one entry for each change of variant, seed or setting, for Undo
+	earlier []Bookmark // one entry for each change of variant, seed or setting, for Undo
 	run     runs.Run   // the run of the tree's current branch
 	player  *player.Player
 

@@ -110,10 +110,10 @@ func (s *Session) reset() {
 func (s *Session) Seek(to intent.Place) error {
 	switch to := to.(type) {
 	case intent.Stop:
-		if last := s.run.Data().StopNumber(s.stopCount()); to < 0 || int(to) > last {
+		if last := s.NumberOf(s.stopCount()); to < 0 || to > last {
 			return fmt.Errorf("seek: there is no stop %d; valid: 0 to %d", to, last)
 		}
-		return s.seekStop(s.run.Data().StopPosition(int(to)))
+		return s.Seek(to.Position(s.run.Data().Run))
 	case intent.StopName:
 		position, err := s.run.Data().FindStop(string(to))
 		if err != nil {

@@ -3,24 +3,9 @@ package session
 import (
 	"tabletop/render/player"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/runs"
 )
-
-// Bookmark saves a simulated lesson with its branches, so that Return can restore it after the Knob or Cure screen has
-// shown other runs of the same scene.
-type Bookmark struct {
-	tree    runs.Tree
-	earlier []replaced
-}
-
-// Bookmark returns a bookmark of the open lesson.
-func (s *Session) Bookmark() Bookmark { return Bookmark{tree: s.tree, earlier: s.earlier} }
-
-// Options returns the options that the lesson was opened with.
-func (b Bookmark) Options() scenes.Options { return b.tree.Options }
-
-// Run returns the lesson's run without any command given by hand.
-func (b Bookmark) Run() *scenes.Run { return b.tree.Branches[0].Source.Open().Data().Run }
 
 // Return restores a bookmarked lesson, and goes to the last of the stops that a learner is led through.
 func (s *Session) Return(b Bookmark) {
@@ -40,7 +25,7 @@ func (s *Session) ShowKnob(o scenes.Options, prepared *runs.Pending) error {
 	if err != nil {
 		return err
 	}
-	s.ShowTrial(run, o, run.StopPosition(run.WithoutNamedStops().KnobStop()), false)
+	s.ShowTrial(run, o, int(intent.Stop(run.WithoutNamedStops().KnobStop()).Position(run.Run)), false)
 	return nil
 }
 

@@ -60,13 +60,15 @@ func (c Course) Title(id string) string {
 // After returns what follows a scene.
 func (c Course) After(id string) protocol.Onward {
 	var out protocol.Onward
-	id = c.standIn(id)
+	if standIn := c.standIn(id); standIn != id {
+		id, out.Successor = standIn, &c.all[indexOf(c.all, standIn)]
+	}
 	rest := after(c.others, id)
 	if i := indexOf(c.lessons, id); i >= 0 {
 		rest = c.lessons[i+1:]
 		out.EndsCourse = len(rest) == 0
 		out.Lessons = countLessons(c.lessons)
-		if !c.lessons[i].Challenge {
+		if !c.lessons[i].Challenge && out.Successor == nil {
 			out.Number = countLessons(c.lessons[:i+1])
 		}
 	}

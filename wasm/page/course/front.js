@@ -140,6 +140,7 @@ export class Front {
     const toured = this.progress.lessons.get(tourID);
     const isNew = !begun && next?.dataset.scene === "keeping-copies";
     const offersTour = !element("lesson-list").dataset.own && !toured?.done && (isNew || this.progress.last === tourID);
+    element("to-tour").hidden = offersTour;
     const start = /** @type {HTMLAnchorElement} */ (element("start"));
     if (element("lesson-list").dataset.own === "talk") {
       start.href = "#part=1";

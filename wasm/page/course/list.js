@@ -7,7 +7,7 @@ import { element } from "../lib/controls.js";
  * @param {string} id
  * @returns {HTMLElement | null}
  */
-export const entryOf = (id) => element("lesson-list").querySelector(`[data-scene="${CSS.escape(id)}"]`);
+export const entryOf = (id) => element("lesson-list").querySelector(`[data-scene="${CSS.escape(id)}" i]`);
 
 /**
  * Returns the URL of the folder of a scene's article, if the site has one.

@@ -3,7 +3,7 @@
 import { button, element } from "../lib/controls.js";
 import { Pages, el, fill } from "../lib/dom.js";
 import { clock } from "../lib/format.js";
-import { valuesOnly } from "../lib/learning.js";
+import { learning, valuesOnly } from "../lib/learning.js";
 
 /** @import { Actions } from "../actions/actions.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
@@ -16,6 +16,7 @@ export class Inspector {
   table = el("div", { class: "flights" });
   shown = "";
   listed = "";
+  askedForTable = false;
 
   /**
    * @param {object} needs
@@ -39,6 +40,7 @@ export class Inspector {
 
   /** @param {number} [event] the event's number, or 0 to show only the table; by default, the caption's event */
   show(event) {
+    this.askedForTable = event === 0;
     this.act({ type: "inspect", event });
     this.tabs.open("inspect", undefined);
     this.pane.scrollTop = 0;
@@ -53,8 +55,8 @@ export class Inspector {
     element("tab-inspect").hidden = lesson.recorded;
     if (this.pane.hidden) return;
     const plain = valuesOnly(state);
-    this.table.hidden = plain;
-    const shown = [state.version, state.inspected, state.playing || state.event, plain].join();
+    this.table.hidden = plain || (learning() && !this.askedForTable);
+    const shown = [state.version, state.inspected, state.playing || state.event, plain, learning()].join();
     const listed = [state.version, state.event].join();
     if (shown !== this.shown) {
       const inspection = this.simulator.query("inspection");
@@ -62,7 +64,8 @@ export class Inspector {
         fill(this.details, el("h2", {}, "Why?"),
           el("p", {}, "This picture shows only who holds which value. Details shows every message, and why it was sent."));
       } else {
-        fill(this.details, ...(inspection ? this.describe(inspection, state) : []));
+        const parts = inspection && (learning() ? this.explain(inspection, state) : this.describe(inspection, state));
+        fill(this.details, ...(parts ?? []));
       }
     }
     if (listed !== this.listed) this.listMessages();
@@ -83,6 +86,22 @@ export class Inspector {
       ...rules.map((rule) => el("p", { class: "rule" }, rule)),
       explained ? this.steps(chain, state, rules)
         : el("p", { class: "small muted" }, "No earlier event led to it: it came from a command or a timer."),
+    ];
+  }
+
+  /**
+   * Gives the reasons for an event without a message's fields, for Learn. Only a live run has a narrator who puts the
+   * earlier events into a learner's words.
+   * @param {Inspection} inspection
+   * @param {State} state
+   */
+  explain({ event, message, rules, chain }, state) {
+    return [
+      el("h2", {}, event.text),
+      !!message && this.messageActions(message),
+      ...rules.map((rule) => el("p", { class: "rule" }, rule)),
+      !!state.live && chain.length > 1 ? this.steps(chain, state, rules)
+        : el("p", { class: "small muted" }, "Details shows every message, and what led to it."),
     ];
   }
 

@@ -124,7 +124,9 @@ export class HandsOn {
     if (!learning()) return;
     this.hints.render(state, lesson, this.text.hints);
     const hidesCauses = lesson.recorded || !!state.drill || valuesOnly(state);
-    element("learn-why").hidden = hidesCauses || !state.event || !showsRun(state);
+    // A lesson that comes with the page explains each stop in its own words, to which the engine's reasons add nothing.
+    const isExplained = !state.live && !lesson.file;
+    element("learn-why").hidden = hidesCauses || isExplained || !state.event || !showsRun(state);
     const labels = state.screen === "live" ? this.requestsAt(state).map((s) => s.label) : [];
     const shown = JSON.stringify([state.scene, state.screen, state.challenge?.solved, this.server, this.text.hints, labels,
       repairsOf(state).map(({ commands }) => commands)]);

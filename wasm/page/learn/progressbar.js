@@ -5,6 +5,7 @@ import { element } from "../lib/controls.js";
 import { el, fill, setText } from "../lib/dom.js";
 import { screens } from "../screens/table.js";
 import { sameCure } from "../trial/cure.js";
+import { stopLabel } from "../lib/stops.js";
 
 /** @import { Lesson, Pair, State, View } from "../protocol.js" */
 /** @import { Dispatch } from "../runtime/simulator.js" */
@@ -28,7 +29,10 @@ export class ProgressBar {
    */
   render(state, _lesson, { progress, checks, path }) {
     const { cure } = state;
-    const shown = JSON.stringify(cure ? [cure.changed.title, cure.step, cure.steps, sameCure(state)] : [progress, checks, path]);
+    const isAtStop = state.screen === "stop" && !state.drill && !state.attempt;
+    const reached = isAtStop ? stopLabel(path, state.in_sight) : progress.at;
+    const shown = JSON.stringify(
+      cure ? [cure.changed.title, cure.step, cure.steps, sameCure(state)] : [progress, checks, path, reached]);
     if (shown === this.shown) return;
     this.shown = shown;
     if (cure) {
@@ -47,7 +51,7 @@ export class ProgressBar {
       ...after.map((screen) => (state.drill ? { title: screens[screen].title } :
         { "data-screen": screen, title: screens[screen].title, onclick: () => act({ type: "screen", screen, dragged: true }) })),
     ];
-    this.show(parts, at, at > stops ? `Review ${at - stops} of ${after.length}` : `${name} ${at} of ${stops}`);
+    this.show(parts, at, at > stops ? `Review ${at - stops} of ${after.length}` : `${name} ${reached} of ${stops}`);
   }
 
   /**

@@ -31,6 +31,7 @@ export class Quiz {
     this.guesses = view.guesses;
     this.hasTask = !!state.turn;
     this.set = (text) => (learning() ? withNames(text, state, lesson.names) : unbroken(text));
+    this.counted = view.path;
     this.path = view.learn ? view.path : [];
     // Learn tells no answer to a question that it has not asked.
     const isAsked = ({ stop }) => !view.learn || stop in view.guesses ||
@@ -126,7 +127,7 @@ export class Quiz {
   waiting(q, lesson, step) {
     if (learning() && !(q.stop in this.guesses)) return [];
     const stop = this.answerStop(q, lesson), ahead = this.path.filter((n) => step < n && n <= stop).length;
-    const when = !learning() ? `at stop ${stopLabel(lesson, stop)}` : ahead > 1 ? `in ${ahead} steps` : "with the next step";
+    const when = !learning() ? `at stop ${stopLabel(this.counted, stop)}` : ahead > 1 ? `in ${ahead} steps` : "with the next step";
     return [el("p", { class: "lead" }, el("span", { class: "k" }, ...this.set(q.text)), `The answer comes ${when}.`),
       this.expected(q)];
   }

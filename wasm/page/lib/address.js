@@ -7,6 +7,7 @@ const retryMs = 1000;
 let pending;
 let pointerDown = false;
 let timer = 0;
+mendAddress();
 /** The hash that the page last wrote or was told of. The event for a followed link comes later than its new hash. */
 let knownHash = location.hash;
 
@@ -26,6 +27,24 @@ export function writeAddress(address, push = false) {
 export function redirect(hash) {
   history.replaceState(null, "", hash);
   knownHash = location.hash;
+}
+
+/**
+ * Returns a link's hash without what it has picked up in a mail or a chat: "&amp;" for "&", and the punctuation of the
+ * sentence around it.
+ * @param {string} hash
+ */
+function mended(hash) {
+  const link = hash.replace(/&(amp;)+/g, "&");
+  // A command, a condition or a file's name can end in punctuation of its own, but not in a bracket that it did not open.
+  const freeText = link.match(/[#&](?:acts|do|until|show|file)=([^&]*)$/)?.[1];
+  if (freeText === undefined) return link.replace(/([.,;:!?)\]>'"*]|%22|%3E)+$/i, "");
+  return /\(|%28/.test(freeText) ? link : link.replace(/\)[.,;:!?]*$/, "");
+}
+
+function mendAddress() {
+  const hash = mended(location.hash);
+  if (hash !== location.hash) write({ url: new URL(hash, location.href), push: false });
 }
 
 function flush() {
@@ -63,6 +82,7 @@ for (const type of ["pointerup", "pointercancel", "keydown", "change", "blur"]) 
   }, true);
 }
 addEventListener("hashchange", () => {
+  mendAddress(); // This listener is the first, so the others see the mended address.
   pending = undefined;
   knownHash = location.hash;
 });

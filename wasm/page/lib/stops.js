@@ -1,6 +1,6 @@
-// A lesson's stops are numbered, except for "named stops", which an author can add later without changing the numbers
-// that links, talks and stored progress use. The page identifies a stop by its position, which counts the named stops
-// too. This module converts positions to numbers.
+// The page identifies a stop by its position, which counts every stop of the run. Links, talks and stored progress use
+// its number, which leaves out the named stops and never changes. A reader sees neither, but its place among the stops
+// that Step leads through. This module converts positions to the other two.
 
 /** @import { Lesson } from "../protocol.js" */
 
@@ -13,20 +13,19 @@
 export const stopNumber = (lesson, position) => lesson.stops[position - 1]?.number ?? position;
 
 /**
- * Returns a stop's number for a reader. A named stop after stop 3 reads "3+".
- * @param {Lesson} lesson
+ * Returns the number that a reader sees for a stop. A stop that Step skips after the third reads "3+".
+ * @param {number[]} path the positions of the stops that Step leads through
  * @param {number} position
  */
-export function stopLabel(lesson, position) {
-  return stopNumber(lesson, position) + (lesson.stops[position - 1]?.name ? "+" : "");
+export function stopLabel(path, position) {
+  const isSkipped = position > 0 && !path.includes(position);
+  return path.filter((stop) => stop <= position).length + (isSkipped ? "+" : "");
 }
 
 /**
  * Returns how far a run has come, such as "3 of 9".
- * @param {Lesson} lesson
- * @param {{step: number, steps: number}} state
+ * @param {number[]} path
+ * @param {number} position
  * @param {string} [separator]
  */
-export function stopCounter(lesson, { step, steps }, separator = " of ") {
-  return stopLabel(lesson, step) + separator + stopNumber(lesson, steps);
-}
+export const stopCounter = (path, position, separator = " of ") => stopLabel(path, position) + separator + path.length;

@@ -9,7 +9,7 @@ import { announce, notesOf } from "../screens/table.js";
 import { cardBody } from "../screens/titlecard.js";
 import { liveWords } from "../learn/livewords.js";
 import { Remote, control, paint } from "./remote.js";
-import { stopCounter, stopNumber } from "../lib/stops.js";
+import { stopCounter } from "../lib/stops.js";
 
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Services } from "../screens/table.js" */
@@ -193,9 +193,7 @@ export class Presenter {
     const improvised = !!state.live || state.branch !== "main";
     const own = !!view.talk?.note && el("div", { class: "own" }, ...paragraphs(view.talk.note));
     const title = state.screen === "card" ? view.talk?.title : lesson.title;
-    // The stops of an incident are counted as the room sees them.
-    const counter = lesson.trace && view.learn ? `${view.progress.at} of ${view.progress.stops}` : stopCounter(lesson, state);
-    const place = screenNotes || improvised ? title : `${title} · stop ${counter}`;
+    const place = screenNotes || improvised ? title : `${title} · stop ${stopCounter(view.path, state.step)}`;
     const notes = screenNotes ? screenNotes.notes.flatMap(paragraphs)
       : improvised ? paragraphs(aside) : notesOfStop(state, lesson);
     fill(this.now, el("small", {}, place), el("h1", {}, screenNotes?.title ?? caption),
@@ -252,7 +250,7 @@ export class Presenter {
     if (talk?.crosses) return [el("small", {}, "Next"), el("h2", {}, talk.outline[talk.part]), renewal && el("p", {}, renewal)];
     if (renewal) return [el("small", {}, "Improvising"), el("h2", {}, renewal)];
     return [el("small", {}, "Improvising"),
-      place && el("h2", {}, `Page Up or Backspace returns to stop ${place.step} of “${place.title}”.`)];
+      place && el("h2", {}, `Page Up or Backspace returns to stop ${place.label} of “${place.title}”.`)];
   }
 
   /**
@@ -282,7 +280,7 @@ export class Presenter {
    */
   renderOutline(state, lesson, { talk, path }) {
     const stops = el("ol", {},
-      ...(state.screen === "stop" ? path : []).map((step, i) => el("li", { value: lesson.trace ? i + 1 : stopNumber(lesson, step) },
+      ...(state.screen === "stop" ? path : []).map((step) => el("li", {},
         control(lesson.stops[step - 1]?.caption ?? lesson.question, () => this.act({ type: "seek", step }),
           { "aria-current": String(step === state.step) }))));
     const cures = el("ul", {}, ...(talk?.cures ?? []).map(({ text, variant, chosen }) => el("li", {},

@@ -139,6 +139,11 @@ const keysOfPages = {
   "course-end": ["O", "T", "?", "G", "←", "PgUp"],
 };
 
+/** The shortcuts that the help lists in Learn. The others work there too, but are explained in Details. */
+const keysOfLearn = ["Space", "1…9", "→", "←", "Home", "P", "X", "Y", "O", "Ctrl+Enter", "F5", "S", "G", "T", "?", "Esc"];
+const keysOfLiveRun = ["[", "]", "N", "F", "M", "C", "W", "U"];
+const keysOfTalk = ["PgDn", "PgUp", "Backspace", "B"];
+
 export class Keys {
   /** @type {number | undefined} the version of the run for which a key was refused */
   refused;
@@ -246,13 +251,22 @@ export class Keys {
       `no node in ${lesson.recorded ? "them" : "it"} can be paused or crashed.`);
   }
 
+  /** Returns the rows that the help lists on the current screen. */
+  listedRows() {
+    const isLive = !!this.simulator.query("place").live, isTalk = this.inPresentation || currentLayout() === "present";
+    const inLearn = [...keysOfLearn, ...(isLive ? keysOfLiveRun : []), ...(isTalk ? keysOfTalk : [])];
+    const listed = this.only ?? (learning() ? inLearn : undefined);
+    return this.rows.filter((row) => this.has(row) && (!listed || listed.includes(row[0][0])));
+  }
+
   help() {
     const box = /** @type {HTMLDialogElement} */ (element("keys"));
     /** @type {HTMLInputElement} */
     const letters = el("input",
       { type: "checkbox", id: "letters", checked: this.letters, onchange: () => (this.letters = letters.checked) });
-    box.replaceChildren(el("h2", {}, legendTitle), legendList(this.simulator), el("h2", {}, "Keys"),
-      el("dl", {}, ...this.rows.filter((row) => this.has(row))
+    const legend = this.only ? [] : [el("h2", {}, legendTitle), legendList(this.simulator)];
+    box.replaceChildren(...legend, el("h2", {}, "Keys"),
+      el("dl", {}, ...this.listedRows()
         .flatMap(([keys, words]) => [el("dt", {}, ...keys.map((k) => el("kbd", {}, k))), el("dd", {}, words)])),
       el("div", { class: "foot" }, el("label", {}, letters, " use letter keys"),
         el("button", { type: "button", class: "small-btn main", onclick: () => box.close() }, "Close")));

@@ -12,8 +12,11 @@ export const legendTitle = "How to read the stage";
  * @returns {HTMLElement}
  */
 export function legendList(simulator) {
-  return el("ul", { class: "legend small" },
-    ...simulator.query("legend").map((e) => el("li", {}, el("b", {}, e.shape), " ", el("span", {}, e.meaning))));
+  return el("ul", { class: "legend small" }, ...simulator.query("legend").map(({ sample, shape, meaning }) => {
+    const picture = el("i", { "aria-hidden": "true" });
+    picture.innerHTML = sample; // The simulator draws it from constants.
+    return el("li", {}, picture, el("div", {}, el("b", {}, shape), " ", el("span", {}, meaning)));
+  }));
 }
 
 // The legend opens by itself where there is no note to read: before a lesson's first stop, and for logs. Otherwise the

@@ -7,6 +7,7 @@ import { learning } from "../lib/learning.js";
 import { currentLayout } from "../lib/look.js";
 import { preventFling } from "../lib/touch.js";
 import { showsStop } from "../screens/table.js";
+import { stopLabel } from "../lib/stops.js";
 
 /** @import { Lesson, State, View } from "../protocol.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
@@ -138,9 +139,9 @@ export class Scrubber {
     box.style.setProperty("--share", String(share));
     if (state.moving) return; // A screen reader would speak every frame.
     box.setAttribute("aria-valuenow", String(Math.round(100 * share)));
+    const stop = state.cure?.step ?? stopLabel(path, state.in_sight);
     box.setAttribute("aria-valuetext",
-      share < 1 ? `${Math.round(100 * share)} % of the way to stop ${state.in_sight}, ${instant(state.at_us)}`
-        : `Stop ${state.in_sight}`);
+      share < 1 ? `${Math.round(100 * share)} % of the way to stop ${stop}, ${instant(state.at_us)}` : `Stop ${stop}`);
     if (share < 1) setText(element("tempo-now"), instant(state.at_us));
   }
 }

@@ -6,7 +6,7 @@
 
 import { $, svg } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
-import { stopCounter } from "../lib/stops.js";
+import { stopCounter, stopLabel } from "../lib/stops.js";
 import { preventFling } from "../lib/touch.js";
 
 const bar = 24; // top of the bar
@@ -44,19 +44,20 @@ export class Tape {
   resized() {
     if (!this.state) return;
     this.version = undefined;
-    this.render(this.state, this.lesson);
+    this.render(this.state, this.lesson, { path: this.path });
   }
 
-  render(state, lesson) {
+  render(state, lesson, { path }) {
+    this.path = path;
     if (this.lesson?.version !== lesson.version) this.seen = 0;
     this.seen = Math.max(this.seen, state.at_us);
     this.state = state;
     this.lesson = lesson;
-    if (lesson.revision !== this.version) {
-      this.version = lesson.revision;
+    if (`${lesson.revision} ${path}` !== this.version) {
+      this.version = `${lesson.revision} ${path}`;
       this.scale = makeScale(lesson, Math.max(60, this.box.clientWidth));
       const future = state.live ? [svg("rect", { class: "none", x: 8, y: bar + 3, width: this.scale.width - 8, height: 2 })] : [];
-      this.root.replaceChildren(...future, ...this.bars(), ...(state.live ? [] : this.numbers()), ...this.marks());
+      this.root.replaceChildren(...future, ...this.bars(), ...(state.live ? [] : this.numbers(path)), ...this.marks());
       this.cursor = svg("circle", { class: "knob", r: 8, cy: bar + 4 });
       this.cover = svg("g", {}, svg("rect", { class: "cover", y: bar - 2, height: 32 }), svg("rect", { class: "none", y: bar, height: 8 }));
       this.root.append(this.cover, this.cursor);
@@ -74,7 +75,7 @@ export class Tape {
     this.number(state.step);
     this.box.setAttribute("aria-valuemax", lesson.end_us);
     this.box.setAttribute("aria-valuenow", state.at_us);
-    this.box.setAttribute("aria-valuetext", `stop ${stopCounter(lesson, state)}, ${instant(state.at_us)}`);
+    this.box.setAttribute("aria-valuetext", `stop ${stopCounter(path, state.step)}, ${instant(state.at_us)}`);
   }
 
   bars() {
@@ -90,7 +91,7 @@ export class Tape {
   }
 
   // numbers stand above their stops, those of one instant side by side.
-  numbers() {
+  numbers(path) {
     let taken = 0;
     return this.lesson.stops.map((s, i) => {
       const at = this.scale.x(s.at_us), half = 4 * String(i + 1).length + 2;
@@ -98,7 +99,7 @@ export class Tape {
       const x = Math.max(at, Math.min(taken + half, at + 4 * half));
       taken = x + half;
       const label = svg("text", { class: s.occurred ? "num" : "num missed", x, y: 16, "data-stop": i + 1 });
-      label.append(s.name ? "+" : String(s.number), svg("title", {}, s.caption));
+      label.append(path.includes(i + 1) ? stopLabel(path, i + 1) : "+", svg("title", {}, s.caption));
       return label;
     });
   }

@@ -35,7 +35,7 @@ export class Transport {
     for (const id of ["speed-words", "pace-speed"]) setText($(id), state.speed_words);
     // a trace has thousands of events, and a phone no room
     setText($("pace-unit"), lesson.trace ? "" : "Stop");
-    setText($("pace-stop"), stopCounter(lesson, state, lesson.trace ? "/" : " of "));
+    setText($("pace-stop"), stopCounter(view.path, state.step, lesson.trace ? "/" : " of "));
     // in which nothing can be commanded
     $("branch").parentElement.hidden = lesson.trace || lesson.recorded;
     options($("branch"), state.branches.map((b) => [b.id, b.name]), state.branch);

@@ -107,6 +107,7 @@ type List struct {
 	Course        *scenes.Course
 	Chosen        group
 	Others        []group
+	Tickets       []group
 }
 
 // NewList puts the user's own scenes first, then the chapters of the built-in course, then the rest of the catalogue
@@ -121,7 +122,7 @@ func NewList(own, catalogue []*scenes.Scene, chosen *scenes.Course) List {
 		page.Chosen = group{cmp.Or(chosen.Title, "The course"), inOrder(slices.Concat(own, catalogue), listed, true)}
 	} else {
 		page.Chapters, listed = chaptersOf(catalogue)
-		page.Earlier = scenes.EarlierCorePaths()
+		page.Earlier, page.Tickets = scenes.EarlierCorePaths(), ticketsOf(catalogue)
 	}
 	// None of the chosen course's lessons can be read yet, so list the default course.
 	if len(page.Chosen.Entries) == 0 && chosen != nil && !chosen.Talk {
@@ -139,14 +140,40 @@ func NewList(own, catalogue []*scenes.Scene, chosen *scenes.Course) List {
 		if sc.Unlisted || slices.Contains(listed, sc.ID) {
 			continue
 		}
-		title := groupTitle(sc)
-		i := slices.IndexFunc(page.Others, func(g group) bool { return g.Title == title })
-		if i < 0 {
-			i, page.Others = len(page.Others), append(page.Others, group{Title: title})
-		}
-		page.Others[i].Entries = append(page.Others[i].Entries, Entry{Scene: sc})
+		page.Others = withEntry(page.Others, groupTitle(sc), Entry{Scene: sc})
 	}
 	return page
+}
+
+// ticketsOf groups the lessons by ticket, for each ticket that has several. It includes the unlisted lessons, which
+// nothing else on the page leads to, but not the replaced ones.
+func ticketsOf(catalogue []*scenes.Scene) (tickets []group) {
+	for _, sc := range catalogue {
+		e := Entry{Scene: sc}
+		if e.Ticket() == "" || sc.Challenge != nil || SuccessorOf(sc.ID, catalogue) != nil {
+			continue
+		}
+		tickets = withEntry(tickets, e.Ticket(), e)
+	}
+	return slices.DeleteFunc(tickets, func(g group) bool { return len(g.Entries) < 2 })
+}
+
+// SuccessorOf returns the lesson that has replaced the one with an id, or nil.
+func SuccessorOf(id string, catalogue []*scenes.Scene) *scenes.Scene {
+	if i := slices.IndexFunc(catalogue, func(sc *scenes.Scene) bool { return sc.Replaces() == id }); i >= 0 {
+		return catalogue[i]
+	}
+	return nil
+}
+
+// withEntry adds an entry to the group with a title, which it appends if there is none.
+func withEntry(groups []group, title string, e Entry) []group {
+	i := slices.IndexFunc(groups, func(g group) bool { return g.Title == title })
+	if i < 0 {
+		i, groups = len(groups), append(groups, group{Title: title})
+	}
+	groups[i].Entries = append(groups[i].Entries, e)
+	return groups
 }
 
 func groupTitle(sc *scenes.Scene) string {

@@ -72,8 +72,8 @@ type Entry struct{ Shape, Meaning string }
 // Entry returns the mark's line of a legend.
 func (m Mark) Entry() Entry {
 	return [marks]Entry{
-		Leader:       {"Dark disc with a crown", "believes that it leads"},
-		Follower:     {"Light disc", "a node that runs"},
+		Leader:       {"Solid disc with a crown", "believes that it leads"},
+		Follower:     {"Open disc", "a node that runs"},
 		Learner:      {"Small disc", "receives the log, but has no vote"},
 		PreCandidate: {"Dashed gold ring", "asks whether it would win an election"},
 		Candidate:    {"Gold ring", "a candidate"},
@@ -128,6 +128,16 @@ func (m Mark) Entry() Entry {
 		LaneOperation: {"Bar in a client's lane", "an operation, from call to answer"},
 		LaneWarnings:  {"Small bars under a lane", "warnings and errors in its log; higher for more"},
 	}[m]
+}
+
+// MarkOf returns the mark that an entry describes.
+func MarkOf(e Entry) (Mark, bool) {
+	for m := range marks {
+		if m.Entry() == e {
+			return m, true
+		}
+	}
+	return 0, false
 }
 
 // Set is a set of marks.

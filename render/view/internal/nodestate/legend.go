@@ -70,27 +70,12 @@ func (p *Painter) DrawLegend() {
 
 // drawSample draws a symbol of the legend.
 func (p *Painter) drawSample(k key, box draw.Rect) {
-	sample := part.Value{Tone: part.Quiet, State: part.Pending} // A colour would stand for one term.
 	switch k.mark {
 	case legend.Quorum:
 		p.Pen.Loop(paint.Outline([]draw.Point{paint.Centre(box)}, sampleHigh/2), part.Quiet, !k.dashed)
-		return
-	case legend.Timer:
+	case legend.Timer: // A whole node would be too small here.
 		p.Pen.Ring(paint.Centre(box), sampleHigh/2, 0.7, part.Quiet)
-		return
-	case legend.Conflict:
-		p.Pen.Badge(part.Cross, paint.Centre(box), sampleHigh/2, part.Alarm)
-		return
-	case legend.Unsynced:
-		p.Pen.Icon(part.Disk, paint.Centre(box), sampleHigh, part.Quiet)
-		return
-	case legend.Committed:
-		p.Pen.CommitBar(draw.Box(box.Min.X, box.Min.Y, box.Dx(), (box.Dy()-part.CommitBarHeight)/2))
-		return
-	case legend.OutdatedValue:
-		sample.Tone, sample.State = part.Alarm, part.Held
-	case legend.Truncated:
-		sample = part.Value{Words: " ", State: part.Absent, Struck: true}
+	default:
+		p.Pen.Sample(k.mark, box)
 	}
-	p.Pen.Value(box, sample)
 }
