@@ -202,11 +202,7 @@ func TestACommandToAMasterThatStillLearnsWhoTheOthersAre(t *testing.T) {
 func TestChoicesThatASceneDoesNotOffer(t *testing.T) {
 	s := find(t, "kudu-3266")
 	_, err := Find("kudu-1")
-	var ids []string
-	for _, s := range Catalogue() {
-		ids = append(ids, s.ID)
-	}
-	require.EqualError(t, err, `unknown scene "kudu-1": want one of `+strings.Join(ids, ", "))
+	require.EqualError(t, err, `unknown scene "kudu-1"; the nearest are kudu-1034, kudu-1374, kudu-1353`)
 	for _, c := range []struct {
 		o    Options
 		want string
@@ -260,9 +256,7 @@ func TestScenesStandInTheOrderOfTeaching(t *testing.T) {
 func FuzzParse(f *testing.F) {
 	for _, s := range []string{"kudu-3266.scene", "kudu-3266-recovered.scene", "cassandra-17461.scene", "sandbox-cassandra.scene", "challenge-lost-entry.scene",
 		"raft-election.scene"} {
-		source, err := files.ReadFile("lessons/" + s)
-		require.NoError(f, err)
-		f.Add(source)
+		f.Add(read(s))
 	}
 	f.Add([]byte(preamble + conditionsScript))
 	f.Add([]byte(preamble + strings.Replace(asking, "%s", "within 5s : Who?\nbecause So.\noption role A leader : A.\noption otherwise : B.", 1)))

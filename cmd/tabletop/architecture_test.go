@@ -113,6 +113,8 @@ func table() map[string]row {
 		"internal/reference": {4, nil}, "internal/tour": {1, nil}, "wasm/internal/motion": {5, nil},
 
 		"internal/colors":                {-1, nil},
+		"internal/spelling":              {-1, nil},
+		"internal/stopcount":             {0, nil},
 		"internal/shortrun":              {0, nil},
 		"internal/storedpicture":         {0, nil},
 		"engine/sweeptest":               {1, []string{"pgregory.net/rapid"}},

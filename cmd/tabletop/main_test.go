@@ -34,7 +34,9 @@ func TestWrongUsage(t *testing.T) {
 		{"scenes --all", []string{"--all", "--json"}},
 		{"run", []string{"kudu-3266"}},
 		{"run kudu-3266 kudu-3266", []string{"one scene"}},
-		{"run no-such-scene", []string{"no-such-scene", "kudu-3266"}},
+		{"run KUDU-326", []string{"KUDU-326", "the nearest are kudu-3266, "}},
+		{"view softstate", []string{"softstate", "the nearest are soft-state, "}},
+		{"export failover --out x.html", []string{"--to", "handout"}},
 		{"run kudu-3266 --variant none", []string{"none", "read-index"}},
 		{"run kudu-3266 --set none=1", []string{"none", "machine"}},
 		{"run kudu-3266 --set machine=none", []string{"none", "slow-build", "idle"}},
@@ -60,7 +62,7 @@ func TestWrongUsage(t *testing.T) {
 		{"export kudu-3266 --to png --out x --theme pink", []string{"pink", "dark", "light"}},
 		{"export kudu-3266 --to png --out x --variant none", []string{"none", "read-index"}},
 		{"export kudu-3266-log --to png --out x --seed 2", []string{"kudu-3266-log", "no seed"}},
-		{"export no-such-scene --to png --out x", []string{"no-such-scene", "kudu-3266"}},
+		{"export 3266 --to png --out x", []string{`"3266"`, "kudu-3266"}},
 	} {
 		t.Run(test.args, func(t *testing.T) {
 			status, stdout, stderr := call(strings.Fields(test.args)...)

@@ -223,7 +223,7 @@ func asUsage(err error) error {
 	return err
 }
 
-const listsScenes = `"tabletop scenes" lists the scenes`
+const listsScenes = `"tabletop scenes" lists the scenes, such as kudu-3266`
 
 // traceOption adds the flag that names a file for the trace.
 func traceOption(set *flag.FlagSet, path *string) {

@@ -39,6 +39,9 @@ func (n *Narrator) updateHealth(g *group) {
 			g.members[joining].answered, g.members[joining].givenUp = n.step.at, false
 		}
 	}
+	if g.name.isTablet() && len(before.voters) == 0 {
+		n.notePlacementsOnDownServers(g)
+	}
 	isStarting := n.step.at == 0 // The nodes of a new cluster start one after the other.
 	if before.lacksMajority && !g.lacksMajority && !isStarting {
 		g.loss = cause{}
@@ -210,6 +213,17 @@ func (n *Narrator) judgeMaintenance() {
 		}
 	}
 	c.maintained = slices.Clone(stored)
+}
+
+// notePlacementsOnDownServers explains why a new tablet has a replica on a server that does not run.
+func (n *Narrator) notePlacementsOnDownServers(g *group) {
+	c, master := &n.cluster, n.cluster.main.leader
+	for _, v := range g.voters {
+		if master != 0 && !c.runs(v.node) && n.step.at < c.presumedDeadAt(master, v.node) {
+			f := fact{topic: topic{kind: placedOnDownServer, group: g.name, node: v.node}, peer: master, silence: c.presumedDead}
+			n.announce(f, func() bool { return c.exists(g) && !c.runs(v.node) })
+		}
+	}
 }
 
 // presumedDeadAt returns when a master will presume a silent server dead. It returns never if the master hears the

@@ -25,6 +25,7 @@ const (
 	served // an outage is over
 	deposed
 	tookEffect // the event is the timeout of a write that was committed
+	truncated  // the event drops entries from node's log
 	rejoined   // node follows the leader peer again, and has got count entries that it lacked
 	inTurn     // a client that takes the members in turn keeps coming to some that cannot serve it
 	copied     // node now has a replica that replaces peer's
@@ -33,9 +34,9 @@ const (
 	givenUp    // the leader counts node's replica as failed
 	healthy
 	masterJoined
-	presumedDead // the master peer presumes node dead
+	presumedDead       // the master peer presumes node dead
+	placedOnDownServer // the master peer has given node a replica of a new tablet
 	rebuilt
-	truncated   // the event drops entries from node's log
 	tombstoned  // node has deleted the data of a replica that was replaced
 	countedDown // in a ring, peer counts node as down
 	countedUp
@@ -68,6 +69,9 @@ func (k kind) isAftermath() bool {
 
 // isBelief reports whether a kind says what a node lastingly believes, tries, or still has to learn.
 func (k kind) isBelief() bool { return k == staleLeader || k == rebuilding || k == cannotWin }
+
+// isOfReturn reports whether a kind tells what becomes of a member within an instant of its return.
+func (k kind) isOfReturn() bool { return k == deposed || k == truncated || k == rejoined }
 
 func (k kind) isDiscard() bool { return k == truncated || k == tombstoned }
 

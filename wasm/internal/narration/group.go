@@ -178,6 +178,7 @@ func (c *cluster) reachesMajority(g *group, from trace.NodeID) bool {
 // absence returns what keeps a voter from taking part in its group, apart from network faults.
 func (c *cluster) absence(g *group, v voter) causeKind {
 	n, m := &c.nodes[v.node], &g.members[v.node]
+	isNew := !g.weakened || g.name.isTablet() && g.elected == 0
 	switch {
 	case n.generation != v.generation:
 		return wiped
@@ -187,7 +188,7 @@ func (c *cluster) absence(g *group, v voter) causeKind {
 		return c.howItEnded(v.node)
 	case n.process == trace.Paused:
 		return paused
-	case m.open, g.name.isKey(), !m.founded && !g.weakened: // The members of a new group start one after the other.
+	case m.open, g.name.isKey(), !m.founded && isNew: // The members of a new group start one after the other.
 		return noCause
 	case m.stored || g == c.main:
 		return opening

@@ -9,13 +9,14 @@ import (
 )
 
 // Moments returns the sentences that have been in the first line, each once, and the user's own notes, for a scene
-// that retells the run. A sentence
-// that has grown, as one does when the cost of an outage becomes known, is given in its last form.
+// that retells the run. A sentence that has grown, as one does when the cost of an outage becomes known, is given in
+// its last form. Of the second line it keeps only a stale leader's belief, which never makes the first.
 func (n *Narrator) Moments() (all []scenes.Moment) {
 	var told, withCost []topic // what has been told since the user's last action
 	for i := range n.bulletins {
 		b := &n.bulletins[i]
-		first := n.wordingOf(b).layOut(b, nil).first
+		lines := n.wordingOf(b).layOut(b, nil)
+		first := lines.first
 		if len(first.facts) == 0 {
 			continue
 		}
@@ -28,6 +29,12 @@ func (n *Narrator) Moments() (all []scenes.Moment) {
 			told, withCost = nil, nil
 		}
 		moment := scenes.Moment{Event: max(b.since, f.event), Caption: first.text}
+		if f.kind.isOfReturn() { // It may have waited for its turn, and its stop must show the event itself.
+			moment.Event = f.event
+		}
+		if aside := lines.second.facts; f.kind.isMove() && len(aside) == 1 && aside[0].kind == staleLeader {
+			moment.Caption += " " + lines.second.text
+		}
 		switch {
 		case !slices.Contains(told, about):
 			all, told = append(all, moment), append(told, about)

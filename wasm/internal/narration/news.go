@@ -14,6 +14,9 @@ const answerTime = 10 * second
 // recentTime is how long an occurrence may be told.
 const recentTime = 20 * second
 
+// returnTime is how long a member's return may be told. Its sentences are in the present tense, and point at messages.
+const returnTime = 8 * second
+
 // news holds the facts that are true now, and chooses the headline among them.
 type news struct {
 	items     []*item
@@ -179,7 +182,9 @@ func (n *Narrator) lasts(it *item) bool {
 	switch it.kind {
 	case deposed:
 		worth = recentTime / 4
-	case rejoined, tookEffect:
+	case truncated, rejoined:
+		worth = returnTime
+	case tookEffect:
 		worth = recentTime * 3 / 5
 	}
 	// A user's action is kept, because a later check may find that the answer to a request was wrong.
@@ -217,7 +222,7 @@ func (n *Narrator) chooseHeadline() {
 		turn := w.turnOf(w.items[next])
 		if n.step.at >= turn {
 			// A return is over in an instant. If it has not had its time as the headline, the second line takes it.
-			if h := w.headline; h != nil && n.step.at < w.heldUntil && (h.kind == deposed || h.kind == rejoined) {
+			if h := w.headline; h != nil && n.step.at < w.heldUntil && h.kind.isOfReturn() {
 				h.awaits = true
 			}
 			w.headline = w.items[next]
@@ -231,6 +236,9 @@ func (n *Narrator) chooseHeadline() {
 
 // isRecent reports whether an item began a short while ago, or tells of something that still goes on.
 func (n *Narrator) isRecent(it *item) bool {
+	if it.kind.isOfReturn() {
+		return n.until(it.since + returnTime)()
+	}
 	goesOn := it.kind == copying || it.kind == inTurn || it.lostWork || n.isOpenRequest(it.fact)
 	return goesOn || n.until(it.since+recentTime)()
 }
@@ -266,14 +274,20 @@ func (w *news) turnOf(next *item) trace.Time {
 	switch {
 	case w.headline == nil, next.kind == request && w.headline.kind != request:
 		return 0
+	case w.headline.kind == request && w.heldUntil != never && w.hasUntoldReturn():
+		return w.heldUntil - answerTime + second
 	case w.headline.kind == request:
 		return w.heldUntil
 	case next.kind.isFeltByClients() && next.longestOutage() >= w.headline.longestOutage():
 		return 0
-	case w.headline.kind == fault && (next.kind == deposed || next.kind == rejoined):
+	case w.headline.kind == fault && next.kind.isOfReturn():
 		return 0
 	}
 	return w.heldUntil
+}
+
+func (w *news) hasUntoldReturn() bool {
+	return slices.ContainsFunc(w.items, func(it *item) bool { return it.awaits && it.kind.isOfReturn() })
 }
 
 // holdHeadline gives the viewer time to read what is new in the headline.
@@ -336,7 +350,7 @@ func shareSentence(a, b *fact) bool {
 		return alike && sameCount
 	case copied, outage, countedDown, countedUp:
 		return alike && sameCount && a.peer == b.peer && a.referrer == b.referrer
-	case givenUp, tombstoned, staleLeader, deposed, cannotWin, copyFailed, rejoined:
+	case givenUp, tombstoned, staleLeader, deposed, cannotWin, copyFailed, rejoined, placedOnDownServer:
 		return alike && sameCauses && a.node == b.node
 	}
 	return false

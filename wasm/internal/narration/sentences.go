@@ -61,6 +61,9 @@ func (w wording) sentence(s story) string {
 	case presumedDead:
 		return fmt.Sprintf("%s %s %s dead after %s without a heartbeat, and puts no new replicas there.",
 			w.name(f.peer), presumes, w.names(s.nodes()), trace.Duration(f.silence))
+	case placedOnDownServer:
+		return fmt.Sprintf("%s puts a replica of %s on %s, because it presumes a server dead only after %s of silence.",
+			w.name(f.peer), w.groups(s.groups()), node, trace.Duration(f.silence))
 	case rebuilding:
 		return fmt.Sprintf("%s %s only once that has registered again: %d of %d so far.", node, knowsServer, f.count, f.of)
 	case rebuilt:

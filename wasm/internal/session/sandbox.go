@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
@@ -144,10 +145,11 @@ func (s *Session) ResumeSandbox(kept *Bookmark) {
 // for the first election. Other sandboxes have a script for that, but released links count on etcd's being empty.
 func (s *Session) AwaitFirstLeader() {
 	r, err := s.sandbox()
-	if err != nil || !s.Display.Learning() || r.Config.System != "etcd" {
+	if err != nil || !s.Display.Learning() {
 		return
 	}
-	if len(r.Journal) == 0 && s.Trace().End() == 0 {
+	traits := vocab.TraitsOf(s.Trace())
+	if isStore := traits.Raft && !traits.Catalog; isStore && len(r.Journal) == 0 && s.Trace().End() == 0 {
 		s.grow((*runs.Live).RunToFirstLeader)
 		s.player.SeekTime(s.Trace().End())
 	}

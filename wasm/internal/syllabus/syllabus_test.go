@@ -39,7 +39,7 @@ func TestWhatFollowsAScene(t *testing.T) {
 		want   onward
 	}{
 		{nil, "first", onward{next: "challenge", lesson: "second", number: 1, lessons: 3, announced: true}},
-		{nil, "old", onward{next: "challenge", lesson: "second", number: 1, lessons: 3, announced: true}},
+		{nil, "old", onward{next: "challenge", lesson: "second", lessons: 3, announced: true}},
 		{nil, "challenge", onward{next: "second", lessons: 3, announced: true}},
 		{nil, "last", onward{number: 3, lessons: 3, ends: true, announced: true}},
 		{nil, "clocks-3", onward{next: "disks-1", announced: true}},

@@ -3,7 +3,9 @@
 package e2e
 
 import (
+	"fmt"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/cdproto/network"
@@ -33,7 +35,7 @@ func TestPresenterWindowFromAFile(t *testing.T) {
 	at := func(stop string) {
 		t.Helper()
 		room.until(`tabletop.state().step === ` + stop + ` && !tabletop.state().moving`)
-		notes.until(`document.querySelector("#now small").textContent.endsWith("stop ` + stop + ` of 10")`)
+		notes.until(fmt.Sprintf(`document.querySelector("#now small").textContent.endsWith(%q)`, strings.ToLower(room.text("#position"))))
 	}
 
 	notes.run(chromedp.KeyEvent(kb.PageDown + kb.PageDown + kb.PageDown + kb.PageUp))

@@ -118,7 +118,8 @@ func TestWhyExplainsAWriteAndClosesOnStep(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=hard-soft&at=2", 390, 844)
 	p.sees("#position", fmt.Sprintf("Stop 2 of %d", p.state().Steps))
-	p.press("#learn-why")
+	p.holds(`document.querySelector("#learn-why").hidden`) // The lesson's own note says why.
+	p.run(chromedp.KeyEvent("w"))
 	p.sees("#pane-inspect .rule", "A majority of the masters has stored the table")
 	p.press("#step")
 	p.sees("#position", fmt.Sprintf("Stop 3 of %d", p.state().Steps))

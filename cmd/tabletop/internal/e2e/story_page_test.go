@@ -253,7 +253,7 @@ func TestWhatExplainsThePictureKeepsToIt(t *testing.T) {
 
 	require.Empty(t, p.do(`{type: "open", scene: "kudu-3266"}`))
 	require.Empty(t, p.do(`{type: "seek", step: 8}`))
-	p.press("#learn-why")
+	p.run(chromedp.KeyEvent("w"))
 	for _, size := range [][2]int64{{390, 844}, {844, 390}, {1280, 720}} {
 		p.run(chromedp.EmulateViewport(size[0], size[1]))
 		p.until(`(([stage, panel]) => panel.height > 150 && (panel.left >= stage.right || panel.top >= stage.bottom))(

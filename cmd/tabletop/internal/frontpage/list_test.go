@@ -9,11 +9,15 @@ import (
 	"tabletop/scenes"
 )
 
-func TestAnUnlistedLessonIsOffTheFrontPageAndStillOpens(t *testing.T) {
+func TestAnUnlistedLessonIsOnlyUnderItsTicketAndStillOpens(t *testing.T) {
 	front, err := NewList(nil, scenes.Catalogue(), nil).HTML(func(string) string { return "" })
 	require.NoError(t, err)
 	assert.Contains(t, front, "scene=lease-clock")
-	assert.NotContains(t, front, "scene=kudu-3266-recovered")
+	for _, id := range []string{"kudu-3266-recovered", "first-start", "wrong-master-write", "kudu-1353-recorded", "cassandra-17461-v2"} {
+		assert.Contains(t, front, `<a href="#scene=`+id+`"`)
+		assert.NotContains(t, front, `class="card" href="#scene=`+id+`"`)
+	}
+	assert.NotContains(t, front, `#scene=kudu-1353"`, "it was replaced")
 	sc, err := scenes.Find("kudu-3266-recovered")
 	require.NoError(t, err)
 	run, err := sc.Run(scenes.Options{})

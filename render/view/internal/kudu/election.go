@@ -112,7 +112,11 @@ func (k *Picture) drawBallot(m content.Master, ballot content.Ballot) {
 	switch ballot {
 	case content.Granted:
 		text = part.Strong(part.Accent)
-		k.pen.Badge(part.Tick, place.Ballot, ballotRadius, part.Accent)
+		if k.World.Election.MajorityLost() { // A tick beside "No leader" would read as a success.
+			k.pen.Number("1", place.Ballot, ballotRadius, part.Quiet)
+		} else {
+			k.pen.Badge(part.Tick, place.Ballot, ballotRadius, part.Accent)
+		}
 	case content.Refused, content.LostDisk:
 		text = part.Strong(part.Alarm)
 		k.pen.Badge(part.Cross, place.Ballot, ballotRadius, part.Alarm)

@@ -1,0 +1,79 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/sweeptest"
+	"tabletop/scenes"
+)
+
+// seesOneNumberAtEveryStop goes to each stop by the presenter's outline, and reads its number in both windows and layouts.
+func seesOneNumberAtEveryStop(room, notes person, title string) {
+	room.t.Helper()
+	notes.until(fmt.Sprintf(`document.querySelector("#now small")?.textContent.includes(%q)`, title))
+	notes.until(`document.querySelectorAll("#outline ol li").length > 0`)
+	var stops int
+	notes.run(chromedp.Evaluate(`document.querySelectorAll("#outline ol li").length`, &stops))
+	shows := func(selector, text string) {
+		room.until(fmt.Sprintf(`document.querySelector(%q).textContent === %q`, selector, text))
+	}
+	for stop := 1; stop <= stops; stop++ {
+		notes.click(fmt.Sprintf("#outline ol li:nth-child(%d) button", stop))
+		shows("#position", fmt.Sprintf("Stop %d of %d", stop, stops))
+		notes.until(fmt.Sprintf(`document.querySelector("#now small").textContent.endsWith("stop %d of %d")`, stop, stops))
+		room.click("#details")
+		room.until(`!("learn" in document.documentElement.dataset)`)
+		shows("#stop-number", fmt.Sprintf("%d/%d", stop, stops))
+		shows(".num.now", fmt.Sprint(stop)+room.text(".num.now title"))
+		room.click("#details")
+		room.until(`"learn" in document.documentElement.dataset`)
+	}
+}
+
+// It is not parallel, because it finds the presenter's window by its title.
+func TestAStopHasOneNumber(t *testing.T) {
+	room := learner(t, "#scene=keeping-copies", 1280, 720)
+	room.run(chromedp.KeyEvent("s"))
+	notes, _ := presenterOf(room, "")
+	for _, sc := range scenes.Catalogue() {
+		isLesson := !sc.Unlisted && !sc.Sandbox && !sc.IsDrill()
+		if isLesson && (sc.ID == "raft-replication" || sweeptest.Takes(sc.ID, 16)) {
+			room.run(chromedp.Evaluate(fmt.Sprintf(`location.hash = "#scene=%s"`, sc.ID), nil))
+			room.shows(sc.ID)
+			seesOneNumberAtEveryStop(room, notes, sc.Title)
+		}
+	}
+	room.run(chromedp.Evaluate(`location.hash = "#file=example-stale-leader&screen=watch"`, nil))
+	room.until(`tabletop.state().screen === "watch"`)
+	seesOneNumberAtEveryStop(room, notes, "")
+	notes.run(chromedp.Evaluate(`setTimeout(() => close())`, nil))
+}
+
+func TestAMangledLinkToAReplacedLessonLeadsToItsSuccessor(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=KUDU-1353&amp;variant=hard-state&amp;at=3).", 1280, 720)
+	p.seesStop(3)
+	require.Equal(t, "hard-state", p.state().Variant)
+	require.Empty(t, p.text("#in-course"))
+	p.press("#successor")
+	p.shows("kudu-1353-stuck-alter")
+	p.sees("#in-course", "Lesson ")
+	p.holds(`!document.querySelector("#successor").checkVisibility()`)
+	p.quiet()
+}
+
+func TestTheFirstScreenLeadsToTheTourAndToSoftState(t *testing.T) {
+	t.Parallel()
+	for _, size := range [][2]int64{{390, 664}, {1366, 650}} {
+		p := learner(t, "", size[0], size[1])
+		for _, link := range []string{"#start", `.ways-in a[href="#scene=kudu-3266"]`, `.ways-in a[href="#scene=soft-state"]`} {
+			p.inSight(link)
+		}
+	}
+}
