@@ -64,7 +64,7 @@ func (k kind) isFeltByClients() bool { return noMajority <= k && k <= served }
 // isAftermath reports whether a kind is only a consequence of an election or an outage, which remains the better
 // headline.
 func (k kind) isAftermath() bool {
-	return k == deposed || k == rejoined || k == healthy || k == rebuilt || k.isDiscard()
+	return k.isOfReturn() || k == healthy || k == rebuilt || k.isDiscard()
 }
 
 // isBelief reports whether a kind says what a node lastingly believes, tries, or still has to learn.

@@ -121,7 +121,8 @@ func notAfterTheirHarm(c *chronicle.Chronicle, nodes []chronicle.Lane, harms []c
 			isOfServer := slices.ContainsFunc(c.Nodes, func(n chronicle.Node) bool { return n.TabletServer && n.Name == lane.Name })
 			for i, b := range lane.Bars {
 				isNear := max(b.From-harm.From, harm.From-b.From) < noticing
-				if isOfServer && b.Severity == chronicle.Out && isNear && (first == nil || b.From < first.From) {
+				isEarliest := first == nil || b.From < first.From
+				if isOfServer && b.Severity == chronicle.Out && isNear && isEarliest {
 					first = &lane.Bars[i]
 				}
 			}

@@ -60,7 +60,8 @@ var wordsOfResults = map[string]*regexp.Regexp{
 func (a quotedAnswer) agrees(t *trace.Trace, client trace.NodeID, id trace.EventID) bool {
 	e := &t.Events[id]
 	isRefusal := e.Kind == trace.Receive && t.Text(t.Events[e.Cause].Text) == vocab.ResultAlreadyPresent
-	if e.Node != client || e.Peer == 0 || e.Kind != trace.Return && !isRefusal || t.Node(e.Peer).Name != a.server {
+	isAnswer := e.Kind == trace.Return || isRefusal
+	if e.Node != client || e.Peer == 0 || !isAnswer || t.Node(e.Peer).Name != a.server {
 		return false
 	}
 	if isRefusal {
