@@ -107,6 +107,8 @@ func sceneOf(target string) (*scenes.Scene, *trace.Trace, error) {
 	switch {
 	case unknown == nil && (sc.ID == target || err != nil): // A file outranks an id that differs in case.
 		return sc, nil, nil
+	case err != nil && strings.Contains(target, "#scene="):
+		return nil, nil, usagef("a link opens in a browser; here, give only the id that follows its scene=")
 	case errors.Is(err, fs.ErrNotExist) && !looksLikePath(target):
 		return nil, nil, asUsage(unknown)
 	case err != nil:

@@ -69,7 +69,7 @@ func flagNames(fs *flag.FlagSet) string {
 // noArguments refuses what is left over after the flags.
 func noArguments(fs *flag.FlagSet, rest []string) error {
 	if len(rest) > 0 {
-		return usagef("%s: unexpected argument %q", fs.Name(), rest[0])
+		return usagef("%s: unexpected argument %q; it takes only flags: %s", fs.Name(), rest[0], flagNames(fs))
 	}
 	return nil
 }

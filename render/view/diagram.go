@@ -54,7 +54,7 @@ func (m *Model) DiagramAt(layout Layout, at draw.Point) string {
 // LegendEntry describes one symbol of the picture: what it looks like and what it means.
 type LegendEntry = legend.Entry
 
-// DrawLegendSample draws an example of an entry's symbol into a box. It draws nothing for the symbols of the lanes.
+// DrawLegendSample draws an example of an entry's symbol into a box.
 func DrawLegendSample(l *draw.List, e LegendEntry, box draw.Rect) {
 	if mark, found := legend.MarkOf(e); found {
 		part.NewPen(l, box).Sample(mark, box)

@@ -188,6 +188,9 @@ func (r *reader) answers() screen.Answers {
 func (r *reader) place() intent.Place {
 	at := r.fields.Get("at")
 	if at == "" {
+		if stop := r.fields.Get("stop"); stop != "" {
+			r.refuse("stop", stop, "at= is")
+		}
 		return nil
 	}
 	if stop, ok := whole(at); ok {

@@ -282,9 +282,6 @@ func legendSample(e view.LegendEntry, index int) string {
 	var l draw.List
 	size := draw.Point{X: 52, Y: 44}
 	view.DrawLegendSample(&l, e, draw.Rect{Max: size}.Grow(-4))
-	if len(l.Ops) == 0 {
-		return ""
-	}
 	return raster.InlineSVG(&l, fmt.Sprintf("legend-%d-", index), size)
 }
 

@@ -11,7 +11,7 @@ type DiagramChoice struct {
 type LegendEntry struct {
 	Shape   string `json:"shape"`
 	Meaning string `json:"meaning"`
-	Sample  string `json:"sample"` // an <svg> element with the symbol, empty if it has only words
+	Sample  string `json:"sample"` // an <svg> element with the symbol
 }
 
 // LogEntry is an entry of a node's raft log. Committed and Applied say what that node knows, not what the cluster has

@@ -22,12 +22,30 @@ func (s *Session) State() protocol.State {
 	if s.isOpen() {
 		r := s.run.Data()
 		out.Operations, out.Findings, out.Messages = s.run.Operations(), r.Summary.Findings, s.Display.Messages()
+		if r.Growing() && s.player.Playing() {
+			out.Operations = operationsUntil(out.Operations, s.player.At())
+		}
 		for i := range out.Nodes {
 			out.Nodes[i].Log = s.Display.LogOf(trace.NodeID(i + 1))
 		}
 		out = s.withStopNumbers(out)
 	}
 	return out
+}
+
+// operationsUntil returns the operations as they stand at a time. While a live run plays, the engine is ahead of the
+// picture, and a script that waits for an answer must not act before the picture has reached it.
+func operationsUntil(all []scenes.OperationReport, at trace.Time) []scenes.OperationReport {
+	begun := []scenes.OperationReport{}
+	for _, o := range all {
+		if o.ReturnUS != nil && *o.ReturnUS > at {
+			o.ReturnUS, o.Result = nil, ""
+		}
+		if o.CallUS <= at {
+			begun = append(begun, o)
+		}
+	}
+	return begun
 }
 
 // Place is State without operations, findings, messages and logs.

@@ -85,7 +85,7 @@ export class Inspector {
       el("h3", {}, "Why?"),
       ...rules.map((rule) => el("p", { class: "rule" }, rule)),
       explained ? this.steps(chain, state, rules)
-        : el("p", { class: "small muted" }, "No earlier event led to it: it came from a command or a timer."),
+        : el("p", { class: "small muted" }, "The simulator has recorded no reason for this event."),
     ];
   }
 

@@ -1,6 +1,8 @@
 // Writes the page's address. Browsers limit the changes in ten seconds: Safari throws after 100, and Chromium ignores
 // those after 200. So a drag writes only once, at its end, and a refused change is retried.
 
+import { entryOf } from "../course/list.js";
+
 const retryMs = 1000;
 
 /** @type {{url: URL, push: boolean} | undefined} */
@@ -30,12 +32,15 @@ export function redirect(hash) {
 }
 
 /**
- * Returns a link's hash without what it has picked up in a mail or a chat: "&amp;" for "&", and the punctuation of the
- * sentence around it.
+ * Returns a link's hash without what it has picked up in a mail or a chat: escaped separators, capital letters in the
+ * names of fields, and the punctuation of the sentence around it.
  * @param {string} hash
  */
 function mended(hash) {
-  const link = hash.replace(/&(amp;)+/g, "&");
+  const unescaped = hash.includes("=") ? hash : hash.replace(/%3D/gi, "=").replace(/%26/g, "&");
+  const link = unescaped.replace(/&(amp;)+/g, "&").replace(/[#&][a-z]+=/gi, (name) => name.toLowerCase());
+  const endsInKnownID = /[#&]scene=[^&]*$/.test(link) && entryOf(new URLSearchParams(link.slice(1)).get("scene") ?? "");
+  if (endsInKnownID) return link;
   // A command, a condition or a file's name can end in punctuation of its own, but not in a bracket that it did not open.
   const freeText = link.match(/[#&](?:acts|do|until|show|file)=([^&]*)$/)?.[1];
   if (freeText === undefined) return link.replace(/([.,;:!?)\]>'"*]|%22|%3E)+$/i, "");

@@ -18,6 +18,9 @@ func TestTheFrontPageBreaksAClusterWithoutTheSimulator(t *testing.T) {
 		p := newSlowSite(t).visit(t, "", size)
 		const picture = `#hero > [aria-hidden="false"]`
 		p.sees("#hero-act", "Cut off server A")
+		if size.width < 500 { // A phone's first screen has the buttons that lead to the lessons.
+			p.run(chromedp.Evaluate(`document.querySelector("#front figure").scrollIntoView({block: "center"})`, nil))
+		}
 		p.inSight(picture)
 		p.inSight("#hero-act")
 		assert.NotContains(t, p.text(picture), "cut off")

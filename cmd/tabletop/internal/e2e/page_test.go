@@ -158,7 +158,7 @@ func setup(t *testing.T, browser context.Context, base string) {
 	p.shot("desktop-checks")
 	require.Empty(t, p.do(`{type: "open", scene: "kudu-3266", seed: 7}`))
 	assert.EqualValues(t, 7, p.state().Seed)
-	assert.Contains(t, p.do(`{type: "open", scene: "no-such-scene"}`), "kudu-3266")
+	assert.Contains(t, p.do(`{type: "open", scene: "kudu-326"}`), "kudu-3266")
 	assert.Contains(t, p.do(`{type: "set", key: "no-such-key", value: "1"}`), "no-such-key")
 	assert.Contains(t, p.do(`{type: "open", files: [{name: "mine.scene", bytes: new TextEncoder().encode("nonsense")}]}`), "mine.scene:")
 	require.Empty(t, p.do(`{type: "open", scene: "kudu-3266"}`))

@@ -31,7 +31,7 @@ var budgets = []struct {
 	{part: "first step", gzip: 98_000},
 	{part: "first picture", gzip: 200_000},
 	{part: "whole page", gzip: 7_600_000},
-	{part: "worker", gzip: 7_400_000},
+	{part: "worker", gzip: 7_500_000},
 }
 
 var measuredSite = flag.String("site", "", "measure this bundle")

@@ -49,7 +49,7 @@ func TestAStopHasOneNumber(t *testing.T) {
 			seesOneNumberAtEveryStop(room, notes, sc.Title)
 		}
 	}
-	room.run(chromedp.Evaluate(`location.hash = "#file=example-stale-leader&screen=watch"`, nil))
+	room.run(chromedp.Evaluate(`location.hash = "#file=example-stale-leader&incident=2&screen=watch"`, nil))
 	room.until(`tabletop.state().screen === "watch"`)
 	seesOneNumberAtEveryStop(room, notes, "")
 	notes.run(chromedp.Evaluate(`setTimeout(() => close())`, nil))

@@ -30,7 +30,7 @@ func TestALearnersOwnMoveIsJudgedAndTheLessonGoesOn(t *testing.T) {
 
 	p.chooseOn("A", "Cut off")
 	p.sees("#caption.good", "A believes that it still leads")
-	p.sees("#note", "Step goes on with its solution")
+	p.sees("#note", "Step leaves your run")
 	p.press("#step")
 	p.until(`tabletop.state().step === 4`)
 	assert.Equal(t, hash, p.state().TraceHash)
@@ -60,7 +60,7 @@ func TestTheStoryGoesOnFromTheLearnersRunUntilThePageSaysOtherwise(t *testing.T)
 	lesson := p.state().TraceHash
 	p.chooseOn("A", "Pause")
 	p.sees("#note", "Step goes on from your run")
-	for !strings.Contains(p.text("#caption"), "Step returns to the lesson's run") {
+	for !strings.Contains(p.text("#caption"), "Step leaves your run") {
 		require.Empty(t, p.do(`{type: "next"}`))
 		require.NotEqual(t, lesson, p.state().TraceHash)
 	}

@@ -5,12 +5,14 @@ import (
 	"slices"
 
 	"tabletop/cmd/tabletop/internal/escape"
+	"tabletop/internal/stopcount"
 	"tabletop/scenes"
 )
 
 // writeQuestions prints each question of a lesson, with the option that came true in this run. No check fails if that
 // is an option that the author did not intend, so the author has to read this list.
-func writeQuestions(w io.Writer, stops []scenes.Stop) {
+func writeQuestions(w io.Writer, run *scenes.Run) {
+	stops := run.Stops
 	if !slices.ContainsFunc(stops, func(s scenes.Stop) bool { return s.Question != nil }) {
 		return
 	}
@@ -24,6 +26,6 @@ func writeQuestions(w io.Writer, stops []scenes.Stop) {
 		if q.Answer >= 0 {
 			answer = q.Options[q.Answer]
 		}
-		escape.Fprintf(w, "  stop %2d  %s\n   answer  %s\n", i+1, q.Text, answer)
+		escape.Fprintf(w, "  stop %2s  %s\n   answer  %s\n", stopcount.Label(run.Path(), i+1), q.Text, answer)
 	}
 }

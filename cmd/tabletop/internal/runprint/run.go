@@ -10,6 +10,7 @@ import (
 	"tabletop/cmd/tabletop/internal/escape"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/internal/stopcount"
 	"tabletop/scenes"
 )
 
@@ -28,17 +29,17 @@ func Run(w io.Writer, run *scenes.Run) {
 	escape.Fprintf(w, "\nStops\n")
 	whole := run.WithNamedStops()
 	for i, stop := range whole.Stops {
-		at, number := seconds(run.Trace.TimeOf(stop.Event)), whole.StopNumber(i+1)
-		switch {
-		case stop.Name != "":
-			escape.Fprintf(w, "  ✓    %s  %s (%s)\n", at, stop.Caption, stop.Name)
-		case stop.Occurred:
-			escape.Fprintf(w, "  ✓ %2d %s  %s\n", number, at, stop.Caption)
-		default:
-			escape.Fprintf(w, "  ✗ %2d %s  did not occur: %s Instead: %s\n", number, at, stop.Caption, stop.Instead)
+		at, number, link := seconds(run.Trace.TimeOf(stop.Event)), stopcount.Label(whole.Path(), i+1), ""
+		if label := whole.StopLabel(i + 1); label != number {
+			link = " (at=" + label + ")"
+		}
+		if stop.Occurred {
+			escape.Fprintf(w, "  ✓ %2s %s  %s%s\n", number, at, stop.Caption, link)
+		} else {
+			escape.Fprintf(w, "  ✗ %2s %s  did not occur: %s Instead: %s%s\n", number, at, stop.Caption, stop.Instead, link)
 		}
 	}
-	writeQuestions(w, run.Stops)
+	writeQuestions(w, whole)
 	writeExpectations(w, run.Expectations)
 	if len(run.Refused) > 0 {
 		escape.Fprintf(w, "\nRefused commands\n")

@@ -28,7 +28,14 @@ func buildFlags() []string {
 		"encoding/base...", "encoding/csv", "encoding/gob", "encoding/hex", "encoding/json",
 		"fmt", "go/...", "hash/...", "html", "image/...", "io/...", "iter", "log/...", "math/big", "math/rand/...",
 		"net", "net/netip", "net/url",
-		"os/...", "path/...", "reflect", "regexp/...", "syscall", "syscall/js", "text/...", "unique", "weak"} {
+		"os/...", "path/...", "reflect", "regexp/...", "syscall", "syscall/js", "text/...", "unique", "weak",
+		// These run once for each press of a key, or less often.
+		"tabletop/wasm/internal/navigator", "tabletop/wasm/internal/screen", "tabletop/wasm/internal/syllabus",
+		"tabletop/wasm/internal/menu", "tabletop/wasm/internal/address", "tabletop/wasm/internal/library",
+		"tabletop/wasm/internal/intent", "tabletop/scenes/class", "tabletop/scenes/drill", "tabletop/scenes/internal/course",
+		"tabletop/scenes/internal/proofread", "tabletop/scenes/internal/scriptwriter", "tabletop/render/postmortem",
+		"tabletop/render/view/internal/statetext", "tabletop/internal/lessonpage", "tabletop/internal/curestory",
+		"tabletop/wasm/internal/inspect", "tabletop/wasm/internal/whatif", "tabletop/scenes/internal/stopsubject"} {
 		flags = append(flags, "-gcflags="+pattern+"=-l")
 	}
 	return flags

@@ -45,7 +45,7 @@ var (
 	}
 )
 
-// Sample draws an example of a mark into a box, for a legend. It draws nothing for the marks of the lanes.
+// Sample draws an example of a mark into a box, for a legend.
 func (p *Pen) Sample(mark legend.Mark, box draw.Rect) {
 	centre, side := paint.Centre(box), min(box.Dy(), ValueHeight)
 	if node, isNode := sampleNodes[mark]; isNode {
@@ -99,5 +99,33 @@ func (p *Pen) sampleSign(mark legend.Mark, centre draw.Point, width, side float3
 		p.Barrier(right.Add(-3, 0), draw.Point{X: 1})
 	case legend.Wall:
 		p.Wall(left, right)
+	default:
+		p.sampleOfLanes(mark, centre, width)
+	}
+}
+
+func (p *Pen) sampleOfLanes(mark legend.Mark, centre draw.Point, width float32) {
+	thick, thin := paint.Around(centre, width, 14), paint.Around(centre, width, 3.5)
+	switch mark {
+	case legend.LaneLeader:
+		p.Bar(thick, Data(0), Loud)
+	case legend.LaneFollower:
+		p.Bar(thin, Data(0), Loud)
+	case legend.LaneCandidate:
+		p.Campaign(thick, false)
+	case legend.LanePaused:
+		p.Bar(thick, Plain, Frozen)
+	case legend.LaneCrashed:
+		p.Badge(Cross, centre, 8, Alarm)
+	case legend.LaneSync:
+		p.Bar(thick, Plain, Absent)
+	case legend.LaneInferred:
+		p.Line(Tie, Data(0), centre.Add(-width/2, 0), centre.Add(width/2, 0))
+	case legend.LaneOperation:
+		p.Bar(paint.Around(centre, width/2, 6), Quiet, Loud)
+	case legend.LaneWarnings:
+		p.Bar(paint.Around(centre, 4, 10), Alarm, Loud)
+	case legend.Report:
+		p.Dot(centre, Soft, false)
 	}
 }
