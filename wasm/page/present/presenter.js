@@ -280,7 +280,7 @@ export class Presenter {
    */
   renderOutline(state, lesson, { talk, path }) {
     const stops = el("ol", {},
-      ...(state.screen === "stop" ? path : []).map((step) => el("li", {},
+      ...(["stop", "watch"].includes(state.screen) ? path : []).map((step) => el("li", {},
         control(lesson.stops[step - 1]?.caption ?? lesson.question, () => this.act({ type: "seek", step }),
           { "aria-current": String(step === state.step) }))));
     const cures = el("ul", {}, ...(talk?.cures ?? []).map(({ text, variant, chosen }) => el("li", {},

@@ -23,17 +23,21 @@ func seesOneNumberAtEveryStop(room, notes person, title string) {
 	shows := func(selector, text string) {
 		room.until(fmt.Sprintf(`document.querySelector(%q).textContent === %q`, selector, text))
 	}
-	for stop := 1; stop <= stops; stop++ {
-		notes.click(fmt.Sprintf("#outline ol li:nth-child(%d) button", stop))
-		shows("#position", fmt.Sprintf("Stop %d of %d", stop, stops))
-		notes.until(fmt.Sprintf(`document.querySelector("#now small").textContent.endsWith("stop %d of %d")`, stop, stops))
+	walk := func(readRoom func(stop int)) {
+		for stop := 1; stop <= stops; stop++ {
+			notes.click(fmt.Sprintf("#outline ol li:nth-child(%d) button", stop))
+			notes.until(fmt.Sprintf(`document.querySelector("#now small").textContent.endsWith("stop %d of %d")`, stop, stops))
+			readRoom(stop)
+		}
 		room.click("#details")
-		room.until(`!("learn" in document.documentElement.dataset)`)
-		shows("#stop-number", fmt.Sprintf("%d/%d", stop, stops))
-		shows(".num.now", fmt.Sprint(stop)+room.text(".num.now title"))
-		room.click("#details")
-		room.until(`"learn" in document.documentElement.dataset`)
 	}
+	walk(func(stop int) { shows("#position", fmt.Sprintf("Stop %d of %d", stop, stops)) })
+	room.until(`!("learn" in document.documentElement.dataset)`)
+	walk(func(stop int) {
+		shows("#stop-number", fmt.Sprintf("%d/%d", stop, stops))
+		room.until(fmt.Sprintf(`document.querySelector(".num.now").firstChild.textContent === "%d"`, stop))
+	})
+	room.until(`"learn" in document.documentElement.dataset`)
 }
 
 // It is not parallel, because it finds the presenter's window by its title.

@@ -30,10 +30,10 @@ func TestALearnersOwnMoveIsJudgedAndTheLessonGoesOn(t *testing.T) {
 
 	p.chooseOn("A", "Cut off")
 	p.sees("#caption.good", "A believes that it still leads")
-	p.sees("#note", "Step leaves your run")
+	p.sees("#note", "Step goes on from your run")
 	p.press("#step")
-	p.until(`tabletop.state().step === 4`)
-	assert.Equal(t, hash, p.state().TraceHash)
+	p.until(`tabletop.state().step > 4`)
+	assert.NotEqual(t, hash, p.state().TraceHash)
 	p.quiet()
 }
 
