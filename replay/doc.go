@@ -75,8 +75,8 @@
 // without a report, which have no claims to start from.
 //
 // An incident has two lists of stops. Package turning finds the numbered ones, which links and talks refer to. Package
-// story writes a chronicle of the report's states, outages and lines, and chooses from it the stops of "Watch it". It
-// words those itself: its sentences are not claims, and package verify does not check them.
+// story writes a chronicle of the report's states, outages and lines, and chooses from it the stops of "Watch it". Its
+// sentences are claims too, which are checked and worded as those of the brief are.
 //
 // Package support decides whether the logs carry an inferred cause or a statement about a whole cluster. If they do
 // not, the cause is told as unknown, and the harm or the gravest observation becomes the headline.
