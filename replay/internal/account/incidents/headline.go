@@ -60,9 +60,9 @@ func (n *Incident) headlineOfHarm(harms claim.Claims, k chain) claim.Claim {
 	worst, when := harms[0], claim.Value(n.began(k.faults[0]))
 	if wordingHasTime(worst) {
 		when = nil
-	} else if len(worst.Spans) > 0 && worst.From() <= n.To {
+	} else if len(worst.Spans) > 0 && (worst.From() <= n.To || worst.Kind == claim.WrongAnswers) {
 		// Date the headline by the start of the harm, unless that is after the incident's end. This can happen with
-		// periodic statistics, which are logged long after the events that they count.
+		// periodic statistics, which are logged long after the events that they count. A wrong answer has its own time.
 		begins := worst.Span().From
 		if begins.At < n.From-2*threshold.TooLate { // Requests may have been mildly slow before the incident.
 			begins = claim.At(n.From)
