@@ -187,7 +187,7 @@ func readTrace(path string, r io.Reader) (*trace.Trace, error) {
 }
 
 func looksLikePath(target string) bool {
-	return strings.ContainsAny(target, `/\`) || filepath.Ext(target) != ""
+	return strings.ContainsAny(target, `/\`) || len(filepath.Ext(target)) > len(".")
 }
 
 func runAndReport(sc *scenes.Scene, f runFlags, s streams) error {
@@ -209,6 +209,7 @@ func runAndReport(sc *scenes.Scene, f runFlags, s streams) error {
 	} else {
 		runprint.Run(s.out, run)
 		err = compareSeeds(s.out, run, f.options)
+		sayIfReplaced(s.out, sc)
 	}
 	if err == nil && !run.AsDocumented {
 		return deviation{}

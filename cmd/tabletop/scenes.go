@@ -139,7 +139,8 @@ func describeStops(w io.Writer, sc *scenes.Scene) {
 		return
 	}
 	run := lesson.WithNamedStops().Run
-	fmt.Fprintf(w, "  The stops of %s, as the page shows them, and as at=, --at and course files name them:\n", run.Variant.ID)
+	const heading = "  The stops of the variant %s. The page shows the first number. Links, --at and course files use the second.\n"
+	fmt.Fprintf(w, heading, run.Variant.ID)
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	for i, stop := range run.Stops {
 		fmt.Fprintf(table, "    %s\tat=%s\t%s\n", stopcount.Label(run.Path(), i+1), run.StopLabel(i+1), stop.Caption)

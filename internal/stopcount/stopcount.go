@@ -9,6 +9,12 @@ import (
 	"strconv"
 )
 
+// NoSuchNumber says that a number in a link or a flag is past the last stop.
+func NoSuchNumber(number string, last int) string {
+	return "there is no stop " + number + " for links and --at; valid: 0 to " + strconv.Itoa(last) +
+		`. The page can count differently, and "tabletop scenes ID" lists both`
+}
+
 // Label returns the number that a reader sees for the stop at a position. Path has the positions of the stops that Step
 // leads through. Any other stop is named after the one before it, so a stop that is skipped after the third reads "3+".
 func Label(path []int, position int) string {

@@ -8,6 +8,7 @@ package slide
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -139,7 +140,7 @@ func (s *Story) Place(text string) (Place, error) {
 	case stop != "":
 		n, err := strconv.Atoi(stop)
 		if err != nil || n > numbered {
-			return Place{}, fmt.Errorf("there is no stop %s; valid: 0 to %d", stop, numbered)
+			return Place{}, errors.New(stopcount.NoSuchNumber(stop, numbered))
 		}
 		if n == 0 {
 			return Place{Event: trace.NoEvent}, nil

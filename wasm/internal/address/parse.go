@@ -189,7 +189,8 @@ func (r *reader) place() intent.Place {
 	at := r.fields.Get("at")
 	if at == "" {
 		if stop := r.fields.Get("stop"); stop != "" {
-			r.refuse("stop", stop, "at= is")
+			const advice = "stop=%.80s: a link has no such field. Go to the stop, and press Y to copy its link"
+			r.problems = append(r.problems, fmt.Sprintf(advice, stop))
 		}
 		return nil
 	}

@@ -262,8 +262,11 @@ func (p *Pane) pictureText() []string {
 	return append(lines, m.MarkedText(layout)...)
 }
 
-// Legend explains the symbols that are on screen.
+// Legend explains the symbols that are on screen. A race's diagram needs no legend, because it labels all that it draws.
 func (d *Display) Legend() []protocol.LegendEntry {
+	if !d.showsCluster() {
+		return []protocol.LegendEntry{}
+	}
 	m, layout, _ := d.OnStage()
 	entries := m.Legend(layout, d.lanes, d.ownLanes(), d.zoom)
 	if b := d.beside; b != nil {

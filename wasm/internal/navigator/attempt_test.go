@@ -100,7 +100,7 @@ func TestAMenuUndoesOnlyTheLearnersOwnMoves(t *testing.T) {
 	const cutOff = "Cut off from the other nodes"
 	assert.Equal(t, []string{"Undo your crash", cutOff}, labels("M1"))
 	assert.Equal(t, []string{cutOff}, labels("M2"), "the script has crashed M2")
-	assert.Contains(t, n.Place().Attempt.Task, "The other two masters will crash")
+	assert.Contains(t, n.Place().Attempt.Task, "We will crash the other two")
 }
 
 func TestTheSelectionEndsWithItsTask(t *testing.T) {

@@ -168,7 +168,7 @@ func TestTheLegendHasWhatIsOnScreen(t *testing.T) {
 	}
 	v := lesson(t, "hard-soft", "")
 	assert.NotContains(t, shapes(v, 2), "Hatching")
-	assert.Subset(t, shapes(v, 3), []string{"Hatching", "Hatched bar in the lanes"})
+	assert.Subset(t, shapes(v, 3), []string{"Hatching", "Hatched bar in the timeline"})
 	assert.Contains(t, shapes(v, 7), "Dashed outline")
 	assert.NotContains(t, shapes(lesson(t, "cassandra-17461-v1", ""), 3), "Hexagon")
 }

@@ -4,9 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/stopcount"
 	"tabletop/render/player"
 	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
@@ -111,7 +113,7 @@ func (s *Session) Seek(to intent.Place) error {
 	switch to := to.(type) {
 	case intent.Stop:
 		if last := s.NumberOf(s.stopCount()); to < 0 || to > last {
-			return fmt.Errorf("seek: there is no stop %d; valid: 0 to %d", to, last)
+			return errors.New(stopcount.NoSuchNumber(strconv.Itoa(int(to)), int(last)))
 		}
 		return s.Seek(to.Position(s.run.Data().Run))
 	case intent.StopName:

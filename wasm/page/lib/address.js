@@ -4,6 +4,7 @@
 import { entryOf } from "../course/list.js";
 
 const retryMs = 1000;
+const ownAnchors = ["#course", "#results", "#log", "#text"];
 
 /** @type {{url: URL, push: boolean} | undefined} */
 let pending;
@@ -33,12 +34,14 @@ export function redirect(hash) {
 
 /**
  * Returns a link's hash without what it has picked up in a mail or a chat: escaped separators, capital letters in the
- * names of fields, and the punctuation of the sentence around it.
+ * names of fields, and the punctuation of the sentence around it. An id alone is taken as that of a scene.
  * @param {string} hash
  */
 function mended(hash) {
   const unescaped = hash.includes("=") ? hash : hash.replace(/%3D/gi, "=").replace(/%26/g, "&");
-  const link = unescaped.replace(/&(amp;)+/g, "&").replace(/[#&][a-z]+=/gi, (name) => name.toLowerCase());
+  const isBareID = /^#[\w-]+$/.test(hash) && !ownAnchors.includes(hash);
+  const named = isBareID ? `#scene=${hash.slice(1)}` : unescaped;
+  const link = named.replace(/&(amp;)+/g, "&").replace(/[#&][a-z]+=/gi, (name) => name.toLowerCase());
   const endsInKnownID = /[#&]scene=[^&]*$/.test(link) && entryOf(new URLSearchParams(link.slice(1)).get("scene") ?? "");
   if (endsInKnownID) return link;
   // A command, a condition or a file's name can end in punctuation of its own, but not in a bracket that it did not open.
@@ -48,8 +51,11 @@ function mended(hash) {
 }
 
 function mendAddress() {
-  const hash = mended(location.hash);
-  if (hash !== location.hash) write({ url: new URL(hash, location.href), push: false });
+  const url = new URL(location.href);
+  const usesQuery = !url.hash && url.search.startsWith("?scene=");
+  if (usesQuery) [url.hash, url.search] = [url.search.slice(1), ""];
+  const hash = mended(url.hash);
+  if (hash !== location.hash) write({ url: new URL(hash, url), push: false });
 }
 
 function flush() {

@@ -1,7 +1,7 @@
 // Opens what the page's address names: at the start, and when a link or the browser's Back changes it.
 
 import { writeAddress } from "../lib/address.js";
-import { lowWindow } from "../lib/look.js";
+import { currentLayout, lowWindow } from "../lib/look.js";
 
 /** @import { Front } from "../course/front.js" */
 /** @import { Intent } from "../protocol.js" */
@@ -110,6 +110,9 @@ export class Links {
         problems.push(messageOf(error));
       }
     }
+    // The default scene could be taken for the one that was asked for, so the front page covers it.
+    const fellBack = open.scene && done && !done.scene && !done.files;
+    if (fellBack && !currentLayout()) simulator.call({ type: "screen", screen: "front" });
     if (tooNarrow) this.toast.say("This window has room for one run only. Setup has the other variants.", undefined);
     if (done === open && !placed && !hasCommands) this.onFresh();
     simulator.readCatalogue();

@@ -75,7 +75,7 @@ function table(needs, help, blank) {
   };
   return [
     [["Space", "K"], "play or stop", toggle],
-    [["1…9"], "choose a way, or select a node; Enter opens its menu", null],
+    [["1…9"], "choose an answer, or select a node; Enter opens its menu", null],
     [["→"], "step", send({ type: "next" })],
     [["←"], "back", send({ type: "previous" })],
     [["Shift+→"], "next role change", send({ type: "step", unit: "role change" })],
@@ -96,8 +96,8 @@ function table(needs, help, blank) {
     [["PgUp"], "previous finding", () => next("finding", -1), "logs"],
     [["R"], "next election", () => next("election", 1)],
     [["Shift+R"], "previous election", () => next("election", -1)],
-    [["Z"], "lanes: zoom in at the cursor", send({ type: "zoom", factor: 2 })],
-    [["Shift+Z"], "lanes: zoom out", send({ type: "zoom", factor: 0.5 })],
+    [["Z"], "timeline: zoom in at the cursor", send({ type: "zoom", factor: 2 })],
+    [["Shift+Z"], "timeline: zoom out", send({ type: "zoom", factor: 0.5 })],
     [["P"], "pause or resume the selected node", () => fault({ simulator, toast, actions }, ["pause", "resume"]), "run"],
     [["X"], "crash or restart the selected node", () => fault({ simulator, toast, actions }, ["crash", "restart"]), "run"],
     [["N"], "skip ahead to the next long timer", skip, "run"],
@@ -115,8 +115,8 @@ function table(needs, help, blank) {
     [["Y"], "copy a link to this instant", () => share.link()],
     [["O"], "open logs, scenes or traces", () => opener.show()],
     [["/"], "search the log", () => tabs.open("log", "input"), "logs"],
-    [["Ctrl+Enter"], "fill the screen, or go back", () => element("present").click()],
-    [["F5"], "present", present],
+    [["Ctrl+Enter"], "present, or stop presenting", () => element("present").click()],
+    [["F5"], "present, then fill the screen", present],
     [["S"], "presenter window: notes, next stop, timer", () => presenter.open()],
     [["Backspace"], "return to the last stop, from anything", () => lastStop.goBack()],
     [["B", "."], "blank the screen; any key shows it again", blank, "room"],
@@ -264,7 +264,8 @@ export class Keys {
     /** @type {HTMLInputElement} */
     const letters = el("input",
       { type: "checkbox", id: "letters", checked: this.letters, onchange: () => (this.letters = letters.checked) });
-    const legend = this.only ? [] : [el("h2", {}, legendTitle), legendList(this.simulator)];
+    const symbols = this.only ? undefined : legendList(this.simulator);
+    const legend = symbols?.childElementCount ? [el("h2", {}, legendTitle), symbols] : [];
     box.replaceChildren(...legend, el("h2", {}, "Keys"),
       el("dl", {}, ...this.listedRows()
         .flatMap(([keys, words]) => [el("dt", {}, ...keys.map((k) => el("kbd", {}, k))), el("dd", {}, words)])),

@@ -5,7 +5,7 @@ import { el, fill } from "../lib/dom.js";
 /** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Lesson, State } from "../protocol.js" */
 
-export const legendTitle = "How to read the stage";
+export const legendTitle = "How to read the picture";
 
 /**
  * @param {Simulator} simulator

@@ -21,7 +21,7 @@ const besides = `(() => {
 func besideTheStage(t *testing.T, browser context.Context, base string) {
 	p := openTab(t, browser, base, "#scene=hard-soft", 1280, 720)
 	p.ready()
-	const legend, model = "How to read the stage", "Not modelled:"
+	const legend, model = "How to read the picture", "Not modelled:"
 	assert.Contains(t, p.text("#pane-lesson"), legend)
 	assert.NotContains(t, p.text("#pane-lesson"), model)
 	assert.Contains(t, p.text("#pane-setup"), model)

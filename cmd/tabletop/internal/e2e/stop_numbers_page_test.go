@@ -81,3 +81,35 @@ func TestTheFirstScreenLeadsToTheTourAndToSoftState(t *testing.T) {
 		}
 	}
 }
+
+func TestALinkOpensItsLessonOrTheFrontPage(t *testing.T) {
+	t.Parallel()
+	for _, link := range []string{"#soft-state", "?scene=soft-state"} {
+		p := learner(t, link, 1280, 720)
+		p.shows("soft-state")
+		p.holds(`location.search === ""`)
+	}
+	p := learner(t, "#scene=soft-stat", 1280, 720)
+	p.sees("#alert", "the nearest are soft-state")
+	p.inSight("#start")
+}
+
+func TestWhyNamesTheServersThatAMasterLacks(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=soft-state&at=4", 1280, 720)
+	p.seesStop(4)
+	p.press("#details")
+	p.run(chromedp.KeyEvent("w"))
+	p.sees("#pane-inspect .rule", "The table asks for 3, and M1 can use 0.")
+}
+
+func TestTheHelpExplainsNoSymbolsOfAHiddenPicture(t *testing.T) {
+	t.Parallel()
+	for link, hasLegend := range map[string]bool{"#scene=soft-state&at=4": true, "#scene=soft-state&screen=race": false} {
+		p := learner(t, link, 1280, 720)
+		p.shows("soft-state")
+		p.run(chromedp.KeyEvent("?"))
+		p.sees("#keys", "this help")
+		p.holds(fmt.Sprintf(`!!document.querySelector("#keys .legend") === %t`, hasLegend))
+	}
+}

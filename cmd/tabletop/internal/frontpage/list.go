@@ -145,12 +145,12 @@ func NewList(own, catalogue []*scenes.Scene, chosen *scenes.Course) List {
 	return page
 }
 
-// ticketsOf groups the lessons by ticket, for each ticket that has several. It includes the unlisted lessons, which
+// ticketsOf groups the lessons and challenges by ticket, for each ticket that has several. It includes the unlisted lessons, which
 // nothing else on the page leads to, but not the replaced ones.
 func ticketsOf(catalogue []*scenes.Scene) (tickets []group) {
 	for _, sc := range catalogue {
 		e := Entry{Scene: sc}
-		if e.Ticket() == "" || sc.Challenge != nil || SuccessorOf(sc.ID, catalogue) != nil {
+		if e.Ticket() == "" || SuccessorOf(sc.ID, catalogue) != nil {
 			continue
 		}
 		tickets = withEntry(tickets, e.Ticket(), e)

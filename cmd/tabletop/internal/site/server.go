@@ -98,7 +98,7 @@ func (s *server) serveArticle(w http.ResponseWriter, r *http.Request, name strin
 	}
 	content := s.articles[name]
 	if content == nil {
-		http.Error(w, "no such file", http.StatusNotFound)
+		http.Error(w, "There is no such file. The front page of this site lists the lessons.", http.StatusNotFound)
 		return
 	}
 	body, err := content()

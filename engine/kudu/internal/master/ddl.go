@@ -21,6 +21,7 @@ func (m *Master) answer(in *netsim.Message, r wire.Reply, cause trace.EventID) {
 	if r.Status != catalog.OK {
 		refusal := wire.Reply{Status: r.Status, LiveServers: r.LiveServers, NeededServers: r.NeededServers}
 		m.RPC.Reply(in, trace.Refusal, r.Status.String(), 0, refusal, cause)
+		m.record.explainRefusal(in, r)
 		return
 	}
 	name := "OK"

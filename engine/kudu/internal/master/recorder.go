@@ -18,6 +18,8 @@ type recorder struct {
 	node.Recorder
 	master  *Master
 	shelved [2]map[string]string // cells of tables by shelf and id
+	// explained is the last request whose refusal has a reason of its own, which says more than that of any read.
+	explained *netsim.Message
 }
 
 func (rec *recorder) emit(k trace.Kind, text string) trace.EventID {

@@ -28,9 +28,19 @@ func (rec *recorder) explainRole() {
 	}
 }
 
+// explainRefusal explains a refusal that follows from the master's soft state, and not from its tables.
+func (rec *recorder) explainRefusal(request *netsim.Message, r wire.Reply) {
+	if !rec.Trace.Detailed() || r.Status != catalog.NotEnoughServers {
+		return
+	}
+	rec.explained = request
+	rec.ExplainReply(request.Sent, "Each replica needs a tablet server of its own. The table asks for %d, and %s can use %d. "+
+		"A master counts only the servers that have reported to it recently.", r.NeededServers, rec.master.Name, r.LiveServers)
+}
+
 func (rec *recorder) explainRead(request *netsim.Message) {
 	m := rec.master
-	if !rec.Trace.Detailed() || !m.Serves() {
+	if !rec.Trace.Detailed() || !m.Serves() || request == rec.explained {
 		return
 	}
 	check := map[raftnode.ReadMode]string{

@@ -277,7 +277,7 @@ func (f *laneFrame) paused(v Interval, from, to, y, height float32) {
 	f.bar(from, to, y, height, tone, part.Frozen)
 }
 
-// role draws a thick bar for a leader, a gold one for a candidate, and a thin one for a follower.
+// role draws a thick bar for a leader, a hollow gold one for a candidate, and a thin one for a follower.
 func (f *laneFrame) role(v Interval, from, to, y float32) {
 	const thin = 3.5
 	switch {

@@ -79,10 +79,10 @@ func (p *Pen) Gap(at draw.Point, height float32) {
 
 // Campaign draws the time in which a node is a candidate, in the gold of a candidate's ring. It is dashed for a trial vote.
 func (p *Pen) Campaign(box draw.Rect, trial bool) {
-	style := filled(goldColor)
+	style := p.stroke(goldColor, wire) // A solid bar would look like that of a leader in an amber term.
 	if trial {
 		style = p.dashed(wireColor)
-		style.Fill = draw.Fade(goldColor, 0.45)
 	}
+	style.Fill = draw.Fade(goldColor, 0.15)
 	p.list.Rect(box, min(box.Dx(), box.Dy())/2.5, style)
 }
