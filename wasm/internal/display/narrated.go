@@ -28,7 +28,7 @@ func (p *Pane) narratedAfter(here trace.EventID) *trace.EventID {
 
 // narratedSubjects returns what the sentences of a live run refer to.
 func (p *Pane) narratedSubjects() []query.Subject {
-	return p.run.Narrator.SubjectsAt(p.player.Cursor().Event(), p.run.Illegal)
+	return p.run.Narrator.SubjectsAt(p.player.Cursor().Event(), p.run.Illegal, p.player.Playing())
 }
 
 // ShowMotion sets which frame of a live run's motion is drawn. It takes effect with the next Follow.

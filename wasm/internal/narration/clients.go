@@ -142,7 +142,8 @@ func (n *Narrator) followRequests(id trace.EventID) {
 		if open := c.callOf(query.InvokeBehind(n.trace, id)); open != nil && open.workload != nil {
 			n.noteAttempt(open.workload, e)
 			open.workload.unansweredSince = e.At
-			if n.cluster.nodes[e.Node].takesTurns && n.cluster.silenceOf(e.Peer, e.Node) != noObstacle {
+			isSilent := n.cluster.nodes[e.Node].takesTurns && n.cluster.silenceOf(e.Peer, e.Node) != noObstacle
+			if isSilent && n.cluster.servesSomewhere(e.Node) {
 				open.workload.atSilentMember[open.invoke] = true
 			}
 		} else if open != nil && vocab.TraitsOf(n.trace).Ring {
@@ -263,7 +264,7 @@ func (n *Narrator) judgeOutages() map[*group][]cost {
 			continue
 		}
 		g, made, outages := n.cluster.groupOf(series), series.MadeBy(n.now()), series.OutagesAt(n.now())
-		outages = workload.withoutTurnsAtSilentMembers(outages, made)
+		outages = workload.withoutTurnsAtSilentMembers(outages, made, n.cluster.servesSomewhere(series.Client))
 		if len(outages) == 0 || outages[len(outages)-1].Over && outages[len(outages)-1].To == workload.countedEnd {
 			continue
 		}

@@ -33,6 +33,7 @@ type cluster struct {
 	tombstoned []replicaName  // the replicas whose data was deleted in the present step
 	maintained []trace.NodeID // the servers in maintenance, according to the last leading master
 	recovery   cause          // the most recent recovery from a fault
+	healedAt   trace.Time     // when a cut was last healed, or 0
 
 	// These are the settings of the long timers.
 	consideredFailed, presumedDead, callTimeout, copyTime trace.Time
@@ -234,7 +235,7 @@ func (c *cluster) readCommand(id trace.EventID) {
 	faulty := len(c.links.Faulty)
 	c.links.Read(text, id, c.trace.Nodes())
 	if len(c.links.Faulty) < faulty {
-		c.recovery = cause{what: reconnected}
+		c.recovery, c.healedAt = cause{what: reconnected}, c.trace.TimeOf(id)
 	}
 	if command, ok := vocab.ParseMachineCommand(text); ok {
 		c.nodes[c.trace.Lookup(command.Node)].readMachineCommand(command)

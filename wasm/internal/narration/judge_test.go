@@ -13,6 +13,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/service"
 	"tabletop/engine/trace/vocab"
+	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -25,11 +26,14 @@ type judge struct {
 	log   service.Log
 	links faults.State
 	wipes []trace.EventID
+	// inTurn says that the workload sends each request to the next member.
+	inTurn bool
 }
 
 func newJudge(s sandbox) *judge {
 	j := &judge{trace: s.trace, main: s.run.Group(), State: new(query.Index).At(s.trace.Cursor())}
 	j.log.Read(s.trace)
+	j.inTurn = slices.ContainsFunc(s.run.Journal, func(a scenes.Action) bool { return takesTurns(a.Command) })
 	for i, e := range s.trace.Events {
 		if e.Kind == trace.Wipe && e.Group == 0 {
 			j.wipes = append(j.wipes, trace.EventID(i))
@@ -309,14 +313,15 @@ func (j *judge) misreportedOutages(text string) (all []string) {
 	var lengths []string
 	for _, series := range j.log.Series {
 		name := nameOfSeries(series)
-		lasts := false
+		lasts, mayBeUntold := false, false
 		for _, o := range series.OutagesAt(j.now()) {
-			lasts = !o.Over
+			// With a client that takes turns, only neglectedOutages can tell a lasting outage from one member's silence.
+			lasts, mayBeUntold = !o.Over, !o.Over && j.inTurn
 			lengths = append(lengths, trace.Duration(max(1, (o.Length()+50_000)/100_000)*100_000))
 		}
 		// Where every request is slow, the sentence about the last one also stands for the one that waits now.
 		isAnotherWait := lasts && strings.Contains(waited, name)
-		if series.Routine && lasts != strings.Contains(suffering, name) && !isAnotherWait {
+		if series.Routine && lasts != strings.Contains(suffering, name) && !isAnotherWait && !mayBeUntold {
 			all = append(all, fmt.Sprintf("outage of %s lasts: %t", name, lasts))
 		}
 	}
@@ -326,6 +331,13 @@ func (j *judge) misreportedOutages(text string) (all []string) {
 		}
 	}
 	return all
+}
+
+// isOfSomeMembers reports whether an outage in the service log may be one of some members only. That is so until a client
+// that takes them in turn has tried all three, and wherever the text says which share of its requests hangs.
+func (j *judge) isOfSomeMembers(o service.Outage, text string) bool {
+	const members = 3
+	return j.inTurn && (o.Last-o.First+1 < members || strings.Contains(text, "takes the members in turn"))
 }
 
 // sufferingIn returns the phrases that name the requests which a text calls waiting, failing or stuck.
@@ -351,7 +363,7 @@ func (j *judge) neglectedOutages(shown told) (all []string) {
 	explained := strings.Join(explainedOutage.FindAllString(shown.text(), -1), ". ")
 	for _, series := range j.log.Series {
 		outages, name := series.OutagesAt(j.now()), nameOfSeries(series)
-		if len(outages) == 0 || outages[len(outages)-1].Over {
+		if len(outages) == 0 || outages[len(outages)-1].Over || j.isOfSomeMembers(outages[len(outages)-1], shown.text()) {
 			continue
 		}
 		if !strings.Contains(sufferingIn(shown.graveText()), name) {
@@ -367,7 +379,7 @@ func (j *judge) neglectedOutages(shown told) (all []string) {
 var (
 	ofSuccess = regexp.MustCompile(`none failed|succeed again|healthy again|Nothing is wrong`)
 	ofPresent = regexp.MustCompile(
-		`Nothing is wrong|cop(y|ies) |presumes|waits|is idle|workload ends| are (waiting|failing|stuck)|a new leader`)
+		`Nothing is wrong|cop(y|ies) |presumes|waits|is idle|workload ends| are (waiting|failing|stuck)|a new leader|in turn`)
 )
 
 // misplacedHeadline complains if the first line passes over an outage, or tells of an event that is no longer recent.
@@ -388,12 +400,14 @@ func (j *judge) misplacedHeadline(shown told) (all []string) {
 				happened = max(happened, o.To)
 			}
 		}
-		if !series.Routine || len(outages) == 0 || outages[len(outages)-1].Over {
+		if !series.Routine || j.inTurn || len(outages) == 0 || outages[len(outages)-1].Over {
 			continue
 		}
 		isOfHarm := sufferingIn(main.Text) != "" || tellsOfGrave(main.Text)
 		// One short outage may follow another, and the second line then tells of the new one.
 		isOfLastOutage := len(outages) > 1 && strings.Contains(strings.ToLower(main.Text), name)
+		// One election ends the outages of several tablets, some milliseconds apart.
+		isOfLastOutage = isOfLastOutage || strings.Contains(main.Text, "now leads tablets")
 		hasLasted := now-outages[len(outages)-1].From > lastingTime+second
 		// The answer to a user's own request comes first, as long as the second line tells of the harm.
 		if aside := shown.news.Aside; aside != nil && strings.HasPrefix(main.Text, "Client ") {

@@ -210,6 +210,13 @@ func (w wording) layOut(b *bulletin, wrong *fact) *layout {
 			l.second.extend(w.lineOf(f, b))
 		}
 	}
+	// A return is over in seconds, while a second grave trouble lasts, and stands in the list of troubles meanwhile.
+	if i := slices.IndexFunc(b.facts, func(f *fact) bool { return f.kind.isOfReturn() }); i >= 0 && l.outlook != "" {
+		if b.isHeld {
+			addFact(b.headline)
+		}
+		addFact(b.facts[i])
+	}
 	if len(b.troubles) > 1 && b.troubles[1].isGrave() {
 		addTrouble(b.troubles[1])
 	}
@@ -227,7 +234,9 @@ func (w wording) layOut(b *bulletin, wrong *fact) *layout {
 	for _, f := range b.facts {
 		isPastAnswer := f.kind == request && f.event != f.request && (b.headline == nil || b.headline.kind != request)
 		isPastMove := f.kind.isMove() && f.kind != request
-		if !isPastAnswer && !isPastMove && !f.isHarm() && l.first.text != "" {
+		mayStandAlone := f.kind == inTurn // It says why requests fail, which matters more than a lesser trouble.
+		isNews := !isPastAnswer && !isPastMove && !f.isHarm()
+		if isNews && (l.first.text != "" || mayStandAlone) {
 			addFact(f)
 		}
 	}

@@ -14,9 +14,11 @@ import (
 )
 
 // untoldReturns returns the recoveries after which a node stepped down or got entries that it had missed, although no line
-// said so. It leaves out those that the user's next move follows too soon for that.
+// said so. It leaves out those that the user's next move follows too soon for that, and a member that still reaches no
+// majority, because it only reads what was in its inbox.
 func untoldReturns(s sandbox, lines func(at trace.Time) string) (untold []string, checked int) {
 	const effectTime, tellingTime = second, 12 * second
+	j := newJudge(s)
 	for i, a := range s.run.Journal {
 		end := s.trace.End()
 		if i+1 < len(s.run.Journal) {
@@ -25,6 +27,7 @@ func untoldReturns(s sandbox, lines func(at trace.Time) string) (untold []string
 		if !slices.Contains([]string{"resume", "restart", "heal"}, a.Command.Verb) || end < a.At+tellingTime {
 			continue
 		}
+		j.moveTo(a.At + effectTime)
 		told := ""
 		for at := a.At; at < a.At+tellingTime; at += second / 4 {
 			told += lines(at) + "\n"
@@ -37,13 +40,15 @@ func untoldReturns(s sandbox, lines func(at trace.Time) string) (untold []string
 				isSameEntry := old.Group == e.Group && old.Index == e.Index && old.Term == e.Term
 				return old.Kind == trace.Append && isSameEntry && old.At < a.At-effectTime
 			}
-			words := ""
+			words := "steps down|stops leading|is elected|now leads?|a majority again"
 			switch {
 			case e.Kind == trace.StepDown:
-				words = "steps down|stops leading|is elected|now leads?"
 			case e.Kind == trace.Append && slices.ContainsFunc(s.trace.Events[:a.Before], isMissed):
-				words = "catches up|cop(y|ies)|is elected|now leads?"
+				words += "|catches up|cop(y|ies)"
 			default:
+				continue
+			}
+			if !j.hasQuorum(s.trace.Node(e.Node).ID, e.Group) {
 				continue
 			}
 			if checked++; !regexp.MustCompile(words).MatchString(told) {
@@ -97,4 +102,10 @@ func TestALastingStateHasItsReason(t *testing.T) {
 		s.play(c.script...)
 		assert.Contains(t, s.linesAt(s.trace.End()), c.reason)
 	}
+}
+
+func TestAClientThatReachesNoMemberInItsTurnsHasAnOutage(t *testing.T) {
+	s := openSandbox(t, "sandbox-etcd")
+	s.play("3s", "workload x steady within=5s", "cut client A", "10s", "cut client B", "cut client C", "10s")
+	assert.Regexp(t, `Writes are failing.* Reads are failing`, s.linesAt(s.trace.End()))
 }

@@ -2,33 +2,46 @@ package narration
 
 import (
 	"slices"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/reference"
 	"tabletop/wasm/internal/inspect"
 )
 
 // namedSubjects has the subjects of the bulletin that was asked for last, because every frame asks for them.
 type namedSubjects struct {
-	since    trace.EventID
-	misled   *fact
+	since  trace.EventID
+	misled *fact
+	// editions is how many bulletins there were, if the run was playing. Those that follow decide what is played.
+	editions int
 	subjects []query.Subject
 }
 
 // SubjectsAt returns the things that the narration's two lines refer to, each with its words. Wrong has the answers that
 // were found to be wrong. The nodes are left out, since a live run always draws them.
-func (n *Narrator) SubjectsAt(here trace.EventID, wrong map[trace.EventID]bool) []query.Subject {
+// While the run is playing, a sentence that PlayedNewsAt leaves out has no subjects.
+func (n *Narrator) SubjectsAt(here trace.EventID, wrong map[trace.EventID]bool, isPlaying bool) []query.Subject {
 	b := n.bulletinAt(here)
 	misled := b.lastRequest(func(f *fact) bool { return wrong[f.event] })
-	if n.named.since != b.since || n.named.misled != misled {
+	editions := 0
+	if isPlaying && misled == nil {
+		editions = len(n.bulletins)
+	}
+	if n.named.since != b.since || n.named.misled != misled || n.named.editions != editions {
 		lines := n.wordingOf(b).layOut(b, misled)
 		// A client's card has only the request of the first line, and the picture has room for the messages of one line.
 		isMessage := func(s query.Subject) bool { return s.Kind == query.MessageSubject }
 		hasMessage := slices.ContainsFunc(lines.first.subjects, isMessage)
 		isLeftOut := func(s query.Subject) bool { return s.Kind == query.AnswerSubject || hasMessage && isMessage(s) }
 		subjects := slices.Concat(lines.first.subjects, slices.DeleteFunc(lines.second.subjects, isLeftOut))
-		n.named = namedSubjects{since: b.since, misled: misled, subjects: slices.Clip(subjects)}
+		if editions > 0 && len(subjects) > 0 {
+			played := strings.Join(Sentences(n.PlayedNewsAt(here, nil)), " ")
+			subjects = slices.DeleteFunc(subjects, func(s query.Subject) bool { return !reference.In(played, s.Phrase) })
+		}
+		n.named = namedSubjects{since: b.since, misled: misled, editions: editions, subjects: slices.Clip(subjects)}
 	}
 	return n.named.subjects
 }

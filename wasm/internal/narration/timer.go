@@ -56,8 +56,11 @@ func (n *Narrator) nextTimer() timer {
 			all = append(all, c.timersOf(g, now)...)
 		}
 	}
+	// A heartbeat that was lost in a cut can still cost the master its leadership just after the cut is healed.
+	const electionAfterCut = 3 * second
+	keepsLeading := c.healedAt == 0 || !n.until(c.healedAt+electionAfterCut)()
 	for _, server := range c.servers {
-		if at := c.presumedDeadAt(c.main.leader, server); now < at && at < never {
+		if at := c.presumedDeadAt(c.main.leader, server); keepsLeading && now < at && at < never {
 			all = append(all, timer{kind: presumedDeadTimer, at: at, server: server, master: c.main.leader})
 		}
 	}

@@ -35,13 +35,21 @@ func (c *cluster) silenceOf(member, client trace.NodeID) obstacle {
 	return noObstacle
 }
 
+// servesSomewhere reports whether the main group has a leader, and some member that can answer a client.
+func (c *cluster) servesSomewhere(client trace.NodeID) bool {
+	answers := func(v voter) bool { return c.runs(v.node) && c.silenceOf(v.node, client) == noObstacle }
+	return c.main.leader != 0 && !c.main.lacksMajority && slices.ContainsFunc(c.main.voters, answers)
+}
+
 // withoutTurnsAtSilentMembers leaves out the outages that have only requests to a silent member. The next request goes to
-// another member, so the cluster has had no outage.
-func (w *workloadState) withoutTurnsAtSilentMembers(outages []service.Outage, made []service.Request) []service.Outage {
+// another member, so the cluster has had no outage. That holds for a present outage only if isServed says that some member answers.
+func (w *workloadState) withoutTurnsAtSilentMembers(outages []service.Outage, made []service.Request, isServed bool) []service.Outage {
 	return slices.DeleteFunc(outages, func(o service.Outage) bool {
 		end := o.Last + 1
 		if o.Over {
 			end-- // That is the success.
+		} else if !isServed {
+			return false
 		}
 		isElsewhere := func(r service.Request) bool { return !w.atSilentMember[r.Invoke] }
 		return w.atSilentMember[made[o.First].Invoke] && !slices.ContainsFunc(made[o.First:max(o.First, end)], isElsewhere)
