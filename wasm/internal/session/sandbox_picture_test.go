@@ -1,8 +1,8 @@
 package session
 
 import (
+	"fmt"
 	"math/rand/v2"
-	"slices"
 	"strings"
 	"testing"
 
@@ -45,14 +45,17 @@ func eachRandomFrame(t *testing.T, scene string, stage draw.Point, seed uint64, 
 func TestTheFramesOfRandomMovesAreClear(t *testing.T) {
 	margins := []float32{picturecheck.Margin, picturecheck.PhoneMargin}
 	frames, arrows := 0, 0
+	var crossings []string // of messages that are on their way
 	for _, scene := range shortrun.Sample([]string{"kudu-live", "sandbox-etcd", "sandbox", "cassandra-live"}, 1) {
 		for i, stage := range sandboxStages {
 			for seed := range sweeptest.Size(shortrun.Choose[uint64](1, 3), 20) {
 				eachRandomFrame(t, scene, stage, seed, func(v viewer, frame int) {
 					p := v.pictureOnStage()
-					flaws := slices.Concat(p.Crossings(), p.BehindNodes())
+					flaws := p.BehindNodes()
 					if v.motion.Frame().Leg == nil { // A label that travels passes over other things.
 						flaws = append(p.Flaws(), p.Cramped(margins[i])...)
+					} else if len(p.Crossings()) > 0 {
+						crossings = append(crossings, fmt.Sprintf("%s, seed %d, stop %d, %v", scene, seed, frame, stage))
 					}
 					if frames, arrows = frames+1, arrows+len(p.Arrows()); len(flaws) > 0 {
 						t.Errorf("%s, seed %d, stop %d, %v: %s", scene, seed, frame, stage, strings.Join(flaws, "; "))
@@ -63,4 +66,6 @@ func TestTheFramesOfRandomMovesAreClear(t *testing.T) {
 	}
 	t.Logf("%d frames with %d arrows", frames, arrows)
 	assert.Greater(t, arrows, frames/20)
+	// A client's way to the far corner of a triangle has to cross the opposite link, on which a late message may travel.
+	assert.LessOrEqual(t, len(crossings), frames/10_000, crossings)
 }

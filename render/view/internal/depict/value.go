@@ -70,6 +70,9 @@ func Dropped(e query.Entry) part.Value {
 func Lacked(e query.Entry, tone part.Tone) part.Value {
 	index := strconv.FormatUint(e.Index, 10)
 	v := part.Value{Words: "lacks entry " + index, Short: "lacks " + index, Tone: tone, State: part.Absent, Tight: true}
+	if len(index) > 2 { // An entry's slot is too narrow for the long wording with three digits.
+		v.Words = v.Short
+	}
 	// Write "lacks TABLE" only if the missing entry creates that table. If another entry about the table is missing,
 	// the node may still have the table.
 	if table, creates := e.Operation().CreatedTable(); creates {

@@ -14,6 +14,7 @@ import (
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/chronicle"
 	"tabletop/internal/colors"
 	"tabletop/internal/shortrun"
 	"tabletop/render/draw"
@@ -127,6 +128,8 @@ type composition struct {
 	// offset sums, over all stops, how far the content is from the centre, as a fraction of the stage's size.
 	offset draw.Point
 	stops  float32
+	// hasChart says that a chart stands at the stage's lower edge, while the cluster is centred in the room above it.
+	hasChart bool
 }
 
 func (c *composition) add(p *picture, t *trace.Trace, focus query.Focus) (faults []string) {
@@ -149,13 +152,18 @@ func (c *composition) add(p *picture, t *trace.Trace, focus query.Focus) (faults
 	seen := p.extent()
 	c.offset = c.offset.Add((seen.Min.X+seen.Max.X)/p.Size.X/2-0.5, (seen.Min.Y+seen.Max.Y)/p.Size.Y/2-0.5)
 	c.stops++
+	c.hasChart = chronicle.Of(t) != nil
 	return slices.Concat(faults, p.inTheMargin(), p.Covered(), p.crossed())
 }
 
 func (c *composition) offCentre() []string {
 	// The limit is a fraction of the stage's size. It allows for the room in which Kudu's masters talk, which is often empty.
 	const most = 0.075
-	if x, y := c.offset.X/c.stops, c.offset.Y/c.stops; apart(x, 0) > most || apart(y, 0) > most {
+	mostDown := float32(most)
+	if c.hasChart {
+		mostDown = 0.1
+	}
+	if x, y := c.offset.X/c.stops, c.offset.Y/c.stops; apart(x, 0) > most || y < -most || y > mostDown {
 		return []string{fmt.Sprintf("the content is not centred: on average it is off by %.2f, %.2f", x, y)}
 	}
 	return nil
