@@ -209,7 +209,9 @@ func unsupportedClaims(t *testing.T, part, whole report.Report) (all []string) {
 			beginsInTime := at(o.From).Add(-slack).Before(at(f.To))
 			lastsLongEnough := o.Open || at(f.From).Add(-slack).Before(at(o.To))
 			killedAsPlanned := f.kind == report.CauseCrash && o.kind == report.CauseShutdown && len(whole.Tables) > 0
-			sameKind := o.kind == f.kind || killedAsPlanned
+			// An etcd that fails to start logs the lines of a shutdown too, and a filter may have removed its error.
+			closedItself := f.kind == report.CauseShutdown && o.kind == report.CauseError
+			sameKind := o.kind == f.kind || killedAsPlanned || closedItself
 			return o.node == latestID[f.node] && beginsInTime && lastsLongEnough && sameKind
 		}
 		mayBeFinalStop := f.Open || f.kind == report.CauseShutdown
@@ -259,7 +261,7 @@ func unsupportedClaims(t *testing.T, part, whole report.Report) (all []string) {
 func wasReallyCutOff(t *testing.T, f nodeFault, whole report.Report) bool {
 	_, recording, _ := strings.Cut(t.Name(), "/")
 	lines, err := os.ReadFile(recordingFolder(recording) + "/truth.ndjson")
-	if err != nil || f.kind != report.CausePartition {
+	if err != nil || f.kind != report.CausePartition && f.kind != report.CauseLink {
 		return false
 	}
 	judge := proofJudge{truth: readTruth(t, lines), names: map[string]string{}}

@@ -128,8 +128,9 @@ func requireEnds(t *testing.T, played *trace.Trace, n report.Incident, truth []a
 	for _, cause := range causes {
 		_, known := endedBy[cause.Kind]
 		last := cause.Spans[len(cause.Spans)-1]
-		// Kudu does not log that a server's heartbeats get through again.
-		endIsUnlogged := last.Open || cause.Kind == report.CauseLink && last.ToBound == report.OrLater
+		// Kudu does not log that a server's heartbeats get through again, nor etcd that a closed port is open again.
+		isOfNetwork := cause.Kind == report.CauseLink || cause.Kind == report.CausePartition
+		endIsUnlogged := last.Open || isOfNetwork && last.ToBound == report.OrLater
 		if !known || endIsUnlogged || cause.Reason == report.Sealed {
 			continue
 		}

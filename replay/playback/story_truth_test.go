@@ -89,6 +89,10 @@ func (all truth) allows(name string, k chronicle.Condition, at time.Time) bool {
 		return true // The truth knows this node by another name, or not at all.
 	}
 	if k == chronicle.Runs {
+		startsThen := func(d action) bool { return d.Kind == "start" && d.Node == name && d.At.Sub(at).Abs() < dating }
+		if slices.ContainsFunc(all, startsThen) { // It may exit again at once.
+			return true
+		}
 		return !all.holds(stopped, name, at.Add(-dating)) || !all.holds(stopped, name, at.Add(dating))
 	}
 	faults, isChecked := faultsBehind[k]
@@ -102,7 +106,7 @@ var assertions = map[chronicle.Condition]*regexp.Regexp{
 	chronicle.Crashed:  regexp.MustCompile(names + `(?:ha(?:s|ve) (?:crashed|shut down)|went down)`),
 	chronicle.Paused:   regexp.MustCompile(names + `(?:is|are) paused`),
 	chronicle.Silent:   regexp.MustCompile(names + `(?:ha(?:s|ve) stopped answering|do(?:es)? not answer)`),
-	chronicle.CutOff:   regexp.MustCompile(`(?:link between )?` + names + `(?:(?:is|are) cut|fails)`),
+	chronicle.CutOff:   regexp.MustCompile(`link between ` + names + `fails|` + names + `(?:is|are) cut`),
 	chronicle.SlowDisk: regexp.MustCompile(names + `(?:ha(?:s a|ve) slow disk|(?:is|are) slow)`),
 	chronicle.Runs: regexp.MustCompile(names +
 		`(?:leads|is elected|runs?\b|starts? again|wakes?\b|asks for votes|cannot reach|marks?\b|campaigns|ha(?:s|ve) (?:sent|registered))`),
@@ -124,7 +128,7 @@ func (all truth) falsehoods(c *chronicle.Chronicle, stop chronicle.Stop) (found 
 	}
 	for k, words := range assertions {
 		for _, match := range words.FindAllStringSubmatch(stop.Caption, -1) {
-			for _, name := range strings.Fields(strings.ReplaceAll(match[1], ",", "")) {
+			for _, name := range strings.Fields(strings.ReplaceAll(strings.Join(match[1:], " "), ",", "")) {
 				check("told", name, k)
 			}
 		}

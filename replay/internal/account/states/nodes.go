@@ -181,7 +181,7 @@ func (c *cluster) untilLastComplaint(n roster.NodeIndex, absence claim.Span, las
 	} else {
 		return absence
 	}
-	c.add(n, Interval{Span: claim.Span{From: absence.To, To: back}, State: report.StateUnknown})
+	c.add(n, Interval{Span: claim.Span{From: absence.To, To: back}, State: report.StateUnknown, mayBeBack: true})
 	return absence
 }
 

@@ -315,6 +315,8 @@ func (s *search) end(f *cause.Fault) Point {
 		}
 	case f.Kind == claim.OnlyOneComplained:
 		p.Says, p.Subjects = says.As(claim.NowLastSign).By(f.Lines[len(f.Lines)-1]), s.subjectsOf(f)
+	case f.Cause == report.CausePartition && lastSpan(f.Spans).To.Bound == claim.Lower: // It may have lasted longer.
+		p.Says = says.As(claim.NowLastSign).By(s.linesAt(f)...).Known(f.Basis)
 	case f.IsOfNetwork():
 		p.Says = says.As(claim.NowHealed).With("injected", claim.Flag(f.Injected))
 		if len(f.Links) == 1 {

@@ -521,6 +521,9 @@ func (c *cut) fault(kind report.CauseKind, says claim.Kind, failures []*linkFail
 	case complaint > fault.To(): // The message that got through shows nothing about the other direction.
 		fault.Spans[0].To = claim.Moment{At: complaint, Bound: claim.Lower}
 		fault.Claim = fault.With("lasted", claim.AtLeast(complaint.Sub(from)/2))
+	case kind == report.CausePartition && crossedOneWayAtOnce(failures, back):
+		fault.Spans[0].To.Bound = claim.Lower
+		fault.Claim = fault.With("lasted", leastDuration(failures, from, fault.To()))
 	default:
 		// The network may have healed well before a message next got through, because TCP waits longer after each retry.
 		fault.Spans[0].To.Bound = claim.Upper

@@ -14,6 +14,15 @@ import (
 
 var voteRequests = evidence.OfKind(text.WasAsked, text.Votes)
 
+// crossedOneWayAtOnce reports whether a message got through as soon as a cut was noticed, while the way back is never seen
+// to work. That fits a cut in one direction as well as one that has healed.
+func crossedOneWayAtOnce(failures []*linkFailure, crossed corrected.Time) bool {
+	return slices.ContainsFunc(failures, func(b *linkFailure) bool {
+		isAtOnce := !b.Open && b.Until == crossed && crossed.Sub(b.First) < threshold.TooLate
+		return isAtOnce && slices.ContainsFunc(failures, func(other *linkFailure) bool { return other.Open })
+	})
+}
+
 // withDirection notes in the claim of a partition that vote requests still crossed it in one direction. That is the
 // best hint at where to look, such as a firewall rule for outgoing packets.
 func (c *cut) withDirection(partition Fault, side []roster.NodeIndex) claim.Claim {

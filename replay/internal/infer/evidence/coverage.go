@@ -76,10 +76,13 @@ func (r *Record) Disorders(cluster int) (all []corrected.Span) {
 	return all
 }
 
-// CutTabletServers returns the tablet servers whose logs have lines missing in the middle.
+// CutTabletServers returns the tablet servers whose logs have lines missing in the middle, or were searched for a word.
+// The missing lines may have deleted or moved any tablet.
 func (r *Record) CutTabletServers() (all claim.Nodes) {
 	for n, p := range roster.ByNode(r.Roster.Nodes) {
-		if p.Kind == trace.TabletServer && r.Coverage(n).Omits(corrected.Span{From: Dawn, To: timeline.Forever}) {
+		logs := r.Coverage(n)
+		lacksLines := logs.Level == coverage.SomeLines || logs.Omits(corrected.Span{From: Dawn, To: timeline.Forever})
+		if p.Kind == trace.TabletServer && lacksLines {
 			all = append(all, n)
 		}
 	}

@@ -104,7 +104,7 @@ const detectorLoadTime = 10_000_000
 
 // mayBeStartup marks a pause as doubtful if Cassandra's failure detector may have mistaken the time that the process
 // took to start for a pause. If the start-up lines were filtered out, the node also seems to have been silent until it
-// logged the line below. As a log's first line it counts, unless the end of a start follows.
+// logged the line below. As the first line of an unfiltered log it counts, unless the end of a start follows.
 //
 //	Not marking nodes down due to local pause of <length> > …
 func (s *silence) mayBeStartup(v verdict) sign {
@@ -119,7 +119,7 @@ func (s *silence) mayBeStartup(v verdict) sign {
 	// Peers also miss a node that is starting.
 	ready := s.Ready(s.node, s.hi)
 	isStillStarting := !started && ready != nil && ready.At.Sub(s.hi) < threshold.StartupTime
-	opensLog := s.gap.From < s.Node(s.node).First
+	opensLog := s.gap.From < s.Node(s.node).First && s.Coverage(s.node).Level != coverage.SomeLines
 	if began.Sub(since) >= detectorLoadTime || (len(s.witnesses) > 0 || opensLog) && !isStillStarting {
 		return sign{}
 	}
