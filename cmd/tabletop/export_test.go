@@ -128,7 +128,7 @@ func TestExportOfAKnobAndOfACure(t *testing.T) {
 	lacking, warning := screen("--at", "8")
 	assert.NotEqual(t, outcomes, first)
 	assert.Equal(t, outcomes, lacking)
-	assert.Contains(t, warning, "this cure has the screens 1 to 3")
+	assert.Contains(t, warning, "this cure has the screens 1 to 4")
 	for args, want := range map[string]string{
 		"raft-partition --to knob":                   "these lessons have one: raft-leader-election, kudu-server-dies, kudu-3266",
 		"kudu-3266 --to knob --set client-delay=10m": "want a time from 0s to",
