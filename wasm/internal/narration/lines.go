@@ -174,30 +174,19 @@ func (w wording) layOut(b *bulletin, wrong *fact) *layout {
 	if !b.hasBegun {
 		return l
 	}
-	addFact := func(f *fact) {
-		if f != nil && l.second.text == "" && !l.mentions(f) {
-			l.add(w.lineOf(f, b))
-		}
-	}
-	addTrouble := func(t trouble) {
-		if l.add(w.lineOfTrouble(t, b)) {
-			l.outlook = w.outlook(t)
-		}
-	}
-
-	addFact(wrong)
+	w.addFact(l, b, wrong)
 	// The picture follows a request of the user's, so the first line does too.
 	if b.isHeld && b.headline.kind == request {
-		addFact(b.headline)
+		w.addFact(l, b, b.headline)
 	}
 	if len(b.troubles) > 0 && b.troubles[0].isGrave() {
-		addTrouble(b.troubles[0])
+		w.addTrouble(l, b, b.troubles[0])
 	}
 	// Users look for what they have just done and for who has won, and the second line still says who waits. Over a slow link one short outage
 	// follows another, and the first line would flicker if each took the place of the last one's end.
 	isAwaited := func(f *fact) bool { return f.kind.isMove() || f.kind == elected && len(f.costs) == 0 }
 	if b.headline != nil && (b.isHeld && isAwaited(b.headline) || recurs(b.headline, b.facts)) {
-		addFact(b.headline)
+		w.addFact(l, b, b.headline)
 	}
 	for _, f := range b.facts {
 		// A lasting outage is among the troubles. A young one is told here even if the second line is taken.
@@ -205,7 +194,7 @@ func (w wording) layOut(b *bulletin, wrong *fact) *layout {
 		case !f.isHarm() || f.isLastingHarm() || l.mentions(f):
 		case l.tellsOfSameWait(f):
 		case l.second.text == "":
-			addFact(f)
+			w.addFact(l, b, f)
 		default:
 			l.second.extend(w.lineOf(f, b))
 		}
@@ -213,23 +202,29 @@ func (w wording) layOut(b *bulletin, wrong *fact) *layout {
 	// A return is over in seconds, while a second grave trouble lasts, and stands in the list of troubles meanwhile.
 	if i := slices.IndexFunc(b.facts, func(f *fact) bool { return f.kind.isOfReturn() }); i >= 0 && l.outlook != "" {
 		if b.isHeld {
-			addFact(b.headline)
+			w.addFact(l, b, b.headline)
 		}
-		addFact(b.facts[i])
+		w.addFact(l, b, b.facts[i])
 	}
 	if len(b.troubles) > 1 && b.troubles[1].isGrave() {
-		addTrouble(b.troubles[1])
+		w.addTrouble(l, b, b.troubles[1])
 	}
 	// Beside a grave trouble and its outlook, other news stays only until it has been read.
 	if l.outlook != "" {
 		if b.isHeld {
-			addFact(b.headline)
+			w.addFact(l, b, b.headline)
 		}
 		return l
 	}
+	w.addLesserNews(l, b)
+	return l
+}
+
+// addLesserNews fills the lines that are still free when no grave trouble has the first.
+func (w wording) addLesserNews(l *layout, b *bulletin) {
 	// Once it has been read, a fault of the user's is not worth the second line.
 	if b.headline != nil && (l.first.text == "" || b.headline.kind != fault) {
-		addFact(b.headline)
+		w.addFact(l, b, b.headline)
 	}
 	for _, f := range b.facts {
 		isPastAnswer := f.kind == request && f.event != f.request && (b.headline == nil || b.headline.kind != request)
@@ -237,23 +232,35 @@ func (w wording) layOut(b *bulletin, wrong *fact) *layout {
 		mayStandAlone := f.kind == inTurn // It says why requests fail, which matters more than a lesser trouble.
 		isNews := !isPastAnswer && !isPastMove && !f.isHarm()
 		if isNews && (l.first.text != "" || mayStandAlone) {
-			addFact(f)
+			w.addFact(l, b, f)
 		}
 	}
 	switch {
 	case l.first.text != "" || w.keepsSecrets:
 	case len(b.troubles) > 0:
-		addTrouble(b.troubles[0])
+		w.addTrouble(l, b, b.troubles[0])
 	default:
 		l.add(line{text: "Nothing is wrong now."})
 	}
 	if i := slices.IndexFunc(b.facts, func(f *fact) bool { return f.kind.isBelief() }); i >= 0 && l.first.text != "" {
-		addFact(b.facts[i])
+		w.addFact(l, b, b.facts[i])
 	}
 	if len(b.troubles) > 0 && !w.keepsSecrets && !b.troubles[0].isGrave() {
 		l.add(w.lineOfTrouble(b.troubles[0], b))
 	}
-	return l
+}
+
+// addFact tells a fact, if there is one, a line is free, and neither line mentions it yet.
+func (w wording) addFact(l *layout, b *bulletin, f *fact) {
+	if f != nil && l.second.text == "" && !l.mentions(f) {
+		l.add(w.lineOf(f, b))
+	}
+}
+
+func (w wording) addTrouble(l *layout, b *bulletin, t trouble) {
+	if l.add(w.lineOfTrouble(t, b)) {
+		l.outlook = w.outlook(t)
+	}
 }
 
 // recurs reports whether a fact's sentence tells of the end of outages, and the same requests have begun to wait again.
