@@ -72,6 +72,15 @@ func TestAMangledLinkToAReplacedLessonLeadsToItsSuccessor(t *testing.T) {
 	p.quiet()
 }
 
+func TestAReplacedLessonKeepsItsMenuOnAPhone(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=raft-election&at=3", 390, 664)
+	p.seesStop(3)
+	for _, control := range []string{"#home", "#successor", "#position", "#details", "#more"} {
+		p.inSight(control)
+	}
+}
+
 func TestTheFirstScreenLeadsToTheTourAndToSoftState(t *testing.T) {
 	t.Parallel()
 	for _, size := range [][2]int64{{390, 664}, {1366, 650}} {
