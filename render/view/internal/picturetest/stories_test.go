@@ -117,6 +117,20 @@ func TestAMasterIsSeenToLoadItsCatalog(t *testing.T) {
 	assert.Regexp(t, `^m2 term 7\|.*(leads term 8 Memory loading\|m2 ){3}.*first table-0`, strings.Join(seen, "|"))
 }
 
+// The wall runs halfway between the members, so a cross near the receiver would lie beyond it.
+func TestAVoteRequestOfACutOffMemberEndsAtTheWall(t *testing.T) {
+	l := storyIn(t, "../../../../replay/capturetest/_recorded/trials/judged/12106-cured")
+	p := l.frame(l.stopSaying(t, "m1 is cut off"), storyDesktop)
+	places := map[string]draw.Point{}
+	for _, place := range p.Places {
+		places[l.Story.Trace.Node(place.Node).Name] = place.At
+	}
+	const crossRadius = 8
+	cross := slices.IndexFunc(p.Ops, func(op draw.Op) bool { return op.Radius == crossRadius && op.At.X > 0 })
+	require.GreaterOrEqual(t, cross, 0)
+	assert.InDelta(t, (places["m1"].Y+places["m3"].Y)/2, p.Ops[cross].At.Y, 2)
+}
+
 func TestDetailsKeepsTheNodesOfAStory(t *testing.T) {
 	const trials = "../../../../replay/capturetest/_recorded/trials/"
 	for _, dir := range []string{recorded + "kudu-3266-recorded", recorded + "example-lost-tablets", trials + "judged/pair-cut"} {

@@ -27,9 +27,11 @@ type Trip struct {
 	*viewmodel.Message
 	Way Way
 	// Route identifies the path, as an index below Routes.Count. Messages that take the same path have the same index.
-	Route    int
-	At       draw.Point
-	Blocked  bool // A fault stops the message, so Way ends at the fault.
+	Route   int
+	At      draw.Point
+	Blocked bool // A fault stops the message, so Way ends at the fault.
+	// CutAt is the part of Way at which a cut stops the message of a log line, or 0 if none does.
+	CutAt    float32
 	Shortcut bool // The path comes from Map.Shortcut.
 }
 
@@ -158,8 +160,12 @@ func (r *Routes) placeTrip(f *viewmodel.Frame, m Map, message *viewmodel.Message
 		if fault.A != message.Event.Node {
 			part = 1 - part
 		}
-		length = max(1, length*part-clearOfCut)
-		trip.Way, trip.Blocked = trip.Way.UpTo(length), true
+		if message.Line != nil { // Its label needs the whole path, and stands on the cut.
+			trip.CutAt, length = part, length*part
+		} else {
+			length = max(1, length*part-clearOfCut)
+			trip.Way, trip.Blocked = trip.Way.UpTo(length), true
+		}
 	}
 	end := float32(clearOfNode)
 	if end > length/2 { // This avoids min, which is a function call in WebAssembly.

@@ -20,6 +20,8 @@ type arrow struct {
 	tone part.Tone
 	gone float32 // gone is the length that the message has travelled. The rest is dotted.
 	lost bool    // lost ends the arrow in a cross.
+	// label is the box of the message's label, or empty if it has none.
+	label draw.Rect
 }
 
 // PlanArrows reserves the space of the messages' arrows, so that later labels keep off their ends. DrawMessages draws
@@ -90,7 +92,7 @@ func (t *Painter) plan(a arrow) {
 	head, _ := a.way.At(max(0, a.way.Length()-part.HeadLength/2))
 	p.Take(paint.Around(head, part.HeadLength+1, part.HeadLength+1))
 	p.Take(paint.Around(a.way[0], 4, 4))
-	if a.lost {
+	if a.lost && (!a.endsAtCut() || a.trip.Wordless) { // A label stands on the cut, in place of the cross.
 		p.Take(draw.Ring(a.crossAt(), crossRadius))
 	}
 	p.Avoid(a.way...)
@@ -98,13 +100,13 @@ func (t *Painter) plan(a arrow) {
 }
 
 // follow makes a message's arrow agree with its label, which has just been placed.
-func (t *Painter) follow(trip *route.Trip, tone part.Tone) {
+func (t *Painter) follow(trip *route.Trip, label draw.Rect, tone part.Tone) {
 	for i := range t.arrows {
 		a := &t.arrows[i]
 		if a.trip != trip {
 			continue
 		}
-		a.tone, a.gone = tone, a.way.Length()
+		a.tone, a.gone, a.label = tone, a.way.Length(), label
 		if t.travels(trip) && !a.lost {
 			a.gone = a.way.Nearest(trip.At)
 		}
@@ -122,8 +124,18 @@ const crossRadius = 8
 // sentUntil is the part of its path that is solid for a message which only its sender has logged.
 const sentUntil = 0.75
 
+func (a arrow) endsAtCut() bool { return a.trip != nil && a.trip.CutAt > 0 }
+
+// untilCross returns the length that a lost message is shown to travel.
+func (a arrow) untilCross() float32 {
+	if a.endsAtCut() {
+		return a.trip.CutAt * a.way.Length()
+	}
+	return max(1, a.way.Length()-2*crossRadius)
+}
+
 func (a arrow) crossAt() draw.Point {
-	at, _ := a.way.At(max(0, a.way.Length()-2*crossRadius))
+	at, _ := a.way.At(a.untilCross())
 	return at
 }
 
@@ -132,8 +144,13 @@ func (t *Painter) drawArrows() {
 	for _, a := range t.arrows {
 		length := a.way.Length()
 		if a.lost {
-			p.Line(part.Path, a.tone, a.way.UpTo(max(1, length-2*crossRadius))...)
-			p.Badge(part.Cross, a.crossAt(), crossRadius, part.Alarm)
+			p.Line(part.Path, a.tone, a.way.UpTo(a.untilCross())...)
+			if a.endsAtCut() {
+				p.Line(part.Ahead, a.tone, a.way.From(a.untilCross()).Reversed()...)
+			}
+			if !a.label.Contains(a.crossAt()) {
+				p.Badge(part.Cross, a.crossAt(), crossRadius, part.Alarm)
+			}
 			continue
 		}
 		if a.trip != nil && a.trip.OnlySent {

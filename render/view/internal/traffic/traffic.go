@@ -149,7 +149,7 @@ func (t *Painter) drawLabel(trip *route.Trip, number int) bool {
 	if trip.Count > 0 {
 		carried.Note = "sent " + trace.Counted(trip.Count, "time")
 	}
-	// The arrow of a line ends in a cross instead, since the line does not say where its message was lost.
+	// The arrow of a line ends in a cross instead, which stands on the cut if there is one.
 	isLost := trip.Line == nil && (f.Lost(trip.Message) || trip.Blocked)
 	endsAtNode := f.Playback != nil && t.endsAtCrashedNode(trip) // Lost halfway, it would suggest a fault of the network.
 	isPastHalfway := !f.Still(trip.Message) && trip.Done > 0.5
@@ -176,7 +176,7 @@ func (t *Painter) drawLabel(trip *route.Trip, number int) bool {
 	}
 	shape := p.Message(box, carried.Message)
 	trip.At = paint.Centre(shape.Box)
-	t.follow(trip, carried.Tone)
+	t.follow(trip, shape.Box, carried.Tone)
 	// Record where the label is even while it moves, so that it can be highlighted. A message may still be moving when
 	// playback reaches the stop that points at it.
 	t.Board.Drew(trip.Subject(), shape)
@@ -218,6 +218,8 @@ func (t *Painter) place(trip *route.Trip, carried payload.Payload, endsShort boo
 		}
 		p.Take(box)
 		return box, found
+	case trip.CutAt > 0:
+		return label.around(p, label.along(trip.Done*trip.CutAt)), true
 	case endsShort:
 		return label.around(p, label.along(lostAt(trip))), true
 	case fills && trip.Done > intoSlot:
@@ -232,6 +234,9 @@ func (t *Painter) place(trip *route.Trip, carried payload.Payload, endsShort boo
 // so that the arrow can be seen on either side of it.
 func (t *Painter) restsAt(trip *route.Trip) float32 {
 	const fromEnds = 0.35
+	if trip.CutAt > 0 {
+		return trip.CutAt
+	}
 	if trip.Line != nil {
 		return 0.5
 	}

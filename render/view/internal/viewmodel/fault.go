@@ -60,12 +60,13 @@ func (f *Frame) Severed(a, b trace.NodeID) bool {
 // Blocking returns the fault that stops a message, or nil. A filter drops a message only when it arrives, so filters
 // are matched against the message's text.
 func (f *Frame) Blocking(m *Message) *Fault {
-	if m.Line != nil { // The line itself says whether the message has failed.
-		return nil
-	}
 	for i := range f.Faults {
 		link := &f.Faults[i]
 		if !link.Links(m.Event.Node, m.Event.Peer) || !link.Blocks() {
+			continue
+		}
+		// A line itself says whether its message has failed. Only a cut in both directions says where.
+		if m.Line != nil && (!m.lost || !link.Severed) {
 			continue
 		}
 		filters := link.Effect == fault.Filters && link.A == m.Event.Node && link.Since < m.Send
