@@ -151,6 +151,7 @@ func TestEtcdsSandboxWritesUntilItsClientCrashes(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=kudu-live&at=9s", 1280, 720)
 	p.press(`.switch [data-key="etcd"]`)
+	p.until(`tabletop.state().scene === "sandbox-etcd"`) // Kudu's cluster has a leader and answers too.
 	p.until(`(s => s.nodes.some((n) => n.role === "leader") && s.operations.some((o) => o.result === "OK"))(tabletop.state())`)
 	require.Empty(t, p.do(`{type: "act", text: "crash client"}`))
 	p.verb("client", "restart")

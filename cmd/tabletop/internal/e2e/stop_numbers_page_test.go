@@ -77,7 +77,8 @@ func TestAReplacedLessonKeepsItsMenuOnAPhone(t *testing.T) {
 	p := learner(t, "#scene=raft-election&at=3", 390, 664)
 	p.seesStop(3)
 	for _, control := range []string{"#home", "#successor", "#position", "#details", "#more"} {
-		p.inSight(control)
+		p.holds(`(r => r.width > 0 && r.left >= 0 && r.right <= innerWidth)(` +
+			`document.querySelector("` + control + `").getBoundingClientRect())`)
 	}
 }
 
