@@ -40,6 +40,13 @@ func seesOneNumberAtEveryStop(room, notes person, title string) {
 	room.until(`"learn" in document.documentElement.dataset`)
 }
 
+// insistOnLink follows a link as soon as the browser allows. Chromium ignores a change of the address after 200 in ten
+// seconds, which a walk through all stops reaches on a fast machine.
+func (p person) insistOnLink(hash string) {
+	p.t.Helper()
+	p.until(fmt.Sprintf(`(location.hash = %[1]q, location.hash === %[1]q)`, hash))
+}
+
 // It is not parallel, because it finds the presenter's window by its title.
 func TestAStopHasOneNumber(t *testing.T) {
 	room := learner(t, "#scene=keeping-copies", 1280, 720)
@@ -48,12 +55,12 @@ func TestAStopHasOneNumber(t *testing.T) {
 	for _, sc := range scenes.Catalogue() {
 		isLesson := !sc.Unlisted && !sc.Sandbox && !sc.IsDrill()
 		if isLesson && (sc.ID == "raft-replication" || sweeptest.Takes(sc.ID, 16)) {
-			room.run(chromedp.Evaluate(fmt.Sprintf(`location.hash = "#scene=%s"`, sc.ID), nil))
+			room.insistOnLink("#scene=" + sc.ID)
 			room.shows(sc.ID)
 			seesOneNumberAtEveryStop(room, notes, sc.Title)
 		}
 	}
-	room.run(chromedp.Evaluate(`location.hash = "#file=example-stale-leader&incident=2&screen=watch"`, nil))
+	room.insistOnLink("#file=example-stale-leader&incident=2&screen=watch")
 	room.until(`tabletop.state().screen === "watch"`)
 	seesOneNumberAtEveryStop(room, notes, "")
 	notes.run(chromedp.Evaluate(`setTimeout(() => close())`, nil))
