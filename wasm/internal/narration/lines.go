@@ -220,7 +220,7 @@ func (w wording) layOut(b *bulletin, wrong *fact) *layout {
 	return l
 }
 
-// addLesserNews fills the lines that are still free when no grave trouble has the first.
+// addLesserNews fills what is left of the caption's two lines with other facts and lesser troubles.
 func (w wording) addLesserNews(l *layout, b *bulletin) {
 	// Once it has been read, a fault of the user's is not worth the second line.
 	if b.headline != nil && (l.first.text == "" || b.headline.kind != fault) {
@@ -250,7 +250,7 @@ func (w wording) addLesserNews(l *layout, b *bulletin) {
 	}
 }
 
-// addFact tells a fact, if there is one, a line is free, and neither line mentions it yet.
+// addFact adds a fact to the caption. It does nothing if f is nil, the caption is full, or it already mentions f.
 func (w wording) addFact(l *layout, b *bulletin, f *fact) {
 	if f != nil && l.second.text == "" && !l.mentions(f) {
 		l.add(w.lineOf(f, b))

@@ -40,8 +40,8 @@ func seesOneNumberAtEveryStop(room, notes person, title string) {
 	room.until(`"learn" in document.documentElement.dataset`)
 }
 
-// insistOnLink follows a link as soon as the browser allows. Chromium ignores a change of the address after 200 in ten
-// seconds, which a walk through all stops reaches on a fast machine.
+// insistOnLink follows a link as soon as the browser allows. Chromium accepts only 200 changes of the address in ten
+// seconds, and on a fast machine a walk through all stops makes more.
 func (p person) insistOnLink(hash string) {
 	p.t.Helper()
 	p.until(fmt.Sprintf(`(location.hash = %[1]q, location.hash === %[1]q)`, hash))

@@ -30,7 +30,8 @@ type Trip struct {
 	Route   int
 	At      draw.Point
 	Blocked bool // A fault stops the message, so Way ends at the fault.
-	// CutAt is the part of Way at which a cut stops the message of a log line, or 0 if none does.
+	// CutAt is where a network cut stops a message that comes from a log line, as a fraction of Way's length.
+	// It is 0 for all other messages.
 	CutAt    float32
 	Shortcut bool // The path comes from Map.Shortcut.
 }
@@ -160,7 +161,8 @@ func (r *Routes) placeTrip(f *viewmodel.Frame, m Map, message *viewmodel.Message
 		if fault.A != message.Event.Node {
 			part = 1 - part
 		}
-		if message.Line != nil { // Its label needs the whole path, and stands on the cut.
+		if message.Line != nil {
+			// The path stays whole, because the part before the cut is often too short for the message's label.
 			trip.CutAt, length = part, length*part
 		} else {
 			length = max(1, length*part-clearOfCut)

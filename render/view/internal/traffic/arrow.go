@@ -92,7 +92,8 @@ func (t *Painter) plan(a arrow) {
 	head, _ := a.way.At(max(0, a.way.Length()-part.HeadLength/2))
 	p.Take(paint.Around(head, part.HeadLength+1, part.HeadLength+1))
 	p.Take(paint.Around(a.way[0], 4, 4))
-	if a.lost && (!a.endsAtCut() || a.trip.Wordless) { // A label stands on the cut, in place of the cross.
+	labelReplacesCross := a.endsAtCut() && !a.trip.Wordless
+	if a.lost && !labelReplacesCross {
 		p.Take(draw.Ring(a.crossAt(), crossRadius))
 	}
 	p.Avoid(a.way...)
@@ -126,7 +127,7 @@ const sentUntil = 0.75
 
 func (a arrow) endsAtCut() bool { return a.trip != nil && a.trip.CutAt > 0 }
 
-// untilCross returns the length that a lost message is shown to travel.
+// untilCross returns the distance along a lost message's path from its sender to the cross that marks the loss.
 func (a arrow) untilCross() float32 {
 	if a.endsAtCut() {
 		return a.trip.CutAt * a.way.Length()

@@ -149,7 +149,7 @@ func (t *Painter) drawLabel(trip *route.Trip, number int) bool {
 	if trip.Count > 0 {
 		carried.Note = "sent " + trace.Counted(trip.Count, "time")
 	}
-	// The arrow of a line ends in a cross instead, which stands on the cut if there is one.
+	// A lost message that comes from a log line keeps its label. drawArrows marks where it was lost.
 	isLost := trip.Line == nil && (f.Lost(trip.Message) || trip.Blocked)
 	endsAtNode := f.Playback != nil && t.endsAtCrashedNode(trip) // Lost halfway, it would suggest a fault of the network.
 	isPastHalfway := !f.Still(trip.Message) && trip.Done > 0.5

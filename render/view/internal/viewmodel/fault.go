@@ -65,7 +65,8 @@ func (f *Frame) Blocking(m *Message) *Fault {
 		if !link.Links(m.Event.Node, m.Event.Peer) || !link.Blocks() {
 			continue
 		}
-		// A line itself says whether its message has failed. Only a cut in both directions says where.
+		// A message from a log line is stopped only if it is known to be lost, and the link is cut in both directions.
+		// With any other fault, it may have been the reply that was lost.
 		if m.Line != nil && (!m.lost || !link.Severed) {
 			continue
 		}
