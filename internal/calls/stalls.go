@@ -102,7 +102,7 @@ func (w explainer) stall(s progress.Stall) Finding {
 	case progress.ServersRun:
 		f.Scene = ""
 	case progress.LeaderExists:
-		f.Scene = "raft-election"
+		f.Scene = "raft-leader-election"
 	}
 	if s.Trigger != nil && s.Trigger != s.First {
 		f.Proof = append(f.Proof, w.triggerStep(s))

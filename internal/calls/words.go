@@ -14,27 +14,27 @@ import (
 func describeRule(r rules.Rule) (kind, scene, rule string) {
 	switch r {
 	case rules.TermNeverFalls:
-		return check.TermRegression, "raft-election",
+		return check.TermRegression, "raft-leader-election",
 			"currentTerm only increases, and is on disk before a server answers (figure 2)."
 	case rules.EntriesOutlastCrashes:
 		return check.EntryLostInCrash, "raft-replication",
 			"A server's log is on disk before it acknowledges an entry (figure 2)."
 	case rules.OneVote:
-		return check.DoubleVote, "raft-election", "Each server votes for at most one candidate in a given term (§5.2)."
+		return check.DoubleVote, "raft-leader-election", "Each server votes for at most one candidate in a given term (§5.2)."
 	case rules.ElectionRestriction:
-		return check.VoteForOlderLog, "raft-figure-8",
+		return check.VoteForOlderLog, "raft-commit-rule",
 			"A voter denies its vote if its own log is more up-to-date than the candidate's (§5.4.1)."
 	case rules.ElectionSafety:
-		return check.ElectionSafety, "raft-election",
+		return check.ElectionSafety, "raft-leader-election",
 			"Election Safety: at most one leader can be elected in a given term (§5.2)."
 	case rules.CommitByMajority:
 		return check.CommitWithoutMajority, "raft-replication",
 			"An entry is committed once its leader has replicated it on a majority of the servers (§5.3)."
 	case rules.CommitOwnTerm:
-		return check.CommitOfEarlierTerm, "raft-figure-8",
+		return check.CommitOfEarlierTerm, "raft-commit-rule",
 			"Raft never commits entries from previous terms by counting replicas (§5.4.2)."
 	case rules.LeaderCompleteness:
-		return check.LeaderCompleteness, "raft-figure-8",
+		return check.LeaderCompleteness, "raft-commit-rule",
 			"Leader Completeness: a committed entry is in the logs of the leaders of all higher terms (§5.4)."
 	}
 	return check.LogMatching, "raft-replication",

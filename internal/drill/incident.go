@@ -146,14 +146,14 @@ func describeFault(c Cause, node string) string {
 func (in Incident) Lesson() string {
 	return map[Cause]string{
 		Pause:         "kudu-3266",
-		Crash:         "raft-election",
+		Crash:         "raft-leader-election",
 		Isolated:      "raft-partition",
 		Link:          "etcd-flaky-link",
 		SlowDisk:      "etcd-slow-disk",
 		Nothing:       "raft-replication",
 		PausedLeader:  "kudu-3266",
 		CutOffLeader:  "raft-partition",
-		MissingReport: "kudu-1353",
+		MissingReport: "kudu-1353-stuck-alter",
 		NoMajority:    "kudu-server-dies",
 	}[in.Cause]
 }

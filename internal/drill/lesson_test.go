@@ -162,7 +162,7 @@ func TestASeedKeepsItsLessonsIncident(t *testing.T) {
 	for seed := range drill.Lessons.CourseSeeds() {
 		lessons = append(lessons, drill.Lessons.Of(seed+1).Lesson())
 	}
-	assert.Equal(t, []string{"kudu-1353", "kudu-3266", "kudu-server-dies"}, lessons)
+	assert.Equal(t, []string{"kudu-1353-stuck-alter", "kudu-3266", "kudu-server-dies"}, lessons)
 
 	digest := sha256.New()
 	for seed := uint64(1); seed <= 1000; seed++ {

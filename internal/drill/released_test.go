@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"math"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -17,6 +18,8 @@ import (
 func TestReleasedSeedsKeepTheirIncidentsScriptsAndGrades(t *testing.T) {
 	testsize.NeedsFull(t)
 	t.Parallel()
+	// That release knew this lesson under another id.
+	releasedIDs := strings.NewReplacer("raft-leader-election", "raft-election")
 	digest := sha256.New()
 	for i := range uint64(20_000) {
 		for _, seed := range []uint64{i + 1, 1<<32 + i, 1<<53 - 1 - i, math.MaxUint64 - i} {
@@ -27,7 +30,7 @@ func TestReleasedSeedsKeepTheirIncidentsScriptsAndGrades(t *testing.T) {
 	causes := []string{"pause", "crash", "isolated", "link", "slow-disk", "nothing", "paused-leader", "missing-report"}
 	changes := []string{"restart", "network", "disk", "hand-over", "none", "read-index"}
 	for seed := uint64(1); seed <= 300; seed++ {
-		fmt.Fprintln(digest, drill.Of(seed).Scene(), drill.Of(seed).Lesson())
+		fmt.Fprintln(digest, drill.Of(seed).Scene(), releasedIDs.Replace(drill.Of(seed).Lesson()))
 		for _, cause := range causes {
 			for _, node := range []string{"", "A", "B", "C", "A-B", "A-C", "B-C"} {
 				for _, change := range changes {

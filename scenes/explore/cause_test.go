@@ -1,6 +1,7 @@
 package explore_test
 
 import (
+	"path"
 	"slices"
 	"strings"
 	"testing"
@@ -28,8 +29,8 @@ func TestAFindNamesItsCauseAndItsLesson(t *testing.T) {
 			"lease-clock", "its clock has fallen behind"},
 		"lost write": {"sandbox-etcd", options("", "power-off", "sync=after-ack"), "a lost write", "",
 			"the earlier write is not in its log"},
-		"stale ring": {"sandbox-cassandra", options("", "forget,partition", "paxos=v1"), "a stale ring",
-			"cassandra-both-writes", "its ring lacked"},
+		"stale ring": {idleRing, options("", "forget,partition", "paxos=v1"), "a stale ring",
+			"cassandra-two-rings", "its ring lacked"},
 		"no leader": {"sandbox-etcd", options(explore.NoLeader, "cut", "check-quorum=false"),
 			"a leader that blocks the others", "raft-livelock",
 			"starts no election"},
@@ -98,10 +99,10 @@ func TestAFindMarksTheClientsCutLink(t *testing.T) {
 // find a failure quickly.
 func TestWhatIsExpectedToHoldHoldsAndWhatIsOfferedDoesNot(t *testing.T) {
 	for _, c := range []struct{ scene, find, settings string }{
-		{"sandbox-etcd", "", ""}, {"sandbox-etcd", explore.NoLeader, ""}, {"sandbox-cassandra", "", ""},
+		{"sandbox-etcd", "", ""}, {"sandbox-etcd", explore.NoLeader, ""}, {idleRing, "", ""},
 		{"sandbox", "", "read=read-index"}, {"sandbox", explore.NoLeader, "check-quorum=true"},
 	} {
-		t.Run(c.scene+" "+c.find, func(t *testing.T) {
+		t.Run(path.Base(c.scene)+" "+c.find, func(t *testing.T) {
 			t.Parallel()
 			o, runs := options(c.find, "", c.settings), uint64(50)
 			if testsize.IsRelease() {
@@ -123,11 +124,11 @@ func TestWhatIsExpectedToHoldHoldsAndWhatIsOfferedDoesNot(t *testing.T) {
 func TestNothingIsExpectedToHoldWhereItMayNot(t *testing.T) {
 	for _, c := range []struct{ scene, find, faults, settings string }{
 		{"sandbox", "", "", "read=read-index version=0.7"}, {"sandbox", "", "", "read=clock-lease"},
-		{"sandbox-cassandra", "", "", "replication-factor=1"},
-		{"sandbox-cassandra", "", "join", ""}, {"sandbox-etcd", "elections 2 since start", "", ""},
+		{idleRing, "", "", "replication-factor=1"},
+		{idleRing, "", "join", ""}, {"sandbox-etcd", "elections 2 since start", "", ""},
 		{"etcd-slow-disk", explore.NoLeader, "", ""},
 	} {
 		assert.Nil(t, search(t, c.scene, options(c.find, c.faults, c.settings)).Guarantee(), c)
 	}
-	assert.NotNil(t, search(t, "sandbox-kudu", options("", "", "read=read-index")).Guarantee(), "its script only creates a table")
+	assert.NotNil(t, search(t, idleTablets, options("", "", "read=read-index")).Guarantee(), "its script only creates a table")
 }

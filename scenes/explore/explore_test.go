@@ -2,6 +2,7 @@ package explore_test
 
 import (
 	"errors"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -27,13 +28,30 @@ func options(find, faults, settings string) explore.Options {
 	return o
 }
 
+// The built-in sandboxes with these clusters run a workload, after which a search promises nothing and keeps one seed.
+const (
+	idleRing    = "../testdata/cassandra/idle-ring.scene"
+	idleTablets = "../testdata/three-tablets.scene"
+)
+
+// search prepares a search in a built-in scene, or in a scene file.
 func search(t *testing.T, id string, o explore.Options) *explore.Search {
 	t.Helper()
-	scene, err := scenes.Find(id)
-	require.NoError(t, err)
-	s, err := explore.New(scene, o)
+	s, err := explore.New(sceneNamed(t, id), o)
 	require.NoError(t, err)
 	return s
+}
+
+func sceneNamed(t *testing.T, id string) *scenes.Scene {
+	t.Helper()
+	if strings.HasSuffix(id, ".scene") {
+		text, err := os.ReadFile(id)
+		require.NoError(t, err)
+		return parse(t, string(text))
+	}
+	scene, err := scenes.Find(id)
+	require.NoError(t, err)
+	return scene
 }
 
 // firstFailure returns the first seed that fails, 0 for none.
@@ -130,7 +148,7 @@ func TestKnownFailuresAreFound(t *testing.T) {
 		"stale answer by pauses": {"sandbox", options("", "pause", "machine=loaded"), 6, "pause .*resume ", "read-index"},
 		"lease with wrong clocks": {"sandbox", options("", "suspend,clock-rate", "read=clock-lease"), 6,
 			"suspend |clock-rate ", "read-index"},
-		"stale ring": {"sandbox-cassandra", options("", "forget,partition", "paxos=v1"), 8, "forget ", "paxos-v2"},
+		"stale ring": {idleRing, options("", "forget,partition", "paxos=v1"), 8, "forget ", "paxos-v2"},
 		"livelock of five": {"sandbox", options(explore.NoLeader, "crash,partition", "master-count=5"), 4,
 			"partition .*partition ", "check-quorum"},
 		"ack before the sync": {"sandbox-etcd", options("", "power-off", "sync=after-ack"), 8,
@@ -159,7 +177,7 @@ func TestKnownFailuresAreFound(t *testing.T) {
 // A stale ring gives stale reads too, so this looks at several finds.
 func TestBothInsertsAreAppliedUnderPaxosV1(t *testing.T) {
 	t.Parallel()
-	s, seed := search(t, "sandbox-cassandra", options("", "forget,partition", "paxos=v1")), uint64(0)
+	s, seed := search(t, idleRing, options("", "forget,partition", "paxos=v1")), uint64(0)
 	for range 10 {
 		seed = firstFailure(t, s, seed+1, 20_000)
 		told, err := s.Tell(seed, nil)
@@ -184,8 +202,8 @@ func TestNothingIsFoundWhereItIsSafe(t *testing.T) {
 		"read-index":         {"sandbox", "", "", "read=read-index", "", 100, 1000},
 		"check-quorum": {"sandbox", explore.NoLeader, "crash,partition", "master-count=5 check-quorum=true",
 			"master-count=5", 100, 1000},
-		"paxos v2, stale rings":  {"sandbox-cassandra", "", "forget,partition", "", "paxos=v1", 300, 2000},
-		"paxos v2":               {"sandbox-cassandra", "", "", "", "paxos=v1", 0, 4000},
+		"paxos v2, stale rings":  {idleRing, "", "forget,partition", "", "paxos=v1", 300, 2000},
+		"paxos v2":               {idleRing, "", "", "", "paxos=v1", 0, 4000},
 		"etcd":                   {"sandbox-etcd", "", "", "", "sync=after-ack", 500, 1000},
 		"etcd with check-quorum": {"sandbox-etcd", explore.NoLeader, "partition,crash,cut", "", "check-quorum=false", 0, 300},
 	} {
@@ -305,7 +323,7 @@ func TestBadOptionsAreExplained(t *testing.T) {
 		{"sandbox", options("trouble", "", ""), "want wrong-answer, no-leader or a condition"},
 		{"sandbox", options("elections 1 since noon", "", ""), `there is no mark "noon"`},
 		{"sandbox", options("", "", "read=fast"), `unknown value "fast"`},
-		{"sandbox-cassandra", options(explore.NoLeader, "", ""), "cassandra has no leader"},
+		{"cassandra-live", options(explore.NoLeader, "", ""), "cassandra has no leader"},
 		{"kudu-3266-log", explore.Options{}, "is recorded"},
 	} {
 		scene, err := scenes.Find(c.scene)

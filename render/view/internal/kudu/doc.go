@@ -22,7 +22,7 @@
 // Look at the result, also in a browser that is 390 pixels wide. The tests fail if a shape covers text at any stop of
 // any lesson. The last command accepts a change of the stored pictures:
 //
-//	go run ./cmd/tabletop export kudu-basics --to sheet --out stops.png
+//	go run ./cmd/tabletop export kudu-tablets --to sheet --out stops.png
 //	go test ./render/view/...
 //	go test ./render/view -run 'TestGolden|TestPictures' -rewrite
 package kudu

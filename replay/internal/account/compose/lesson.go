@@ -28,7 +28,7 @@ func (m *Composer) lessonOn(n *incidents.Incident) string {
 	ofMaster := named && m.Node(n.Cause.Nodes[0]).Kind == trace.Master
 	switch {
 	case found(check.ElectorateMismatch):
-		return "cassandra-17461"
+		return "cassandra-echo-race"
 	case slices.ContainsFunc(n.Obstacles, func(o states.Obstacle) bool { return o.Kind == claim.LacksVote }):
 		return "recover-dead-master"
 	case n.Harm != nil, ofServer && stopped:
@@ -36,7 +36,7 @@ func (m *Composer) lessonOn(n *incidents.Incident) string {
 	case n.Guesses(): // A lesson about the fault would pass for a diagnosis.
 		return ""
 	case !hasRaft && stopped:
-		return "why-replicate"
+		return "keeping-copies"
 	case !hasRaft:
 		return ""
 	case n.Cause.Cause == report.CausePause && found(check.DualLeader):
@@ -50,11 +50,11 @@ func (m *Composer) lessonOn(n *incidents.Incident) string {
 	case n.Cause.Cause == report.CausePartition:
 		return "raft-partition"
 	case stopped && ofMaster && found(check.LostQuorum):
-		return "kudu-422"
+		return "kudu-422-masters"
 	case n.SoftState.Kind != claim.None:
 		return "soft-state"
 	case len(n.Changes) > 0 || len(n.Gaps) > 0:
-		return "raft-election"
+		return "raft-leader-election"
 	case stopped:
 		return "raft-replication"
 	}
