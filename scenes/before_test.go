@@ -13,13 +13,13 @@ import (
 
 // What was shown before a fault by hand stays as it was: a crash or a pause at a stop changes nothing of it nor of those before.
 func TestFaultLeavesWhatCameBefore(t *testing.T) {
-	late := map[string]int{"kudu-1374": 3, "first-start": 1, "kudu-422": 2} // left: the script looks at these only some time after they came true
+	late := map[string]int{"kudu-1374": 3, "first-start": 1} // left: the script looks at these only some time after they came true
 	for _, s := range Catalogue() {
 		if s.Kind == Recorded || s.Sandbox || s.IsDrill() {
 			continue
 		}
 		t.Run(s.ID, func(t *testing.T) {
-			testsize.NeedsFullExcept(t, "kudu-3266", "paxos-basics")
+			testsize.NeedsFullExcept(t, "kudu-3266", "paxos-promises")
 			original, compared := run(t, s, Options{}), 0
 			for i, stop := range original.Stops {
 				if !stop.Occurred || i+1 == late[s.ID] || !testsize.IsRelease() && i%3 != 0 {

@@ -19,7 +19,7 @@ import (
 func TestCalibrationOfTheEchoRace(t *testing.T) {
 	testsize.NeedsFull(t)
 	t.Parallel()
-	s, seeds, before := find(t, "cassandra-17461"), seedsOf(300, 4000), 0
+	s, seeds, before := cassandraCase(t, "real-test"), seedsOf(300, 4000), 0
 	for _, c := range []struct {
 		machine, delay string
 		least, most    int // per cent
@@ -33,7 +33,7 @@ func TestCalibrationOfTheEchoRace(t *testing.T) {
 			milliseconds(distribute(tally.Measures.Durations["learn_to_alive_us"])),
 			milliseconds(distribute(tally.Measures.Durations["prepare_to_prepare_us"])))
 		assert.Zero(t, tally.Anomalies+tally.NotLinearizable)
-		assert.Equal(t, tally.Timeouts, tally.AsDocumented, "every timeout is the race that the lesson tells")
+		assert.Equal(t, tally.Timeouts, tally.AsDocumented, "every timeout is the race that the stops describe")
 		assert.InDelta(t, (c.least+c.most)/2, 100*tally.Timeouts/tally.Runs, float64(c.most-c.least)/2, "%v", c)
 		if c.delay != "0s" {
 			assert.Greater(t, tally.Timeouts, before, c.delay)
@@ -45,10 +45,10 @@ func TestCalibrationOfTheEchoRace(t *testing.T) {
 func TestTheFixesOfTheEchoRaceNeverFail(t *testing.T) {
 	testsize.NeedsFull(t)
 	t.Parallel()
-	s := find(t, "cassandra-17461")
-	for _, o := range []Options{{Variant: "v2-retry"},
-		{Variant: "v2-retry", Settings: set("echo", "natural", "machine", "loaded")},
-		{Variant: "v2-wait", Settings: set("echo", "late")}, {Variant: "v2", Settings: set("machine", "fresh-jvm")}} {
+	s := cassandraCase(t, "real-test")
+	for _, o := range []Options{{Variant: "retry"},
+		{Variant: "retry", Settings: set("echo", "natural", "machine", "loaded")},
+		{Variant: "wait", Settings: set("echo", "late")}, {Variant: "ahead", Settings: set("machine", "fresh-jvm")}} {
 		seeds := seedsOf(100, 2000)
 		if o.Settings == nil {
 			seeds = seedsOf(100, 10_000)
@@ -56,17 +56,17 @@ func TestTheFixesOfTheEchoRaceNeverFail(t *testing.T) {
 		tally := hunt(t, s, o, seeds)
 		assert.Equal(t, tally.Runs, tally.Clean, "%v", o)
 		assert.Zero(t, tally.NotLinearizable, "%v", o)
-		o.Variant = "v2-race"
+		o.Variant = "race"
 		assert.Positive(t, hunt(t, s, o, min(seeds, 100)).Timeouts, "without the fix: %v", o)
 	}
 }
 
 func TestAVariantGivesTheDefaultOfASettingThatTheSceneOffers(t *testing.T) {
-	s := find(t, "cassandra-17461")
-	own := run(t, s, Options{Variant: "v2"})
+	s := cassandraCase(t, "real-test")
+	own := run(t, s, Options{Variant: "ahead"})
 	assert.Equal(t, "ahead", own.Report().Settings["echo"])
 	assert.Empty(t, own.Changed())
-	late := run(t, s, Options{Variant: "v2", Settings: set("echo", "late")})
+	late := run(t, s, Options{Variant: "ahead", Settings: set("echo", "late")})
 	assert.Equal(t, check.Timeout, late.Outcome)
 	assert.Equal(t, set("echo", "late"), late.Changed())
 }
@@ -89,7 +89,7 @@ expect cell a owners/0 c b * : Key 0 lies between a and c.
 }
 
 func BenchmarkMeasureCassandra(b *testing.B) {
-	s := find(b, "cassandra-17461")
+	s := cassandraCase(b, "real-test")
 	for seed := uint64(1); b.Loop(); seed++ {
 		_, err := s.Measure(Options{Seed: seed})
 		require.NoError(b, err)
@@ -98,26 +98,27 @@ func BenchmarkMeasureCassandra(b *testing.B) {
 
 // With gossip on, node1 may know of node4 while its ring does not have it yet.
 func TestPaxosV2IsSafeWhileGossipChangesTheRing(t *testing.T) {
-	tally := hunt(t, find(t, "cassandra-17461"), Options{Settings: set("gossip", "on")}, seedsOf(50, 2000))
+	s := cassandraCase(t, "real-test")
+	tally := hunt(t, s, Options{Settings: set("gossip", "on")}, seedsOf(50, 2000))
 	assert.Zero(t, tally.Anomalies+tally.NotLinearizable)
-	twin := hunt(t, find(t, "cassandra-17461"), Options{Variant: "v1", Settings: set("gossip", "on")}, seedsOf(50, 2000))
+	twin := hunt(t, s, Options{Variant: "v1", Settings: set("gossip", "on")}, seedsOf(50, 2000))
 	assert.Positive(t, twin.Anomalies, "under v1")
 }
 
 func TestCaptionsOfTheEchoRaceAreStruckWhereTheyAreFalse(t *testing.T) {
-	s := find(t, "cassandra-17461")
-	for caption, o := range map[string]Options{
-		"Nobody asks node4":        {Settings: set("echo", "ahead")},
-		"bob tries again":          {Variant: "v2-retry", Settings: set("echo", "ahead")},
-		"Both inserts are applied": {Variant: "v1", Settings: set("speculative-retry", "99p")},
+	for _, c := range []struct {
+		scene, caption string
+		options        Options
+	}{
+		{"cassandra-echo-race", "but that is too late", Options{Settings: set("echo", "ahead")}},
+		{"cassandra-echo-race", "bob tries again", Options{Variant: "retry", Settings: set("echo", "ahead")}},
+		{"cassandra-two-rings", "The bicycle is sold twice", Options{Settings: set("speculative-retry", "99p")}},
 	} {
-		stops := run(t, s, o).Stops
-		i := slices.IndexFunc(stops, func(stop Stop) bool { return strings.Contains(stop.Caption, caption) })
-		assert.False(t, stops[i].Occurred, caption)
+		assert.False(t, stopSaying(t, run(t, find(t, c.scene), c.options), c.caption).Occurred, c.caption)
 	}
 }
 
-func cassandraCase(t *testing.T, id string) *Scene {
+func cassandraCase(t testing.TB, id string) *Scene {
 	source, err := os.ReadFile("testdata/cassandra/" + id + ".scene")
 	require.NoError(t, err)
 	s, err := Parse(id, source)
@@ -188,17 +189,17 @@ func TestWhatTheCassandraLessonsPredict(t *testing.T) {
 	documented := func(r *Run) bool { return r.AsDocumented }
 	bothApplied := func(r *Run) bool { return slices.Equal(clientResults(r), []string{"applied", "applied"}) }
 	timedOut := func(result string) bool { return strings.HasPrefix(result, "CasWriteTimeoutException") }
-	race, movement := find(t, "cassandra-17461"), find(t, "cassandra-range-movement")
+	race, movement := find(t, "cassandra-echo-race"), find(t, "cassandra-range-movement")
 	const twoInserts = "-- script --\nforget node1 node4\npartition node4 node2\npartition node1 node3\n" +
 		"insert 0 red at=node4\nwait 3s\ninsert 0 blue at=node1\nwait 6s\n"
-	sandbox := withSceneText(t, find(t, "sandbox-cassandra"), "-- script --\n", twoInserts)
+	sandbox := withSceneText(t, find(t, "cassandra-live"), "-- script --\nmay-time-out workload 1\nwait 8500ms\n", twoInserts)
 	claims := map[string]claim{
-		"bob is refused": {find(t, "paxos-basics"), Options{}, documented},
-		"without the crash node1 commits and answers alice": {withSceneText(t, find(t, "paxos-basics"),
-			"your-turn crash node1 :", "#"), Options{},
-			func(r *Run) bool { return clientResults(r)[0] == "applied" }},
-		"with the echo held back the first try always fails": {race, Options{Variant: "v2-retry"},
-			func(r *Run) bool { return r.AsDocumented && timedOut(clientResults(r)[1]) }},
+		"bob is refused": {find(t, "paxos-promises"), Options{}, documented},
+		"without the crash node3 commits and answers alice": {continued(t, "paxos-promises",
+			"  note     Only the commit is missing. Does the decision survive if it never comes?", "wait 1s"), Options{},
+			func(r *Run) bool { return lastOperation(r).Result == "applied" }},
+		"with the echo held back the first try always fails": {race, Options{Variant: "retry"},
+			func(r *Run) bool { return r.AsDocumented && timedOut(clientResults(r)[3]) }},
 		"a new node always counts as down at first": {race, Options{}, func(r *Run) bool {
 			return slices.ContainsFunc(r.Stops, func(s Stop) bool {
 				return s.Occurred && strings.Contains(s.Note, "counts node4 as down")
@@ -229,7 +230,7 @@ func TestWhatTheCassandraLessonsPredict(t *testing.T) {
 	}
 	t.Run("without speculation v1 often times out", func(t *testing.T) {
 		t.Parallel()
-		tally := hunt(t, race, Options{Variant: "v1", Settings: set("speculative-retry", "99p")}, seedsOf(50, 300))
+		tally := hunt(t, cassandraCase(t, "real-test"), Options{Variant: "v1", Settings: set("speculative-retry", "99p")}, seedsOf(50, 300))
 		assert.Greater(t, 2*tally.Timeouts, tally.Runs)
 	})
 }

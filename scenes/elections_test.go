@@ -11,7 +11,7 @@ import (
 	"tabletop/internal/testkit/testsize"
 )
 
-// raft-election says that a split vote is rare. That holds for randomized timeouts, and not for Kudu's without pre-vote.
+// raft-leader-election says that random timeouts make split votes less likely. Kudu's own timeouts without pre-vote do not.
 func TestOnlyRandomizedTimeoutsMakeSplitVotesRare(t *testing.T) {
 	testsize.NeedsFull(t)
 	n := seedsOf(100, 3000)
@@ -20,8 +20,10 @@ func TestOnlyRandomizedTimeoutsMakeSplitVotesRare(t *testing.T) {
 		require.Len(t, append(m.Failovers, m.BurntFailovers...), int(n))
 		return float64(len(m.BurntFailovers)) / float64(n)
 	}
-	lesson := continued(t, "raft-election", "your-turn crash first : Stop the heartbeats.",
-		"mark crashed\nstop ready leader since crashed\ncaption The next leader.")
+	lesson := continued(t, "raft-leader-election", "-- script --",
+		"lead A\nwait 1s to 2s\nmark crashed\ncrash A\nstop ready leader since crashed\ncaption The next leader.")
+	// The lesson's nodes are far apart, so that it can show a tie.
+	lesson = withSceneText(t, lesson, "rtt                 200ms", "rtt 10ms")
 	assert.Less(t, burnt(lesson, "default"), 0.03)
 	assert.Less(t, burnt(lesson, "pre-vote"), 0.03)
 	crash := fromTestdata(t, "leader-crash")
@@ -77,10 +79,16 @@ func TestAnEntryThatTimedOutMayBeCommittedOrLost(t *testing.T) {
 }
 
 // At these seeds a second node campaigns before the first has won, so the latest candidate is not the leader.
-func TestRaftElectionFollowsTheCandidateThatWins(t *testing.T) {
+func TestAStopFollowsTheCandidateThatWins(t *testing.T) {
 	for _, seed := range []uint64{85, 197, 226, 231} {
-		for i, stop := range run(t, find(t, "raft-election"), Options{Variant: "pre-vote", Seed: seed}).Stops {
-			assert.True(t, stop.Occurred, "seed %d, stop %d", seed, i+1)
+		r := run(t, fromTestdata(t, "two-candidates"), Options{Seed: seed})
+		assert.True(t, r.AsDocumented, "seed %d", seed)
+		candidates := map[trace.NodeID]bool{}
+		for _, e := range r.Trace.Events {
+			if e.Kind == trace.PreCampaign {
+				candidates[e.Node] = true
+			}
 		}
+		assert.Greater(t, len(candidates), 1, "seed %d", seed)
 	}
 }

@@ -13,8 +13,7 @@ import (
 )
 
 func failureLessons() []string {
-	return []string{"why-replicate", "raft-figure-8", "etcd-rejoin", "etcd-flaky-link", "raft-livelock", "etcd-slow-disk",
-		"lease-clock"}
+	return []string{"raft-commit-rule", "etcd-rejoin", "etcd-flaky-link", "raft-livelock", "etcd-slow-disk", "lease-clock"}
 }
 
 func TestAFailureLessonIsShortAsksAndNamesItsLimits(t *testing.T) {
@@ -32,7 +31,7 @@ func TestAFailureLessonIsShortAsksAndNamesItsLimits(t *testing.T) {
 func TestTheWrongAnswersOfTheFailureLessonsNeedNoLuck(t *testing.T) {
 	n := seedsOf(10, 300)
 	for _, c := range [][2]string{
-		{"why-replicate", "default"}, {"keeping-copies", "default"},
+		{"keeping-copies", "default"},
 		{"lease-clock", "default"}, {"lease-clock", "slow-clock"},
 	} {
 		tally := hunt(t, find(t, c[0]), Options{Variant: c[1]}, n)
@@ -84,15 +83,15 @@ func TestWhatTheFailureLessonsPredict(t *testing.T) {
 		after, script, holds  string
 		least, most           int // percent of the seeds
 	}{
-		{"why-replicate", "default", "either of the other two servers has the last write",
-			"mark both", "split A\nput x 3\nwait 1s\ncrash second\nheal\nwait 5s\nget x at=A\nwait 2s",
+		{"keeping-copies", "default", "either of the other two servers has the last write",
+			"mark both", "split A\nput x 3 at=B\nwait 1s\ncrash B\nheal\nwait 5s\nget x at=A\nwait 2s",
 			"answered get x 3 by A", 100, 100},
-		{"why-replicate", "default", "a write is not done without a majority",
-			"mark both", "split A\ncrash second\nmay-time-out put x 3 at=first\nwait 10s", "answered put x OK", 0, 0},
-		{"raft-figure-8", "own-term", "whoever wins has x = 1",
+		{"keeping-copies", "default", "a write is not done without a majority",
+			"mark both", "split A\ncrash C\nmay-time-out put x 3 at=B\nwait 10s", "answered put x OK since both", 0, 0},
+		{"raft-commit-rule", "own-term", "whoever wins has x = 1",
 			"mark fourth", "wait 40s\nget x\nwait 2s", "answered get x 1 and not role E leader", 100, 100},
-		{"raft-figure-8", "default", "A does not commit the old entry, however long it waits",
-			"[default] cut A B", "wait 4s", "appended C since third and cell A memory key/x absent", 100, 100},
+		{"raft-commit-rule", "default", "A does not commit the old entry, however long it waits",
+			"[default] cut A C", "wait 4s", "appended C since third and cell A memory key/x absent", 100, 100},
 		{"etcd-rejoin", "default", "the returning follower deposes the leader",
 			start, led + "split C\nwait 3s to 10s\nheal\nwait 1s", "steps-down A since led", 100, 100},
 		{"etcd-rejoin", "pre-vote", "with pre-vote it does not",

@@ -6,18 +6,19 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/scenes"
 )
 
 func TestAFullReportIsDatedByTheLatest(t *testing.T) {
-	sc, err := scenes.Find("kudu-1353")
+	sc, err := scenes.Find("kudu-1353-stuck-alter")
 	require.NoError(t, err)
 	for variant, want := range map[string]uint64{"default": 1, "full-report": 3} {
 		run, err := sc.Run(scenes.Options{Variant: variant, Details: true})
 		require.NoError(t, err)
 		at := run.Trace.Cursor()
-		at.Seek(run.Stops[7].Event)
+		at.Seek(trace.EventID(len(run.Trace.Events) - 1))
 		m := new(query.Index).At(at).ReplicaMap(run.Trace.Lookup("M1"), run.Trace.MainGroup())
 		servers, term := m.FullReports()
 		assert.Equal(t, 3, servers, variant)

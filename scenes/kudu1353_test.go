@@ -36,11 +36,11 @@ func TestWhatEachProposalOfKUDU1353Does(t *testing.T) {
 		// The list holds servers, and it is replicas that are missing: not enough alone.
 		{"persist-tservers", check.Timeout, []string{"cell M1 server/ts-1 *replica", "cell M1 replicas/* unknown"},
 			[]string{"received M1 full report", "sent M1 alter schema"}},
-		{"shipped", check.Clean, []string{"received M1 full report from ts-1", "cell M1 reported/* v1", "sent M1 alter schema"}, nil},
+		{"shipped", check.Clean, []string{"received M1 full report from ts-1", "cell M1 reported/* v2", "sent M1 alter schema"}, nil},
 	} {
 		t.Run(c.variant, func(t *testing.T) {
-			s, err := Find("kudu-1353")
-			require.NoError(t, err)
+			// The lesson goes on to end the stuck alter by force, which would hide what each proposal does by itself.
+			s := continued(t, "kudu-1353-stuck-alter", "mark told", "wait 2s")
 			r, _, err := s.runner(Options{Variant: c.variant}, false)
 			require.NoError(t, err)
 			require.NoError(t, r.play())
@@ -125,9 +125,9 @@ func TestALearnerCanChooseToSeeTheReloadEmptyTheMap(t *testing.T) {
 // judgeLine judges a condition of the script's language at the end of a run, messages since M1 leads again.
 func (r *runner) judgeLine(t *testing.T, text string) condition.Verdict {
 	p := &parser{scene: r.scene, cluster: r.cluster}
-	p.scene.script = append(p.scene.script, line{mark: "led"})
+	p.scene.script = append(p.scene.script, line{mark: "asked"})
 	if text[:4] != "cell" {
-		text += " since led"
+		text += " since asked"
 	}
 	all, err := p.conditions(text)
 	require.NoError(t, err)
@@ -136,7 +136,7 @@ func (r *runner) judgeLine(t *testing.T, text string) condition.Verdict {
 
 func TestTheSoftStateOfALeaderIsRebuiltFromReports(t *testing.T) {
 	t.Parallel()
-	s, err := Find("kudu-1353")
+	s, err := Find("kudu-1353-stuck-alter")
 	require.NoError(t, err)
 	run, err := s.Run(Options{Variant: "shipped"})
 	require.NoError(t, err)

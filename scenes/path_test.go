@@ -108,13 +108,14 @@ func TestALessonNamesOnlyVariantsAndLessonsThatExist(t *testing.T) {
 	}
 }
 
-// The claims of kudu-422 hold for every seed. The same scene with three masters is the control, in which they do not
-// hold.
+// The claims of kudu-422-masters hold for every seed. Both variants begin with the crash of the only master, and three
+// masters are the control, with which bob's write succeeds.
 func TestWhatStopsWithTheOnlyMaster(t *testing.T) {
-	sc := find(t, "kudu-422")
+	sc := find(t, "kudu-422-masters")
 	for seed := range testsize.Choose[uint64](3, 40) {
-		for variant, bad := range map[string]bool{"default": true, "two-masters": true, "three-masters": false} {
+		for variant, bad := range map[string]bool{"two-masters": true, "default": false} {
 			r := run(t, sc, Options{Variant: variant, Seed: seed + 1})
+			assert.True(t, stopSaying(t, r, "bob cannot find the tablets").Occurred, "%s %d", variant, seed+1)
 			assert.True(t, r.AsDocumented, "%s %d", variant, seed+1)
 			assert.Equal(t, bad, r.Bad, "%s %d", variant, seed+1)
 		}

@@ -29,21 +29,22 @@ func TestWhatTheLessonsPredict(t *testing.T) {
 		after, script, holds  string
 		percent               uint64 // the minimum percentage of the seeds
 	}{
-		{"raft-election", "default", "one node nearly always goes first",
-			"-- script --", "wait 4100ms", "cell leader disk term 1", 95},
-		{"raft-election", "pre-vote", "a node that was cut off deposes nobody",
-			"heal", "wait 10s", "role second leader and not steps-down second since cut", 100},
+		{"raft-leader-election", "default", "one node nearly always goes first",
+			"-- script --", "wait 4500ms", "cell leader disk term 1", 95},
+		{"raft-leader-election", "pre-vote", "a node that was cut off deposes nobody",
+			"-- script --", "lead A\nwait 1s\nmark cut\nsplit C\nwait 8s\nheal\nwait 10s",
+			"role A leader and not steps-down A since cut", 100},
 		{"raft-partition", "default", "an entry that reaches a follower in time is committed after a timeout",
 			"mark split", "delay A B 400ms\npartition A C\nmay-time-out create-table drafts by=near masters=A within=700ms\n" +
 				"wait 1s\nheal\nwait 10s",
 			"answered create drafts TimedOut and cell C disk table/drafts *", 100},
-		{"kudu-1353", "default", "the alter stays stuck while nothing changes",
+		{"kudu-1353-stuck-alter", "default", "the alter stays stuck while nothing changes",
 			"alter-table orders rename-to purchases within=15s", "wait 2m", "cell M1 table/purchases *ALTERING", 100},
-		{"kudu-1353", "default", "a report ends it",
+		{"kudu-1353-stuck-alter", "default", "a report ends it",
 			"alter-table orders rename-to purchases within=15s",
 			"wait 20s\ncrash ts-1\nrestart ts-1\ncrash ts-2\nrestart ts-2\ncrash ts-3\nrestart ts-3\nwait 1m",
 			"cell M1 table/purchases * and not cell M1 table/purchases *ALTERING", 100},
-		{"kudu-1353", "shipped", "after a crash between the alter and its task, a full report reveals the old version",
+		{"kudu-1353-stuck-alter", "shipped", "after a crash between the alter and its task, a full report reveals the old version",
 			"mark asked", "restart M2\nwait 3s\nfail-tasks M1\nalter-table orders rename-to purchases\nwait 200ms\n" +
 				"crash M1\nwait 25s",
 			"answered rename orders purchases OK and not answered rename orders purchases OK by M1", 100},

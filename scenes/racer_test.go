@@ -9,21 +9,21 @@ import (
 )
 
 func TestMistakesInARaceOrAName(t *testing.T) {
-	source := string(read("cassandra-17461.scene"))
+	source := string(read("cassandra-echo-race.scene"))
 	for _, c := range [][3]string{
-		{"race  A new round begins", "race", "race: want TEXT"},
+		{"race  The ring is updated", "race", "race: want TEXT"},
 		{"outcome bad", "outcome", "want good or bad"},
-		{"outcome bad", "[v2] racer", "there are two above"},
+		{"outcome bad", "racer", "there are two above"},
 		{"racer noted node1 node4 is up since second", "racer lease-ends nobody", "nobody"},
 		{"since    echo", "since    nowhere", "with a mark above"},
 		{"danger  node4 counts as down, and would not be asked", "danger", "danger: want TEXT"},
-		{"  seed     2", "  seed     0", "want a whole number from 1"},
-		{"v2-retry echo=natural", "v2-retry", "want VARIANT KEY=VALUE"},
-		{"v2-retry echo=natural", "v9 echo=natural", `unknown variant "v9"`},
-		{"v2-retry echo=natural", "v2-race echo=natural", "the knob's own variant"},
-		{"v2-retry echo=natural", "v2-retry echo=never", `unknown value "never"`},
-		{"value v1=1 : red", "value v1=1", "want value WORD : WORD"},
-		{"value v1=1 : red", "colour v1=1 : red", "want value WORD : WORD"},
+		{"  seed     12", "  seed     0", "want a whole number from 1"},
+		{"retry echo=natural", "retry", "want VARIANT KEY=VALUE"},
+		{"retry echo=natural", "v9 echo=natural", `unknown variant "v9"`},
+		{"retry echo=natural", "default echo=natural", "the knob's own variant"},
+		{"retry echo=natural", "retry echo=never", `unknown value "never"`},
+		{"-- cluster --", "name value v1=1\n-- cluster --", "want value WORD : WORD"},
+		{"-- cluster --", "name colour v1=1 : red\n-- cluster --", "want value WORD : WORD"},
 	} {
 		require.Contains(t, source, c[0])
 		_, err := Parse("x.scene", []byte(strings.Replace(source, c[0], c[1], 1)))
@@ -45,16 +45,18 @@ func TestALeaseEndsLaterByTheTimeThatItsClockHasMissed(t *testing.T) {
 }
 
 func TestNamesAndRaceLinesLeaveTheRunAlone(t *testing.T) {
-	sc := find(t, "cassandra-17461")
-	var plain strings.Builder
-	for line := range strings.Lines(sc.Text) {
-		if !strings.HasPrefix(line, "name ") && !strings.HasPrefix(line, "outcome ") && !strings.Contains(line, "] racer ") {
-			plain.WriteString(line)
+	for _, sc := range []*Scene{find(t, "cassandra-echo-race"), cassandraCase(t, "real-test")} {
+		var plain strings.Builder
+		for line := range strings.Lines(sc.Text) {
+			if !strings.HasPrefix(line, "name ") && !strings.Contains(line, "] outcome ") && !strings.Contains(line, "] racer ") {
+				plain.WriteString(line)
+			}
 		}
+		require.NotEqual(t, sc.Text, plain.String(), sc.ID)
+		bare, err := Parse("x.scene", []byte(plain.String()))
+		require.NoError(t, err)
+		assert.Equal(t, run(t, sc, Options{}).Hash, run(t, bare, Options{}).Hash, sc.ID)
 	}
-	bare, err := Parse("x.scene", []byte(plain.String()))
-	require.NoError(t, err)
-	assert.Equal(t, run(t, sc, Options{}).Hash, run(t, bare, Options{}).Hash)
 }
 
 func TestALoneRacerIsWarnedOf(t *testing.T) {

@@ -53,21 +53,19 @@ func TestOnlyTimeoutsStartTheElectionsOfTheElectionLesson(t *testing.T) {
 
 func TestTheVoteThatIsDrawnIsTheOneThatWins(t *testing.T) {
 	checked := 0
-	for _, id := range []string{"raft-election", "raft-leader-election"} {
-		r := run(t, find(t, id), Options{})
-		for _, stop := range r.Stops {
-			for _, s := range stop.Focus().Subjects {
-				isVote := s.Kind == query.MessageSubject && r.Trace.Events[s.Event].Kind == trace.Answer
-				if !isVote || !strings.Contains(stop.Caption, "two of three") && !strings.Contains(stop.Caption, "wins term") {
-					continue
-				}
-				reads := func(e trace.Event) bool { return e.Kind == trace.Receive && e.Cause == s.Event }
-				assert.True(t, slices.ContainsFunc(r.Trace.Events[:stop.Event+1], reads), "%s: %s", id, stop.Caption)
-				checked++
+	r := run(t, find(t, "raft-leader-election"), Options{})
+	for _, stop := range r.Stops {
+		for _, s := range stop.Focus().Subjects {
+			isVote := s.Kind == query.MessageSubject && r.Trace.Events[s.Event].Kind == trace.Answer
+			if !isVote || !strings.Contains(stop.Caption, "two of three") && !strings.Contains(stop.Caption, "wins term") {
+				continue
 			}
+			reads := func(e trace.Event) bool { return e.Kind == trace.Receive && e.Cause == s.Event }
+			assert.True(t, slices.ContainsFunc(r.Trace.Events[:stop.Event+1], reads), stop.Caption)
+			checked++
 		}
 	}
-	assert.Equal(t, 3, checked)
+	assert.Equal(t, 2, checked)
 }
 
 // The lesson's split vote needs its seed, but its rules do not.

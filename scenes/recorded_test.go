@@ -52,11 +52,11 @@ func TestARecordingIsJudgedByTheSameConditions(t *testing.T) {
 		{"kudu-3266", "default", "wrong-answer", true},
 		{"kudu-3266", "read-index", "wrong-answer", false},
 		{"kudu-3266", "default", "two-leaders since start", true},
-		{"raft-election", "default", "two-leaders since start", false},
-		{"raft-election", "default", "elections 2 since start", true},
-		{"raft-election", "default", "elections 9 since start", false},
+		{"raft-leader-election", "cut-off", "two-leaders since start", false},
+		{"raft-leader-election", "default", "elections 2 since start", true},
+		{"raft-leader-election", "default", "elections 9 since start", false},
 		{"kudu-server-dies", "default", "tablets copying", true},
-		{"kudu-basics", "default", "tablets copying", false},
+		{"kudu-tablets", "default", "tablets copying", false},
 	} {
 		t.Run(c.scene+" "+c.variant+" "+c.condition, func(t *testing.T) {
 			logs := run(t, find(t, c.scene), Options{Variant: c.variant}).Trace

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -15,13 +14,10 @@ import (
 	"tabletop/internal/testkit/testsize"
 )
 
-// inKuduSandbox runs commands, each followed by a wait, with one spare server.
+// inKuduSandbox runs commands, each followed by a wait, in a cluster with three tablets and one spare server.
 func inKuduSandbox(t *testing.T, seed uint64, wait string, commands ...string) *Run {
-	text := strings.Replace(find(t, "sandbox-kudu").Text, "spare-servers\n", "spare-servers 1\n", 1)
 	script := "wait 4s\n" + strings.Join(append(commands, ""), "\nwait "+wait+"\n")
-	sc, err := Parse("own.scene", []byte(strings.Replace(text, "wait 4s\n", script, 1)))
-	require.NoError(t, err)
-	return run(t, sc, Options{Seed: seed, Details: true})
+	return run(t, withSceneText(t, fromTestdata(t, "three-tablets"), "wait 4s\n", script), Options{Seed: seed, Details: true})
 }
 
 func lastOperation(r *Run) trace.Operation {

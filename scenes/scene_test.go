@@ -28,6 +28,13 @@ func run(t testing.TB, s *Scene, o Options) *Run {
 	return r
 }
 
+// stopSaying returns the first stop whose caption contains a phrase.
+func stopSaying(t testing.TB, r *Run, phrase string) Stop {
+	i := slices.IndexFunc(r.Stops, func(stop Stop) bool { return strings.Contains(stop.Caption, phrase) })
+	require.GreaterOrEqual(t, i, 0, "no stop says %q", phrase)
+	return r.Stops[i]
+}
+
 func set(pairs ...string) (all []trace.Setting) {
 	for i := 0; i < len(pairs); i += 2 {
 		all = append(all, trace.Setting{Key: pairs[i], Value: pairs[i+1]})
@@ -60,9 +67,9 @@ func TestEveryVariantOfEverySceneEndsAsItSays(t *testing.T) {
 // A stop is about the node that it shows first, whoever else leads or believes to lead.
 func TestAStopIsAboutTheNodeItJudges(t *testing.T) {
 	for id, want := range map[string]string{
-		"hard-soft": "M1 M1 M3 M3 M3 M1 M3 M2 M3 M3 ts-1",
-		"kudu-1353": "M1 M1",
-		"kudu-3266": "A A A A A A A A A B",
+		"alter-delete-through-failover": "M1 M1 M1 M3 M3 M3 M2 M2 M3 M2",
+		"kudu-1353-stuck-alter":         "M1 M1 M2",
+		"kudu-3266":                     "A A A A A A A A A B",
 	} {
 		r := run(t, find(t, id), Options{})
 		for i, name := range strings.Fields(want) {
@@ -202,7 +209,7 @@ func TestACommandToAMasterThatStillLearnsWhoTheOthersAre(t *testing.T) {
 func TestChoicesThatASceneDoesNotOffer(t *testing.T) {
 	s := find(t, "kudu-3266")
 	_, err := Find("kudu-1")
-	require.EqualError(t, err, `unknown scene "kudu-1"; the nearest are kudu-1034, kudu-1374, kudu-1353`)
+	require.ErrorContains(t, err, `unknown scene "kudu-1"; the nearest are kudu-1034, kudu-1374, kudu-`)
 	for _, c := range []struct {
 		o    Options
 		want string
@@ -254,8 +261,8 @@ func TestScenesStandInTheOrderOfTeaching(t *testing.T) {
 }
 
 func FuzzParse(f *testing.F) {
-	for _, s := range []string{"kudu-3266.scene", "kudu-3266-recovered.scene", "cassandra-17461.scene", "sandbox-cassandra.scene", "challenge-lost-entry.scene",
-		"raft-election.scene"} {
+	for _, s := range []string{"kudu-3266.scene", "kudu-3266-recovered.scene", "cassandra-echo-race.scene", "cassandra-live.scene",
+		"challenge-lost-entry.scene", "raft-leader-election.scene"} {
 		f.Add(read(s))
 	}
 	f.Add([]byte(preamble + conditionsScript))
@@ -273,7 +280,7 @@ func FuzzParse(f *testing.F) {
 
 // The tablets have elections of their own, and their leaders crash with the servers they are on.
 func TestAFailoverIsThatOfTheMasters(t *testing.T) {
-	for _, id := range []string{"failover", "alter-delete-through-failover", "kudu-1353"} {
+	for _, id := range []string{"failover", "alter-delete-through-failover", "kudu-1353-stuck-alter"} {
 		for seed := uint64(1); seed <= 3; seed++ {
 			sample, err := find(t, id).Measure(Options{Seed: seed})
 			require.NoError(t, err)

@@ -17,12 +17,12 @@ func TestScenesRunSideBySide(t *testing.T) {
 		{find(t, "kudu-3266"), Options{Details: true}},
 		{find(t, "kudu-3266"), Options{Variant: "check-quorum"}},
 		{fromTestdata(t, "leader-crash"), Options{Variant: "etcd"}},
-		{find(t, "raft-election"), Options{Details: true}},
-		{find(t, "kudu-basics"), Options{}},
+		{find(t, "raft-leader-election"), Options{Details: true}},
+		{find(t, "kudu-tablets"), Options{}},
 		{find(t, "one-to-three"), Options{}},
 		{find(t, "etcd-slow-disk"), Options{Details: true}},
-		{find(t, "paxos-basics"), Options{Details: true}},
-		{find(t, "cassandra-17461"), Options{}},
+		{find(t, "paxos-promises"), Options{Details: true}},
+		{find(t, "cassandra-echo-race"), Options{}},
 	}
 	alone := make([]string, len(cases))
 	for i, c := range cases {

@@ -231,7 +231,6 @@ func TestAQuoteNamesItsSource(t *testing.T) {
 
 func TestALessonThatWasDoneCountsForItsSuccessor(t *testing.T) {
 	assert.Equal(t, "kudu-1353", find(t, "kudu-1353-stuck-alter").Replaces())
-	assert.True(t, find(t, "kudu-1353").Unlisted)
 	assert.Equal(t, []string{"kudu-1353", "kudu-1353-stuck-alter"}, chapter.WithSuccessors([]string{"kudu-1353"}))
 	assert.Equal(t, []string{"soft-state"}, chapter.WithSuccessors([]string{"soft-state"}))
 }

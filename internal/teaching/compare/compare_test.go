@@ -60,13 +60,10 @@ func knobs() map[string]struct {
 	}
 	return map[string]knob{
 		"kudu-3266":             {"answers from its old memory", "gives no stale answer", true},
-		"cassandra-17461":       {"the order times out", "it asks node4 too", false},
 		"cassandra-echo-race":   {"the order times out", "it asks node4 too", false},
 		"kudu-server-dies":      {"lose their majority", "replaced in time", true},
 		"soft-state":            {"knows too few servers", "the table is created", true},
-		"kudu-1353":             {"It has to wait", "sent at once", true},
 		"kudu-1353-stuck-alter": {"It has to wait", "sent at once", true},
-		"raft-election":         {"neither wins", "gets the vote, and wins", true},
 		"raft-leader-election":  {"neither wins", "gets the vote and wins", true},
 		"etcd-slow-disk":        {"is elected", "still leads", false},
 		"lease-clock":           {"The answer is stale", "gives no answer", false},
@@ -203,9 +200,9 @@ func TestACureIsShownWhereItActsAndSaysWhy(t *testing.T) {
 		{"kudu-3266", "clock-lease", 8, 8, "A's lease ran out"},
 		{"kudu-3266", "check-quorum", 0, 8, "does not help"},
 		{"kudu-3266", "no-prevote", 5, 8, "all the same"},
-		{"kudu-1353", "full-report", 8, 8, "full reports tell M1"},
-		{"kudu-1353", "hard-state", 9, 10, "loaded from disk"},
-		{"cassandra-17461", "v2-wait", 7, 9, "waits for the echo"},
+		{"kudu-1353-stuck-alter", "full-report", 8, 9, "full reports tell M1"},
+		{"kudu-1353-stuck-alter", "hard-state", 8, 9, "loaded from disk"},
+		{"cassandra-echo-race", "wait", 9, 10, "waits for the echo"},
 		{"etcd-slow-disk", "long-timeout", 5, 5, "outlasts the stall"},
 		{"recover-dead-master", "copy", 5, 6, "no longer has the oldest entries"},
 		{"raft-partition", "check-quorum", 6, 6, "steps down while it is still cut off"},
@@ -220,7 +217,7 @@ func TestACureIsShownWhereItActsAndSaysWhy(t *testing.T) {
 
 func TestNoSentenceIsSaidOfABadRunAndOfAGoodOne(t *testing.T) {
 	testsize.NeedsFull(t)
-	for _, id := range []string{"kudu-3266", "cassandra-17461"} {
+	for _, id := range []string{"kudu-3266", "cassandra-echo-race"} {
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()
 			sc, bad, seen := find(t, id), map[string]bool{}, map[bool]bool{}

@@ -50,9 +50,7 @@ func effectOnBadRuns(original, changed int) effect {
 // measures and prices. An empty effect claims nothing.
 func claims() map[string][]effect {
 	return map[string][]effect{
-		"why-replicate ask-majority":             {lower},
 		"keeping-copies ask-majority":            {lower},
-		"raft-election pre-vote":                 {lower},
 		"raft-partition check-quorum":            {same, lower},
 		"kudu-3266 retry":                        {same},
 		"kudu-3266 read-index":                   {lower, higher},
@@ -68,17 +66,11 @@ func claims() map[string][]effect {
 		"lease-clock pause":                      {lower},
 		"lease-clock slow-clock":                 {same},
 		"lease-clock read-index":                 {lower, higher},
-		"raft-figure-8 own-term":                 {lower},
 		"raft-commit-rule own-term":              {lower},
 		"etcd-rejoin pre-vote":                   {lower, lower},
 		"etcd-flaky-link pre-vote":               {lower, lower},
 		"raft-livelock check-quorum":             {lower, lower},
 		"etcd-slow-disk long-timeout":            {lower, higher},
-		"kudu-1353 full-report":                  {lower, lower},
-		"kudu-1353 hard-state":                   {lower, lower},
-		"kudu-1353 heartbeat-all":                {same, higher},
-		"kudu-1353 persist-tservers":             {same},
-		"kudu-1353 shipped":                      {lower, lower, higher},
 		"kudu-1353-stuck-alter full-report":      {lower, lower},
 		"kudu-1353-stuck-alter hard-state":       {lower, lower},
 		"kudu-1353-stuck-alter heartbeat-all":    {same, higher},
@@ -90,17 +82,10 @@ func claims() map[string][]effect {
 		"failover serial":                        {same, higher},
 		"failover early-request":                 {higher, higher},
 		"kudu-422-masters two-masters":           {higher},
-		"kudu-422 two-masters":                   {same},
-		"kudu-422 three-masters":                 {lower},
 		"create-through-failover today":          {higher},
 		"create-through-failover result-cache":   {same},
 		"wrong-master-write crash":               {higher},
 		"recover-dead-master copy":               {""},
-		"cassandra-both-writes checked":          {lower, higher},
-		"cassandra-17461 v1":                     {higher},
-		"cassandra-17461 v2":                     {lower},
-		"cassandra-17461 v2-wait":                {lower},
-		"cassandra-17461 v2-retry":               {lower},
 		"cassandra-two-rings checked":            {lower, higher},
 		"cassandra-echo-race wait":               {lower},
 		"cassandra-echo-race retry":              {lower},
@@ -152,7 +137,7 @@ func TestEachChangeDiffersAsItsSentencesSay(t *testing.T) {
 }
 
 func TestChangesShareTheirBaselineAndTimesTheirScale(t *testing.T) {
-	sc := find(t, "kudu-1353")
+	sc := find(t, "kudu-1353-stuck-alter")
 	before, original := count(t, sc, scenes.Options{}, 24), run(t, sc, scenes.Options{})
 	var baselines []int64
 	for _, id := range []string{"heartbeat-all", "shipped"} {
@@ -174,7 +159,7 @@ func TestChangesShareTheirBaselineAndTimesTheirScale(t *testing.T) {
 }
 
 func TestATimeThatEndsWithGivingUpSaysSo(t *testing.T) {
-	changes := map[string]string{"kudu-1353": "full-report", "kudu-1374": "after", "raft-livelock": "check-quorum"}
+	changes := map[string]string{"kudu-1353-stuck-alter": "full-report", "kudu-1374": "after", "raft-livelock": "check-quorum"}
 	for id, variant := range changes {
 		sc, o := find(t, id), scenes.Options{Variant: variant}
 		pair := compare.NewPair(run(t, sc, scenes.Options{}), run(t, sc, o))

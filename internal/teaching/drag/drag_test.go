@@ -123,7 +123,7 @@ func TestOnlySeparateDrawsKeepTheOutcomeFromFlippingBackAndForth(t *testing.T) {
 
 func TestTheOtherRacerStaysWhereItIs(t *testing.T) {
 	testsize.NeedsFull(t)
-	for id, still := range map[string]int{"kudu-3266": 1, "soft-state": 1, "cassandra-17461": 0} {
+	for id, still := range map[string]int{"kudu-3266": 1, "soft-state": 1, "cassandra-echo-race": 0} {
 		race := raceOf(t, id)
 		var times []trace.Time
 		for _, run := range sweep(t, race, race.Scene.Knob.Variant) {
@@ -138,7 +138,7 @@ func TestTheOtherRacerStaysWhereItIs(t *testing.T) {
 func TestSeparateDrawsGoWrongAsOftenAsSharedOnes(t *testing.T) {
 	testsize.NeedsFull(t)
 	const runs = 600
-	for id, at := range map[string]trace.Time{"kudu-3266": 10_000, "cassandra-17461": 2000} {
+	for id, at := range map[string]trace.Time{"kudu-3266": 10_000, "cassandra-echo-race": 2000} {
 		sc := raceOf(t, id).Scene
 		shared, err := compare.CountKnob(sc, sc.Knob.OptionsOf(sc.DefaultVariant, at), 1, runs)
 		require.NoError(t, err)
@@ -152,7 +152,7 @@ func TestACureHoldsAtEveryPositionAndWhatIsNoCureDoesNot(t *testing.T) {
 	testsize.NeedsFull(t)
 	for name, cures := range map[string]bool{
 		"kudu-3266 read-index": true, "kudu-3266 clock-lease": true, "kudu-3266 check-quorum": false, "kudu-3266 retry": false,
-		"cassandra-17461 v2-wait": true, "cassandra-17461 v2-retry": true,
+		"cassandra-echo-race wait": true, "cassandra-echo-race retry": true,
 	} {
 		id, variant, _ := strings.Cut(name, " ")
 		race := raceOf(t, id)
@@ -164,24 +164,24 @@ func TestACureHoldsAtEveryPositionAndWhatIsNoCureDoesNot(t *testing.T) {
 }
 
 func TestAChangeInWhichTheHandleMovesNothingHasNoHandle(t *testing.T) {
-	race := raceOf(t, "cassandra-17461")
-	lucky, err := race.Run("v2", race.Start)
+	race := raceOf(t, "cassandra-echo-race")
+	lucky, err := race.Run("known-ring", race.Start)
 	require.NoError(t, err)
 	assert.Nil(t, race.Diagram(lucky).Handle)
 
-	late, err := race.Scene.Run(scenes.Options{Variant: "v2-retry", Details: true})
+	late, err := race.Scene.Run(scenes.Options{Variant: "retry", Details: true})
 	require.NoError(t, err)
 	assert.Nil(t, race.Diagram(late).Handle, "its own settings hold the reply back for far longer than the handle would say")
 }
 
 func TestASceneWithoutASeedGetsOneWithBothOrders(t *testing.T) {
-	source := raceOf(t, "cassandra-17461").Scene.Text
-	require.Contains(t, source, "  seed     2\n")
-	sc, err := scenes.Parse("own.scene", []byte(strings.Replace(source, "  seed     2\n", "", 1)))
+	source := raceOf(t, "kudu-3266").Scene.Text
+	require.Contains(t, source, "  seed     3714\n")
+	sc, err := scenes.Parse("own.scene", []byte(strings.Replace(source, "  seed     3714\n", "", 1)))
 	require.NoError(t, err)
 	race, err := drag.New(sc)
 	require.NoError(t, err)
-	assert.NotEqual(t, uint64(1), race.Seed, "with that seed the reply always comes too late")
+	assert.NotEqual(t, uint64(1), race.Seed, "that seed does not show both orders with the lesson's roles")
 	harmful, err := race.Run(sc.DefaultVariant, race.Start)
 	require.NoError(t, err)
 	harmless, err := race.Run(sc.DefaultVariant, race.Far)

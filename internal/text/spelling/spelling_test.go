@@ -8,7 +8,7 @@ import (
 )
 
 func TestUnknownSceneOffersTheNearestThree(t *testing.T) {
-	valid := []string{"drill", "kudu-1374", "kudu-3266-test", "kudu-3266", "soft-state", "hard-soft", "failover"}
+	valid := []string{"drill", "kudu-1374", "kudu-3266-test", "kudu-3266", "soft-state", "lease-clock", "failover"}
 	for typed, first := range map[string]string{
 		"kudu-326":  "kudu-3266, kudu-3266-test",
 		"3266":      "kudu-3266, kudu-3266-test",
