@@ -108,8 +108,8 @@ func TestARoomCanReadEveryStop(t *testing.T) {
 }
 
 func TestTheChecksForARoomCatchWhatItCannotRead(t *testing.T) {
-	l := lessonNamed(t, "kudu-1353")
-	p := pictureOf(l.toStop(l.model(), 8), l.presented(draw.Point{X: 1024, Y: 768}))
+	l := lessonNamed(t, "testdata/two-maps")
+	p := pictureOf(l.toStop(l.model(), l.stopSaying(t, "no news")), l.presented(draw.Point{X: 1024, Y: 768}))
 	assert.NotEmpty(t, tooSmall(&p.List, leastShare*768/p.Scale))
 	var faint draw.List
 	faint.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: 2}, draw.Point{}, draw.Point{X: 9})

@@ -24,45 +24,48 @@ type stopWords struct {
 	has, lacks []string
 }
 
-func wordsOfStops() []stopWords {
+func wordsOfStops(t *testing.T) []stopWords {
+	at := func(scene, caption string, has []string, lacks ...string) stopWords {
+		return stopWords{scene, lessonNamed(t, scene).stopSaying(t, caption), has, lacks}
+	}
 	return []stopWords{
-		{"kudu-basics", 3, []string{"orders", "1", "2"}, []string{".*: full report"}},
-		{"kudu-basics", 5, []string{"ts-2 leads"}, nil},
-		{"kudu-basics", 8, []string{"thinks that ts-3 is alive", "crashed"}, []string{`\?`, ".*rows written"}},
-		{"hard-soft", 4, []string{"?"}, nil},
-		{"hard-soft", 5, []string{"full report"}, []string{`\?`}},
+		at("keeping-copies", "A has crashed", []string{"x = 1", "on its disk, out of reach"}),
+		at("testdata/no-leader", "takes over", []string{"A led", "no leader: 2.01 s", "C leads"}),
+		at("testdata/map", "stores the table", []string{"orders", "1", "2"}, ".*: full report"),
+		at("testdata/map", "takes over", []string{"?"}),
+		at("testdata/map", "have reported", []string{"full report"}, `\?`),
+		at("testdata/map", "ts-3 crashes", []string{"thinks that ts-3 is alive", "crashed"}, `\?`, ".*rows written"),
+		at("kudu-tablets", "sends order 8", []string{"its cache 1 ts-1 2 ts-2 3 ts-4", "1 row written"}),
+		at("kudu-1353-stuck-alter", "Each server registers", []string{"ts-1: full report"}, ".*registers?"),
+		at("kudu-1353-stuck-alter", "report that to M2", []string{"ts-3: ts-1 leads"}),
+		at("kudu-1353-stuck-alter", "renames the table", []string{"waits: rename orders"}, "OK"),
+		at("testdata/two-maps", "is created", []string{"I lead", "not told"}),
+		at("paxos-late-proposal", "promise ballot 1", []string{"a quorum"}, "too few"),
+		at("testdata/recovery", "is refused", []string{"refused: already"}),
+		at("cassandra-two-rings", "alice buys", []string{"cut"}),
+		at("cassandra-range-movement", "is joining", []string{"key 0"}),
+		at("testdata/coordinator", "old ring", []string{"has not heard of node4", "replicas: node2, node3, itself"}, "drops .*"),
+		at("testdata/coordinator", "an echo", []string{"believes node4 is down"}, "has not heard of node4", "2 promises, 2 needed"),
+		at("testdata/coordinator", "starts again", []string{"replicas: node2, node3, node4"}),
+		at("testdata/coordinator", "times out", []string{"1 promise, 2 needed", "timed out"}, "believes node4 is down"),
 		{"recover-dead-master", 3, []string{"voted for", "M1, in term 1", "lost"}, nil},
 		{"recover-dead-master", 9, []string{"no table-1", "Wrong answer:", "there is no table-1"}, nil},
 		{"one-to-three", 3, []string{"M2: no vote", "log entries", "empty"}, nil},
 		{"one-to-three", 4, []string{"M2 added"}, []string{"M2: no vote"}},
-		{"kudu-1353", 9, []string{"waits: rename orders"}, []string{"OK"}},
 		{"kudu-1353-recorded", 6, []string{"reports sent", "t1: full report", "events orders users"}, nil},
 		{"failover", 6, []string{"M2 said", "orders found"}, nil},
 		{"failover", 7, []string{"full report"}, []string{`\?`}},
 		{"failover", 9, []string{"invoices is created", "ts-3 is alive", "schema v0"}, nil},
 		{"alter-delete-through-failover", 3, []string{"orders v1", "v0"}, nil},
 		{"alter-delete-through-failover", 7, []string{"no tables", "orders v1", "delete orders", "deleted"}, nil},
-		{"why-replicate", 2, []string{"x = 1", "on its disk, out of reach"}, nil},
-		{"raft-election", 8, []string{"A led", "no leader: 2.13 s", "C leads"}, nil},
 		{"raft-replication", 8, nil, []string{".*needs 2 copies"}},
 		{"raft-replication", 9, []string{"caught up", "entry 4 needs 2 copies"}, []string{"lacks invoices"}},
-		{"cassandra-both-writes", 3, []string{"cut"}, nil},
-		{"paxos-basics", 10, []string{"refused: already"}, nil},
 		{"paxos-late-proposal", 5, []string{"✗ refuse to accept", "ballot 2"}, nil},
 		{"raft-replication", 3, []string{"a majority has entry 2", "known to be committed"}, nil},
-		{"paxos-basics", 3, []string{"a quorum"}, []string{"too few"}},
-		{"cassandra-17461", 4, []string{"has not heard of node4", "replicas: node2, node3, itself"}, []string{"drops .*"}},
-		{"cassandra-17461", 5, []string{"believes node4 is down"}, []string{"has not heard of node4", "2 promises, 2 needed"}},
-		{"cassandra-17461", 6, []string{"replicas: node2, node3, node4"}, nil},
-		{"kudu-basics", 7, []string{"its cache 1 ts-2", "5 rows"}, nil},
 		{"kudu-3266", 9, []string{"from when it led"}, nil},
-		{"kudu-1353", 2, []string{"ts-1: full report"}, []string{".*registers?"}},
-		{"kudu-1353", 5, []string{"I lead", "not told"}, nil},
 		{"kudu-3266-log", 5, []string{"term 4", "term 6"}, []string{"stale leader"}},
 		{"first-start", 1, []string{"M1: id known", "M3: id?"}, nil},
 		{"first-start", 2, []string{"M2: id known"}, []string{`M[12]: id\?`}},
-		{"cassandra-17461", 9, []string{"1 promise, 2 needed", "timed out"}, []string{"believes node4 is down"}},
-		{"cassandra-both-writes", 1, []string{"key 0"}, nil},
 		{"cassandra-17461-v1", 1, []string{"unknown to node1"}, []string{"key 0"}},
 		{"cassandra-17461-v1", 4, []string{"node1's proposal", "node4's proposal"}, nil},
 		{"cassandra-17461-recorded", 2, nil, []string{"empty", ".*, 2 needed"}},
@@ -76,7 +79,7 @@ func matching(texts []string, pattern string) []string {
 }
 
 func TestStopsAgreeWithTheirCaptions(t *testing.T) {
-	for _, c := range wordsOfStops() {
+	for _, c := range wordsOfStops(t) {
 		l := lessonNamed(t, c.scene)
 		words := l.frame(c.stop, desktop).words()
 		l.frame(c.stop, desktop).assertSays(t, c.has, "%s, stop %d", c.scene, c.stop)
@@ -96,7 +99,7 @@ func TestWhatAStopMustLackIsDrawnAtAnother(t *testing.T) {
 		}
 	}
 	drawn = slices.Compact(slices.Sorted(slices.Values(drawn)))
-	for _, c := range wordsOfStops() {
+	for _, c := range wordsOfStops(t) {
 		for _, text := range c.lacks {
 			assert.NotEmpty(t, matching(drawn, text), "%s, stop %d forbids %q, which no lesson draws", c.scene, c.stop, text)
 		}
@@ -104,8 +107,8 @@ func TestWhatAStopMustLackIsDrawnAtAnother(t *testing.T) {
 }
 
 func TestALogOfNoTabletSaysSo(t *testing.T) {
-	l := lessonNamed(t, "kudu-basics")
-	m := l.toStop(l.model(), 7)
+	l := lessonNamed(t, "kudu-tablets")
+	m := l.toStop(l.model(), l.stopSaying(t, "sends order 8"))
 	m.Focus = query.Focus{Diagram: query.LogDiagram, Tablet: "ordrs #1"}
 	assert.Contains(t, pictureOf(m, desktop).words(), "No tablet is known by the name ordrs #1")
 }
@@ -174,8 +177,8 @@ func TestTablesWithoutRoomAreCounted(t *testing.T) {
 }
 
 func TestAMessageBetweenMastersCoversNeither(t *testing.T) {
-	l := lessonNamed(t, "kudu-basics")
-	m, tr := l.toStop(l.model(), 3), l.Story.Trace
+	l := lessonNamed(t, "testdata/map")
+	m, tr := l.toStop(l.model(), l.stopSaying(t, "stores the table")), l.Story.Trace
 	isAppend := func(e trace.Event) bool { return e.Group == m.Group && tr.Text(e.Text) == "append 1.3" }
 	send := trace.EventID(slices.IndexFunc(tr.Events, isAppend))
 	require.Positive(t, send)

@@ -12,7 +12,7 @@ import (
 // at a stop.
 func BenchmarkStop(b *testing.B) {
 	const framesAtAStop = 20
-	for _, id := range []string{"kudu-3266", "kudu-1353", "kudu-server-dies", "lease-clock", "raft-partition"} {
+	for _, id := range []string{"kudu-3266", "kudu-1353-stuck-alter", "kudu-server-dies", "lease-clock", "raft-partition"} {
 		sc := sceneNamed(b, id)
 		l := playOnce(b, sc, scenes.Options{})
 		b.Run(id, func(b *testing.B) {

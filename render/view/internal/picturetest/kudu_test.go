@@ -83,7 +83,7 @@ func TestACopyOfATabletTravelsLikeAReport(t *testing.T) {
 // At every stop, each master's memory must show all tables and servers that the engine has in that memory.
 func TestNothingLeavesAMemoryButInTheEngine(t *testing.T) {
 	compared := 0
-	for _, id := range []string{"kudu-3266", "soft-state", "kudu-1353", "kudu-basics"} {
+	for _, id := range []string{"kudu-3266", "soft-state", "testdata/two-maps", "testdata/map"} {
 		l := lessonNamed(t, id)
 		m, tr := l.model(), l.Story.Trace
 		for stop := 1; stop <= len(l.Story.Stops); stop++ {

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 
@@ -75,8 +76,17 @@ var oneLessonOfEachPicture = []string{
 	"paxos-promises", "cassandra-echo-race", "kudu-3266-log",
 }
 
+// sceneNamed returns a built-in scene. A name such as "testdata/map" is a file of this package, for a picture that authors
+// can ask for but no lesson shows.
 func sceneNamed(t testing.TB, id string) *scenes.Scene {
 	t.Helper()
+	if strings.HasPrefix(id, "testdata/") {
+		text, err := os.ReadFile(id + ".scene")
+		require.NoError(t, err)
+		sc, err := scenes.Parse(id+".scene", text)
+		require.NoError(t, err)
+		return sc
+	}
 	i := slices.IndexFunc(catalogue(), func(sc *scenes.Scene) bool { return sc.ID == id })
 	require.GreaterOrEqual(t, i, 0, "there is no scene %s", id)
 	return catalogue()[i]
@@ -95,7 +105,7 @@ func allLessons(t *testing.T) (all []*lesson) {
 	return all
 }
 
-// lessonNamed returns the default variant of a built-in scene, with only its numbered stops.
+// lessonNamed returns the default variant of a scene, with only its numbered stops.
 func lessonNamed(t testing.TB, id string) *lesson {
 	return playOnce(t, sceneNamed(t, id), scenes.Options{})
 }
@@ -150,6 +160,20 @@ func (l *lesson) model() *view.Model {
 func seek(m *view.Model, e trace.EventID) {
 	m.Cursor.Seek(e)
 	m.At = m.Cursor.Trace().TimeOf(e)
+}
+
+// stopSaying returns the number of the first stop whose caption contains a phrase, counted from 1. That stop must have
+// happened.
+func (l *lesson) stopSaying(t testing.TB, phrase string) int {
+	t.Helper()
+	for i, stop := range l.Story.Stops {
+		if strings.Contains(stop.Caption, phrase) {
+			require.Empty(t, stop.Instead, stop.Caption)
+			return i + 1
+		}
+	}
+	require.Failf(t, "no such stop", "no stop of %s says %q", l.name(), phrase)
+	return 0
 }
 
 // toStop moves a model to stop n, counted from 1, and returns the model.

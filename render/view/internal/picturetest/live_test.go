@@ -33,8 +33,8 @@ const staleAnswer = "split M1; wait 4s; create-table table-1 masters=M2,M3; wait
 // a live run, the model is not at a stop.
 func sandboxAfter(t testing.TB, id, commands string, settings ...string) *view.Model {
 	sc := sceneNamed(t, id)
-	text := strings.Replace(sc.Text, "\n-- notes --", strings.ReplaceAll(commands, "; ", "\n")+"\n\n-- notes --", 1)
-	sc, err := scenes.Parse("own.scene", []byte(text))
+	text, _, _ := strings.Cut(sc.Text, "\n-- notes --")
+	sc, err := scenes.Parse("own.scene", []byte(text+strings.ReplaceAll(commands, "; ", "\n")+"\n"))
 	require.NoError(t, err)
 	var options scenes.Options
 	for _, setting := range settings {
@@ -161,7 +161,7 @@ func TestTimersRunOutOnlyWithoutALeader(t *testing.T) {
 }
 
 func TestTheTallyStandsBesideItsCandidate(t *testing.T) {
-	for _, id := range []string{"kudu-live", "sandbox-kudu"} {
+	for _, id := range []string{"kudu-live", "testdata/three-tablets"} {
 		p := pictureOf(sandboxAfter(t, id, "crash M1 M2; wait 4s"), liveDesktop)
 		tally := p.opsWhere(func(op draw.Op) bool { return strings.Contains(op.String, "2 needed") })
 		require.Len(t, tally, 1, id)
@@ -283,7 +283,7 @@ func TestAReplicaThatIsRemovedDuringItsCopyIsEvicted(t *testing.T) {
 }
 
 func TestNoLabelCoversTheStateOfACassandraReplica(t *testing.T) {
-	m := lessonNamed(t, "paxos-basics").model()
+	m := lessonNamed(t, "testdata/recovery").model()
 	m.Focus.Diagram = query.RingDiagram
 	tr, compared := m.Cursor.Trace(), 0
 	isState := func(op draw.Op) bool {

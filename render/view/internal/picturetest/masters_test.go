@@ -28,26 +28,27 @@ func cellWords(t *testing.T, m *view.Model, master trace.NodeID, on trace.Shelf,
 }
 
 func TestTwoMastersShowWhoKnewTheLeader(t *testing.T) {
-	sc := sceneNamed(t, "kudu-1353")
+	sc := sceneNamed(t, "testdata/two-maps")
 	for _, c := range []struct {
 		variant    string
-		stop       int
+		caption    string
 		master     string
 		on         trace.Shelf
 		key, words string
 	}{
-		{"default", 5, "M1", trace.Disk, "tablet/*", "1 ts-1"},
-		{"default", 5, "M2", trace.Memory, "replicas/*", "1 ts-1"},
-		{"default", 8, "M2", trace.Memory, "replicas/*", "Memory lost"},
-		{"default", 8, "M1", trace.Memory, "replicas/*", "1 ?"},
-		{"default", 10, "M1", trace.Disk, "table/*", "purchases v1"},
-		{"default", 10, "M2", trace.Disk, "table/*", "orders v0"},
-		{"full-report", 9, "M1", trace.Memory, "replicas/*", "1 ts-1"},
-		{"persist-tservers", 9, "M1", trace.Disk, "server/*", "ts-1 ts-2 ts-3"},
-		{"default", 9, "M1", trace.Disk, "server/*", "no servers"},
+		{"default", "is created", "M1", trace.Disk, "tablet/*", "1 ts-1"},
+		{"default", "is created", "M2", trace.Memory, "replicas/*", "1 ts-1"},
+		{"default", "no news", "M2", trace.Memory, "replicas/*", "Memory lost"},
+		{"default", "no news", "M1", trace.Memory, "replicas/*", "1 ?"},
+		{"default", "times out", "M1", trace.Disk, "table/*", "purchases v1"},
+		{"default", "times out", "M2", trace.Disk, "table/*", "orders v0"},
+		{"full-report", "renames", "M1", trace.Memory, "replicas/*", "1 ts-1"},
+		{"persist-tservers", "renames", "M1", trace.Disk, "server/*", "ts-1 ts-2 ts-3"},
+		{"default", "renames", "M1", trace.Disk, "server/*", "no servers"},
 	} {
 		l := playOnce(t, sc, scenes.Options{Variant: c.variant})
-		assert.Equal(t, c.words, cellWords(t, l.toStop(l.model(), c.stop), l.Story.Trace.Lookup(c.master), c.on, c.key), c)
+		m := l.toStop(l.model(), l.stopSaying(t, c.caption))
+		assert.Equal(t, c.words, cellWords(t, m, l.Story.Trace.Lookup(c.master), c.on, c.key), c)
 	}
 }
 
@@ -87,11 +88,12 @@ func (p *picture) rows() (all, dashed int) {
 }
 
 func TestRowsAreDashedUntilTheyAreCommittedAndSolidOnceTheClientIsTold(t *testing.T) {
-	l := lessonNamed(t, "kudu-basics")
-	m, mostDashed := l.toStop(l.model(), 7), 0
+	l := lessonNamed(t, "testdata/map")
+	written := l.stopSaying(t, "are written")
+	m, mostDashed := l.toStop(l.model(), written), 0
 	all, dashed := pictureOf(m, desktop).rows()
 	assert.Equal(t, []int{30, 0}, []int{all, dashed}, "ten rows on three servers")
-	for e := l.Story.Stops[5].Event; e < l.Story.Stops[6].Event; e++ {
+	for e := l.Story.Stops[written-2].Event; e < l.Story.Stops[written-1].Event; e++ {
 		seek(m, e)
 		_, dashed := pictureOf(m, desktop).rows()
 		mostDashed = max(mostDashed, dashed)
@@ -116,7 +118,7 @@ func TestAStopWithTabletServersHasFewLabelsAndNoErrorCode(t *testing.T) {
 }
 
 func TestAPartitionIsMarkedOnItsLinksAndCrossesNoMemory(t *testing.T) {
-	sc := sceneNamed(t, "sandbox-kudu")
+	sc := sceneNamed(t, "testdata/three-tablets")
 	script := "wait 4s\nsplit M1\nstop process M1 running\ncaption Cut.\nshow map M1 M2\npoint link M1 M2\npoint memory M1\n"
 	sc, err := scenes.Parse("own.scene", []byte(strings.Replace(sc.Text, "wait 4s\n", script, 1)))
 	require.NoError(t, err)

@@ -122,7 +122,7 @@ func TestWhatThePaxosLessonsClaimHoldsForOtherSeeds(t *testing.T) {
 }
 
 func TestAClientsCardHasNoAnswerThatItGotUnderAnotherName(t *testing.T) {
-	l := playOnce(t, sceneNamed(t, "cassandra-17461"), scenes.Options{Variant: "v1"})
+	l := playOnce(t, sceneNamed(t, "testdata/coordinator"), scenes.Options{Variant: "v1"})
 	words := strings.Join(l.frame(len(l.Story.Stops), desktop).words(), " ")
 	assert.Contains(t, words, "Wrong")
 	assert.NotContains(t, words, "node4 said", "node4 answered alice")

@@ -50,24 +50,28 @@ func TestCoreLessonsAreReadableOnAPhoneAndBesideTheLanes(t *testing.T) {
 }
 
 func TestDecisiveStopsTellTheirPointWithoutTheCaption(t *testing.T) {
-	for _, c := range []struct {
+	type row struct {
 		scene string
 		stop  int
 		words []string
-	}{
-		{"kudu-basics", 7, []string{"5 rows", "10 rows written"}},
+	}
+	at := func(scene, caption string, words ...string) row {
+		return row{scene, lessonNamed(t, scene).stopSaying(t, caption), words}
+	}
+	for _, c := range []row{
+		at("testdata/map", "are written", "5 rows", "10 rows written", "its cache"),
+		at("testdata/two-maps", "leads again", "?", "reports in term 1", "not used", "lost"),
+		at("testdata/two-maps", "no news", "heartbeat", "reports in term 1"),
+		at("testdata/two-maps", "times out", "rename timed out", "nowhere to send", "purchases v1", "tablet of orders"),
+		at("testdata/recovery", "learns of red", "promise; I accepted", "must propose", "red"),
+		at("testdata/coordinator", "chooses first",
+			"asks node2 and node3", "believes node4 is down", "not asked", "not read yet: I am up", "bob"),
 		{"kudu-server-dies", 8, []string{"write timed out at tablet 2", "2 rows", "1 of 3"}},
 		{"soft-state", 2, []string{"orders", "lost", "crashed"}},
 		{"soft-state", 4, []string{"cannot create:", "0 of 3 servers known"}},
 		{"soft-state", 5, []string{"full report"}},
-		{"kudu-1353", 7, []string{"?", "reports in term 1", "not used", "lost"}},
-		{"kudu-1353", 8, []string{"heartbeat", "reports in term 1"}},
-		{"kudu-1353", 10, []string{"rename timed out", "nowhere to send", "purchases v1", "tablet of orders"}},
 		{"kudu-3266", 8, []string{"Wrong answer:", "stale leads term 1", "no table-1", "Is there a table-1?",
 			"B said", "table-1 is created"}},
-		{"paxos-basics", 8, []string{"promise; I accepted", "must propose", "red"}},
-		{"cassandra-17461", 7,
-			[]string{"asks node2 and node3", "believes node4 is down", "not asked", "not read yet: I am up", "bob"}},
 	} {
 		l := lessonNamed(t, c.scene)
 		l.frame(c.stop, desktop).assertSays(t, c.words, "%s, stop %d", c.scene, c.stop)
@@ -109,7 +113,7 @@ func TestAnEntryMovesIntoItsPlaceInTheLog(t *testing.T) {
 }
 
 func TestALostMessageIsSeenToBeLost(t *testing.T) {
-	l := lessonNamed(t, "paxos-basics")
+	l := lessonNamed(t, "paxos-late-proposal")
 	m, tr := l.model(), l.Story.Trace
 	for id, e := range tr.Events {
 		if e.Kind != trace.Drop || !strings.HasPrefix(tr.Text(tr.Events[e.Cause].Text), "propose") {
@@ -124,8 +128,8 @@ func TestALostMessageIsSeenToBeLost(t *testing.T) {
 }
 
 func TestNodesGlideBetweenSubjects(t *testing.T) {
-	l := lessonNamed(t, "raft-election")
-	m := l.toStop(l.model(), 3)
+	l := lessonNamed(t, "raft-leader-election")
+	m := l.toStop(l.model(), l.stopSaying(t, "has a majority"))
 	from := pictureOf(m, desktop).Layout
 	m.Focus.Diagram = query.LogDiagram
 	to := pictureOf(m, desktop).Layout
@@ -141,7 +145,7 @@ func TestNodesGlideBetweenSubjects(t *testing.T) {
 }
 
 func TestEchoRaceTellsWhichThreadEndedFirst(t *testing.T) {
-	for id, late := range map[string]bool{"cassandra-17461": true, "cassandra-range-movement": false} {
+	for id, late := range map[string]bool{"testdata/coordinator": true, "cassandra-range-movement": false} {
 		l := lessonNamed(t, id)
 		if !late {
 			l = playOnce(t, l.Run.Scene, scenes.Options{Variant: "t1"})

@@ -1,7 +1,6 @@
 package picturetest
 
 import (
-	"os"
 	"strings"
 	"testing"
 
@@ -12,17 +11,11 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/render/draw"
-	"tabletop/scenes"
 )
 
 // etcdLesson plays the etcd scene in testdata that has "one", "three" or "five" members.
 func etcdLesson(t *testing.T, members string) *lesson {
-	name := "testdata/" + members + ".scene"
-	text, err := os.ReadFile(name)
-	require.NoError(t, err)
-	sc, err := scenes.Parse(name, text)
-	require.NoError(t, err)
-	l := playOnce(t, sc, scenes.Options{})
+	l := lessonNamed(t, "testdata/"+members)
 	for _, stop := range l.Story.Stops {
 		require.Empty(t, stop.Instead, stop.Caption)
 	}

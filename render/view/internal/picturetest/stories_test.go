@@ -67,13 +67,6 @@ func storyIn(t *testing.T, dir string) *lesson {
 	return storyOf(dir, logs, logs.Report.MainIncident(0), false)
 }
 
-// stopSaying returns the number of the first stop whose caption has some words.
-func (l *lesson) stopSaying(t *testing.T, words string) int {
-	i := slices.IndexFunc(l.Story.Stops, func(s slide.Stop) bool { return strings.Contains(s.Caption, words) })
-	require.GreaterOrEqual(t, i, 0, words)
-	return i + 1
-}
-
 // cardOf returns the words on a node's card.
 func (l *lesson) cardOf(t *testing.T, p *picture, name string) string {
 	i := slices.IndexFunc(p.Places, func(place view.Place) bool { return l.Story.Trace.Node(place.Node).Name == name })

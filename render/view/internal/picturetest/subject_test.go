@@ -215,10 +215,12 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 }
 
 func TestAMemoryIsFilledWhenAReportIsRead(t *testing.T) {
-	l := lessonNamed(t, "hard-soft")
-	m, tr := l.toStop(l.model(), 5), l.Story.Trace
+	l := lessonNamed(t, "testdata/map")
+	reported := l.stopSaying(t, "have reported")
+	m, tr := l.toStop(l.model(), reported), l.Story.Trace
+	from, to := l.Story.Stops[reported-2].Event, l.Story.Stops[reported-1].Event
 	full := 0
-	for e := l.Story.Stops[3].Event + 1; e <= l.Story.Stops[4].Event; e++ {
+	for e := from + 1; e <= to; e++ {
 		seek(m, e)
 		words := strings.Join(pictureOf(m, desktop).words(), "|")
 		if ev := tr.Events[e]; ev.Kind == trace.Request && tr.Text(ev.Text) == "full report" && ev.Peer == m.Focus.Nodes[0] {
@@ -226,7 +228,7 @@ func TestAMemoryIsFilledWhenAReportIsRead(t *testing.T) {
 		}
 		require.GreaterOrEqual(t, full, strings.Count(words, "full report"), "event %d", e)
 		require.NotContains(t, words, "heartbeat", "event %d", e)
-		read := slices.ContainsFunc(tr.Events[l.Story.Stops[3].Event:e+1], func(ev trace.Event) bool {
+		read := slices.ContainsFunc(tr.Events[from:e+1], func(ev trace.Event) bool {
 			return ev.Kind == trace.Note && ev.Node == m.Focus.Nodes[0] && strings.HasPrefix(tr.Text(ev.Text), "full report")
 		})
 		require.Equal(t, !read, strings.Contains(words, "|?|"), "event %d", e)
@@ -257,17 +259,17 @@ func TestALessonOpensOnNodesThatRun(t *testing.T) {
 }
 
 func TestASubjectThatIsStillLandingIsMarkedWhereItIs(t *testing.T) {
-	l := lessonNamed(t, "kudu-1353")
-	m := l.toStop(l.model(), 8)
+	l := lessonNamed(t, "kudu-1353-stuck-alter")
+	m := l.toStop(l.model(), l.stopSaying(t, "no changes to report"))
 	m.Flights = []player.Flight{{Send: query.MessageOf(l.Story.Trace, *m.About), Progress: 0.8}}
 	assert.Empty(t, unmarked(m, desktop))
 }
 
 func TestWordsAboutACellStandOutsideItsMaster(t *testing.T) {
-	l := lessonNamed(t, "kudu-1353")
+	l := lessonNamed(t, "testdata/two-maps")
 	for _, stage := range stages {
-		for stop, callout := range map[int]string{7: "not used", 9: "looks here"} {
-			m := l.toStop(l.model(), stop)
+		for caption, callout := range map[string]string{"leads again": "not used", "renames": "looks here"} {
+			m := l.toStop(l.model(), l.stopSaying(t, caption))
 			p := pictureOf(m, stage)
 			assert.Zero(t, m.Hit(p.Layout, p.placeOf(t, callout)).Node, "%s on %v", callout, stage)
 			assert.Contains(t, strings.Join(p.words(), " "), "reports", "the callout displaces nothing")

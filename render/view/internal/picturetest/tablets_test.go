@@ -41,10 +41,10 @@ func TestAClickOnATabletTellsItsHistory(t *testing.T) {
 	assert.Equal(t, view.Target{Message: -1}, m.Hit(layout, first.Add(100, 0)))
 }
 
-// afterScript runs a script in the Kudu sandbox that has tablet servers. The script must end with a stop, and the
+// afterScript runs a script in an idle Kudu cluster with three tablets. The script must end with a stop, and the
 // returned model is at that stop.
 func afterScript(t *testing.T, script string) *view.Model {
-	sc := sceneNamed(t, "sandbox-kudu")
+	sc := sceneNamed(t, "testdata/three-tablets")
 	text := strings.Replace(sc.Text, "wait 4s\n", "wait 4s\n"+script+"\ncaption Now.\n", 1)
 	sc, err := scenes.Parse("own.scene", []byte(text))
 	require.NoError(t, err)
