@@ -2,6 +2,7 @@ package narration
 
 import (
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -25,8 +26,20 @@ type sandbox struct {
 	t testing.TB
 }
 
+// findScene returns a built-in scene, or the tests' own if the name is that of a file.
+func findScene(name string) (*scenes.Scene, error) {
+	if !strings.HasSuffix(name, ".scene") {
+		return scenes.Find(name)
+	}
+	text, err := os.ReadFile("../testdata/" + name)
+	if err != nil {
+		return nil, err
+	}
+	return scenes.Parse(name, text)
+}
+
 func openSandbox(t testing.TB, id string, settings ...string) sandbox {
-	scene, err := scenes.Find(id)
+	scene, err := findScene(id)
 	require.NoError(t, err)
 	var options scenes.Options
 	for _, setting := range settings {
@@ -202,7 +215,7 @@ func BenchmarkDraggingBack(b *testing.B) {
 }
 
 func TestAStepTellsGossipAsABelief(t *testing.T) {
-	s := openSandbox(t, "sandbox-cassandra")
+	s := openSandbox(t, "quiet-ring.scene")
 	s.play("3s", "split node2", "30s")
 	var steps []string
 	for _, change := range s.changes {
@@ -212,7 +225,7 @@ func TestAStepTellsGossipAsABelief(t *testing.T) {
 }
 
 func TestASpareNodeAddsNoNumberedStop(t *testing.T) {
-	s := openSandbox(t, "sandbox-cassandra")
+	s := openSandbox(t, "quiet-ring.scene")
 	require.NoError(t, s.try("crash node1"))
 	require.Len(t, s.Highlights(), 1)
 }

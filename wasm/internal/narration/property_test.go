@@ -52,7 +52,7 @@ var playgrounds = []playground{
 		moves:   []string{"put y 1", "get y at=NODE", "stall-disk NODE 3s"},
 	},
 	{
-		scene:   "sandbox-cassandra",
+		scene:   "quiet-ring.scene",
 		opening: []string{"3s"},
 		moves:   []string{"insert 0 red", "insert 0 blue at=NODE", "read 0", "read 0 at=NODE", "crash NODE", "join node5"},
 	},
@@ -179,13 +179,13 @@ func TestAnOutageIsAGraveTroubleWithItsCause(t *testing.T) {
 }
 
 func TestAJoiningNodeExitsWhileItsOtherRequestsTimeOut(t *testing.T) {
-	ring := slices.IndexFunc(playgrounds, func(p playground) bool { return p.scene == "sandbox-cassandra" })
+	ring := slices.IndexFunc(playgrounds, func(p playground) bool { return p.scene == "quiet-ring.scene" })
 	s, _ := playgrounds[ring].improvise(t, 125)
 	assert.Contains(t, s.transcript(), "exit")
 }
 
 func TestNothingIsPredictedOfAJoiningNodeThatExitsFirst(t *testing.T) {
-	s := openSandbox(t, "sandbox-cassandra")
+	s := openSandbox(t, "quiet-ring.scene")
 	s.play("3s", "join node5", "300ms", "crash node1", "30s", "split node5", "4s")
 	for range 20 {
 		if timer := s.presentTimer(); timer != nil {

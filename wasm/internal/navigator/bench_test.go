@@ -79,7 +79,7 @@ func BenchmarkLiveRun(b *testing.B) {
 
 // BenchmarkDrag measures Go's share of one move of a race's handle.
 func BenchmarkDrag(b *testing.B) {
-	for _, id := range []string{"kudu-3266", "cassandra-17461", "soft-state", "kudu-server-dies"} {
+	for _, id := range []string{"kudu-3266", "cassandra-echo-race", "soft-state", "kudu-server-dies"} {
 		b.Run(id, func(b *testing.B) {
 			n := New(session.New())
 			n.session.Display.Arrange(draw.Point{X: 1280, Y: 540}, draw.Rect{})

@@ -48,7 +48,7 @@ func TestTheCuresThatStepShowsAreThoseThatTheCountsConfirm(t *testing.T) {
 	t.Parallel()
 	cures := 0
 	for _, sc := range scenes.Outlines() {
-		sampled := sc.ID == "kudu-3266" || sc.ID == "cassandra-17461" || testsize.Takes(sc.ID, 12)
+		sampled := sc.ID == "kudu-3266" || sc.ID == "cassandra-echo-race" || testsize.Takes(sc.ID, 12)
 		if sc.Sandbox || sc.Kind == scenes.Recorded || !sampled {
 			continue
 		}
@@ -86,7 +86,7 @@ func impactOnARareFailure(t *testing.T, sc *scenes.Scene, variant string) impact
 
 func TestWorkersShareTheSeedsAndFinishInAnyOrder(t *testing.T) {
 	testsize.NeedsFull(t)
-	n := learning(t, "why-replicate&cure=ask-majority")
+	n := learning(t, "keeping-copies&cure=ask-majority")
 	var running []*protocol.Job
 	seeds := 0
 	for job := n.NextJob(); job != nil; job = n.NextJob(running...) {
@@ -102,7 +102,7 @@ func TestWorkersShareTheSeedsAndFinishInAnyOrder(t *testing.T) {
 		do(t, n, protocol.Intent{Type: "counted", Job: job})
 		assert.Nil(t, n.NextJob(running[:i]...))
 	}
-	alone := learning(t, "why-replicate&cure=ask-majority")
+	alone := learning(t, "keeping-copies&cure=ask-majority")
 	countAll(t, alone)
 	assert.Equal(t, alone.Place().Cure, n.Place().Cure)
 }

@@ -25,24 +25,31 @@ func TestEachLessonLeadsToTheNextAndTheLastToTheResults(t *testing.T) {
 		return ids
 	}
 	assert.Equal(t, chapter.CorePath(), chain("keeping-copies", 100))
-	assert.Equal(t, chapter.CorePath()[1:], chain("why-replicate", 100)[1:], "a lesson that was replaced still leads on")
-	assert.True(t, n.course.After("cassandra-17461").EndsCourse)
+	assert.True(t, n.course.After("cassandra-echo-race").EndsCourse)
 	assert.Equal(t, "failover", n.course.After("soft-state").Next.ID)
-	assert.True(t, n.course.After("why-replicate").Announced)
+	assert.True(t, n.course.After("keeping-copies").Announced)
 
-	chosen := []string{"why-replicate", "hard-soft"}
+	chosen := []string{"keeping-copies", "soft-state"}
 	do(t, n, protocol.Intent{Type: "course", List: chosen})
-	assert.Equal(t, chosen, chain("why-replicate", 100))
-	assert.False(t, n.course.After("why-replicate").Announced, "its last words are about elections")
-	follow(t, n, "#scene=hard-soft&screen=remember", nil)
+	assert.Equal(t, chosen, chain("keeping-copies", 100))
+	assert.False(t, n.course.After("keeping-copies").Announced, "its last words are about elections")
+	follow(t, n, "#scene=soft-state&screen=remember", nil)
 	assert.Equal(t, []string{"course-end"}, pressAll(t, n, "next"))
-	assert.Equal(t, protocol.Score{Got: 1, Of: 2}, n.Results(`{"done": ["hard-soft", "drill"]}`).Lessons)
+	assert.Equal(t, protocol.Score{Got: 1, Of: 2}, n.Results(`{"done": ["soft-state", "drill"]}`).Lessons)
+}
+
+func TestAReplacedLessonLeadsOnAndCountsForItsSuccessor(t *testing.T) {
+	n := visit(t, desktop, "#results")
+	assert.Equal(t, chapter.CorePath()[1], n.course.After("why-replicate").Next.ID)
+	assert.True(t, n.course.After("why-replicate").Announced)
+	assert.True(t, n.course.After("cassandra-17461").EndsCourse)
+	assert.Equal(t, protocol.Score{Got: 1, Of: 16}, n.Results(`{"done": ["why-replicate"]}`).Lessons)
 }
 
 func TestResultsCountTheCourseAndNameWhatToRevisit(t *testing.T) {
 	n := visit(t, desktop, "#results")
-	got := n.Results(`{"done": ["why-replicate", "challenge-stale-answer", "first-start", "gone"],
-		"guesses": [{"scene": "kudu-3266", "stop": 7, "option": 2}, {"scene": "hard-soft", "stop": 2, "option": 2},
+	got := n.Results(`{"done": ["keeping-copies", "challenge-stale-answer", "first-start", "gone"],
+		"guesses": [{"scene": "kudu-3266", "stop": 7, "option": 2}, {"scene": "raft-partition", "stop": 2, "option": 1},
 			{"scene": "gone", "stop": 1, "option": 0}],
 		"drills": [{"seed": 7, "cause": "crash", "node": "A", "change": "restart"}]}`)
 	assert.Equal(t, protocol.Score{Got: 1, Of: 16}, got.Lessons)
@@ -53,7 +60,7 @@ func TestResultsCountTheCourseAndNameWhatToRevisit(t *testing.T) {
 	assert.Equal(t, "Yes, if A reads the question first.", got.Revisit[0].Answer)
 	assert.Equal(t, "No, it is told nothing.", got.Revisit[0].Mistake)
 	assert.Equal(t, "etcd-flaky-link", got.Revisit[1].Scene)
-	assert.Equal(t, "hard-soft", got.Right[0].Scene)
+	assert.Equal(t, "raft-partition", got.Right[0].Scene)
 	assert.Equal(t, "raft-leader-election", got.Left[0].ID)
 
 	all, err := json.Marshal(class.Result{Done: chapter.CorePath()})
@@ -71,7 +78,7 @@ func TestResultsCountTheCourseAndNameWhatToRevisit(t *testing.T) {
 		assert.Empty(t, n.Results(string(earlier)).Left, "a finished course stays finished")
 	}
 
-	damaged := n.Results(`{"done": ["soft-state"], "guesses": [{"scene": "hard-soft", "stop": 2, "option": "2"}]}`)
+	damaged := n.Results(`{"done": ["soft-state"], "guesses": [{"scene": "raft-partition", "stop": 2, "option": "2"}]}`)
 	assert.NotEmpty(t, damaged.Problem)
 	assert.Equal(t, []protocol.Score{{Got: 1, Of: 16}, {}}, []protocol.Score{damaged.Lessons, damaged.Guesses})
 	assert.Equal(t, []string{"front"}, pressAll(t, n, "previous"))
@@ -98,8 +105,8 @@ func TestALearnerAndTheirTrainerSeeTheSameScore(t *testing.T) {
 }
 
 func TestTheCourseOpensALessonWithItsVictim(t *testing.T) {
-	n := learning(t, "kudu-1353")
-	assert.Equal(t, "today", n.course.After("kudu-1353").Next.Opens)
+	n := learning(t, "kudu-1353-stuck-alter")
+	assert.Equal(t, "today", n.course.After("kudu-1353-stuck-alter").Next.Opens)
 
 	follow(t, n, "#scene=create-through-failover&variant=today&at=6", nil)
 	assert.Contains(t, n.Place().Caption, "already exists")
@@ -118,17 +125,17 @@ func TestTheCourseOpensALessonWithItsVictim(t *testing.T) {
 		assert.Equal(t, []string{"default", "today"}, []string{cure.Original.Variant, cure.Changed.Variant}, released)
 	}
 
-	do(t, n, protocol.Intent{Type: "course", List: []string{"kudu-1353", "create-through-failover"}})
-	assert.Empty(t, n.course.After("kudu-1353").Next.Opens, "a trainer's course has the default variant")
+	do(t, n, protocol.Intent{Type: "course", List: []string{"kudu-1353-stuck-alter", "create-through-failover"}})
+	assert.Empty(t, n.course.After("kudu-1353-stuck-alter").Next.Opens, "a trainer's course has the default variant")
 }
 
 func TestATurnIsMarkedOnlyAfterAHint(t *testing.T) {
-	n := learning(t, "kudu-422&at=1")
+	n := learning(t, "kudu-422-masters&at=1")
 	assert.False(t, n.Place().Turn.Hinted)
 	do(t, n, protocol.Intent{Type: "hint"})
 	assert.True(t, n.Place().Turn.Hinted)
 	do(t, n, next)
 	assert.Contains(t, n.Do(protocol.Intent{Type: "hint"}).Error, "not the learner's turn")
 
-	assert.True(t, visit(t, present, "#scene=kudu-422&at=1").Place().Turn.Hinted, "a room cannot ask")
+	assert.True(t, visit(t, present, "#scene=kudu-422-masters&at=1").Place().Turn.Hinted, "a room cannot ask")
 }

@@ -15,7 +15,6 @@ import (
 func TestEachWayOfADecisionIsToldToTheClosingCardAndReopens(t *testing.T) {
 	for id, goesWrong := range map[string][]bool{
 		"kudu-3266":           {true, false},
-		"cassandra-17461":     {true, false},
 		"soft-state":          {true, false},
 		"cassandra-echo-race": {true, false},
 		"kudu-server-dies":    {true, true, true, false},
@@ -61,7 +60,7 @@ func TestTheOtherWayIsOneIntentAwayAndKeepsEarlierGuesses(t *testing.T) {
 	assert.Equal(t, 8, n.State().Step)
 	assert.Equal(t, map[int]int{4: 1}, n.View().Guesses)
 	assert.Contains(t, n.Do(protocol.Intent{Type: "decide", Variant: "retry"}).Error, "no way")
-	assert.Contains(t, learning(t, "kudu-1353").Do(protocol.Intent{Type: "decide"}).Error, "nothing to decide")
+	assert.Contains(t, learning(t, "keeping-copies").Do(protocol.Intent{Type: "decide"}).Error, "nothing to decide")
 }
 
 func TestALearnerSkipsStopsThatLinksAndScriptsStillReach(t *testing.T) {
@@ -69,15 +68,23 @@ func TestALearnerSkipsStopsThatLinksAndScriptsStillReach(t *testing.T) {
 		from, intent string
 		want         int
 	}{
-		{"0", "next", 3}, {"3", "previous", 0}, {"1", "next", 2}, {"9", "previous", 8}, {"0", "step", 1}, {"3", "back", 2},
+		{"0", "next", 3}, {"3", "previous", 0}, {"1", "next", 2}, {"2", "previous", 1}, {"0", "step", 1}, {"3", "back", 2},
 	} {
-		n := learning(t, "kudu-basics&at="+c.from)
+		n := learning(t, "kudu-1374&at="+c.from)
 		do(t, n, protocol.Intent{Type: c.intent})
 		assert.Equal(t, c.want, n.Place().Step, c)
 	}
-	details := learning(t, "kudu-basics")
+	details := learning(t, "kudu-1374")
 	do(t, details, protocol.Intent{Type: "learn"}, next)
 	assert.Equal(t, 1, details.Place().Step)
+}
+
+func TestToAScriptALessonIsAtItsEndAlsoWhereTheLastStopIsSkipped(t *testing.T) {
+	n := learning(t, "lease-clock")
+	require.Contains(t, pressAll(t, n, "next"), "remember")
+	run := n.session.Run()
+	require.Less(t, run.PathEnd(), len(run.Stops))
+	assert.Equal(t, len(run.Stops), n.Place().Step)
 }
 
 // clickRacer looks for a racer in the picture as the pointer would, and lets it go first as the page does.
@@ -150,7 +157,11 @@ func TestAQuestionAfterTheRaceIsStillAsked(t *testing.T) {
 }
 
 func TestALinkToTheChangesOfALessonWithOneCureOpensThatCure(t *testing.T) {
-	for address, want := range map[string]string{"raft-election&screen=changes": "cure pre-vote", "cassandra-17461&cure=v2": "cure v2"} {
+	for address, want := range map[string]string{
+		"etcd-rejoin&screen=changes":          "cure pre-vote",
+		"raft-leader-election&screen=changes": "cure cut-off",
+		"cassandra-echo-race&cure=known-ring": "cure known-ring",
+	} {
 		n := learning(t, address)
 		assert.Equal(t, want, nameOf(n))
 		assert.Contains(t, pressAll(t, n, "next"), "remember")

@@ -36,7 +36,7 @@ func raceShown(n *Navigator) []any {
 }
 
 func TestAPositionThatWasSeenIsShownWithoutARun(t *testing.T) {
-	for _, link := range []string{"kudu-3266&screen=race", "raft-election&screen=race", "kudu-3266&screen=race&cure=read-index"} {
+	for _, link := range []string{"kudu-3266&screen=race", "raft-leader-election&screen=race", "kudu-3266&screen=race&cure=read-index"} {
 		n, plain := learning(t, link), learning(t, link)
 		values := n.View().Race.Handle.Values
 		first, second := values[1], values[len(values)-1]

@@ -156,9 +156,12 @@ func TestARequestAfterTheResumeIsToldHowLateItWas(t *testing.T) {
 
 func TestEverySandboxDrawsTheRaceAtAPausedNode(t *testing.T) {
 	testsize.NeedsFull(t)
-	for _, scene := range []string{"sandbox", "sandbox-kudu", "sandbox-etcd", "sandbox-cassandra"} {
+	for _, scene := range []string{"sandbox", "kudu-live", "sandbox-etcd", "cassandra-live"} {
 		for node := range 3 {
 			h := playing(t, scene)
+			if scene == "cassandra-live" { // Its workload asks every node, and would add its own requests to the race.
+				h.click("", "Stop writing")
+			}
 			h.watch(15)
 			id := h.Place().Nodes[node].ID
 			h.act(15, "pause "+id)

@@ -35,20 +35,60 @@ func TestTheQuestionTellsOnlyOfChangesThatWereTried(t *testing.T) {
 	assert.False(t, n.View().Changes.Offered[0].Tried, "with other settings")
 }
 
+// cutOffRead is a lesson whose read times out. One change cures that, and the other gives a wrong answer instead.
+const cutOffRead = `-- scene --
+id      own
+title   A read at a member that is cut off
+system  etcd
+source  no ticket
+
+-- cluster --
+members  A B C
+clients  client
+
+-- variants --
+default     timeout  linearizable      C checks with the leader.
+ask-leader  clean    linearizable      The client asks the leader.
+local-read  anomaly  not-linearizable  C answers from its own copy.
+
+-- script --
+lead A
+wait 500ms
+put x 1 at=A
+wait 500ms
+split C
+put x 2 at=A
+wait 500ms
+[default] get x at=C within=1s
+[ask-leader] get x at=A
+[local-read] get x serializable at=C
+stop answered get x * within 5s
+  caption  The read has ended.
+`
+
 func TestAWorseVariantIsNoFix(t *testing.T) {
-	changes := learning(t, "cassandra-17461&screen=changes").View().Changes
+	n := openText(t, cutOffRead)
+	do(t, n, protocol.Intent{Type: "screen", Screen: "changes"})
+	changes := n.View().Changes
 	assert.True(t, changes.Fixes)
-	assert.Equal(t, []protocol.Change{{Variant: "v1"}}, changes.Worse)
+	assert.Equal(t, []protocol.Change{{Variant: "local-read"}}, changes.Worse)
 	assert.NotContains(t, changes.Offered, changes.Worse[0])
 }
 
 func TestLuckIsNoCure(t *testing.T) {
-	n := learning(t, "cassandra-17461&tried=v2&screen=changes")
+	n := learning(t, "cassandra-echo-race&tried=known-ring&screen=changes")
 	countAll(t, n)
-	want := protocol.Change{Variant: "v2", Tried: true, Verdict: "By luck, no timeouts", Share: "in 200 runs"}
-	assert.Equal(t, want, n.View().Changes.Offered[0])
+	want := protocol.Change{Variant: "known-ring", Tried: true, Verdict: "Passes, and tests nothing", Share: "in 200 runs"}
+	assert.Contains(t, n.View().Changes.Offered, want)
 
-	_, err := scenes.Parse("a.scene", []byte(strings.Replace(n.scene().Text, "luck  v2", "luck v3", 1)))
+	withoutWords := strings.NewReplacer("cassandra-echo-race", "own", " : "+want.Verdict, "")
+	own := openText(t, withoutWords.Replace(n.scene().Text))
+	do(t, own, protocol.Intent{Type: "cure", Variant: "known-ring"}, protocol.Intent{Type: "screen", Screen: "changes"})
+	countAll(t, own)
+	want.Verdict = "By luck, no timeouts"
+	assert.Contains(t, own.View().Changes.Offered, want)
+
+	_, err := scenes.Parse("a.scene", []byte(strings.Replace(n.scene().Text, "luck  known-ring", "luck v3", 1)))
 	assert.ErrorContains(t, err, `luck: there is no variant "v3" above`)
 }
 
@@ -76,9 +116,9 @@ func TestStepDuringMotionFinishesItAndStays(t *testing.T) {
 }
 
 func TestQuickPressesSkipNoScreen(t *testing.T) {
-	n, press := learning(t, "why-replicate&at=3"), protocol.Intent{Type: "next", Animate: true}
+	n, press := learning(t, "keeping-copies&at=11"), protocol.Intent{Type: "next", Animate: true}
 	do(t, n, press, press)
-	assert.Equal(t, 6, n.Place().Step)
+	assert.Equal(t, 12, n.Place().Step)
 	do(t, n, press)
 	require.True(t, n.Place().Moving)
 	do(t, n, press)
@@ -127,14 +167,14 @@ func TestALinkForSomebodyElseHasNoGuesses(t *testing.T) {
 
 func TestAnAddressThatDoesNotFitItsLessonIsTold(t *testing.T) {
 	for address, want := range map[string]string{
-		"#scene=hard-soft&screen=changes":   "there is no screen changes here",
-		"#scene=sandbox&screen=remember":    "there is no screen remember here",
-		"#scene=drill&screen=drill-trial":   "there is no screen drill-trial here",
-		"#scene=kudu-3266&cure=magic":       `unknown variant "magic"`,
-		"#scene=kudu-3266&tried=magic":      `left out: unknown variant "magic"`,
-		"#scene=kudu-3266&guess=7:9":        "left out: guess: there is no option 9",
-		"#scene=kudu-3266&cause=pause":      "left out: only the drill",
-		"#scene=drill&cause=pause&node=A-B": "left out: this cause cannot be",
+		"#scene=kudu-tablets&screen=changes": "there is no screen changes here",
+		"#scene=sandbox&screen=remember":     "there is no screen remember here",
+		"#scene=drill&screen=drill-trial":    "there is no screen drill-trial here",
+		"#scene=kudu-3266&cure=magic":        `unknown variant "magic"`,
+		"#scene=kudu-3266&tried=magic":       `left out: unknown variant "magic"`,
+		"#scene=kudu-3266&guess=7:9":         "left out: guess: there is no option 9",
+		"#scene=kudu-3266&cause=pause":       "left out: only the drill",
+		"#scene=drill&cause=pause&node=A-B":  "left out: this cause cannot be",
 	} {
 		n := newPage(t, desktop)
 		do(t, n, Link(address).Open)

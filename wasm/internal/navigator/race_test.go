@@ -19,7 +19,7 @@ func order(lane int) protocol.Intent { return protocol.Intent{Type: "order", Opt
 func dragTo(value string) protocol.Intent { return protocol.Intent{Type: "drag", Value: value} }
 
 func TestStepAlonePlaysTheFailureAndLeadsToItsRace(t *testing.T) {
-	for id, harmless := range map[string]string{"kudu-3266": "41ms", "cassandra-17461": "250us", "soft-state": "1025ms"} {
+	for id, harmless := range map[string]string{"kudu-3266": "41ms", "cassandra-echo-race": "250us", "soft-state": "1025ms"} {
 		n := learning(t, id)
 		for n.Place().Screen == screen.Stop {
 			assert.Nil(t, n.View().Race, id)
@@ -49,17 +49,17 @@ func TestStepAlonePlaysTheFailureAndLeadsToItsRace(t *testing.T) {
 
 func TestHowOftenItGoesWrongIsOneIntentAway(t *testing.T) {
 	testsize.NeedsFull(t)
-	n := learning(t, "cassandra-17461&screen=race")
+	n := learning(t, "cassandra-echo-race&screen=race")
 	text := func() string { return strings.Join(n.View().Race.Sentences, "\n") }
 	assert.NotContains(t, text(), "Timeouts")
 	do(t, n, protocol.Intent{Type: "often", On: true}, dragTo("1ms"))
 	countAll(t, n)
-	assert.Contains(t, text(), "Timeouts in 100 runs, simulated: 34 at 0 ms, 40 at 1 ms")
+	assert.Contains(t, text(), "Timeouts in 100 runs, simulated: 31 at 0 ms, 41 at 1 ms")
 	assert.Contains(t, text(), "10 of 28 at 0 ms, 29 of 30 at 10 ms")
 
-	do(t, n, protocol.Intent{Type: "cure", Variant: "v2-wait", Dragged: true}, protocol.Intent{Type: "often", On: true})
+	do(t, n, protocol.Intent{Type: "cure", Variant: "wait", Dragged: true}, protocol.Intent{Type: "often", On: true})
 	countAll(t, n)
-	assert.Contains(t, text(), "without the change: 34 at 0 ms")
+	assert.Contains(t, text(), "without the change: 31 at 0 ms")
 	assert.Contains(t, text(), "with it: 0 at 0 ms, 0 at 1 ms")
 }
 
@@ -82,9 +82,9 @@ func TestACureIsTheSameDiagram(t *testing.T) {
 
 func TestReleasedOrdersStillReachTheirWays(t *testing.T) {
 	for address, ways := range map[string][2]string{
-		"kudu-3266&at=7":       {"default", "news-first"},
-		"cassandra-17461&at=6": {"v2-race", "echo-first"},
-		"soft-state&at=3":      {"default", "ask-later"},
+		"kudu-3266&at=7":           {"default", "news-first"},
+		"cassandra-echo-race&at=8": {"default", "reply-first"},
+		"soft-state&at=3":          {"default", "ask-later"},
 	} {
 		n := learning(t, address)
 		stop := n.Place().Step
@@ -114,8 +114,14 @@ func ownScene(t *testing.T, without ...string) *Navigator {
 			text.WriteString(strings.Replace(line, "id        kudu-3266", "id        own", 1))
 		}
 	}
+	return openText(t, text.String())
+}
+
+// openText opens the text of a scene as a user's file.
+func openText(t *testing.T, text string) *Navigator {
+	t.Helper()
 	n := newPage(t, desktop)
-	do(t, n, protocol.Intent{Type: "open", Files: []protocol.File{{Name: "own.scene", Text: text.String()}}})
+	do(t, n, protocol.Intent{Type: "open", Files: []protocol.File{{Name: "own.scene", Text: text}}})
 	return n
 }
 
@@ -141,7 +147,7 @@ func TestAKnobWithoutRacersKeepsTheClusterInSight(t *testing.T) {
 }
 
 func TestARetryShowsBothAnswersAndKeepsItsVerdict(t *testing.T) {
-	for address, staysBad := range map[string]bool{"kudu-3266&cure=retry": true, "cassandra-17461&cure=v2-retry": false} {
+	for address, staysBad := range map[string]bool{"kudu-3266&cure=retry": true, "cassandra-echo-race&cure=retry": false} {
 		n := learning(t, address)
 		cure := n.Place().Cure
 		require.Len(t, cure.Original.Race.Outcomes, 1)
@@ -160,7 +166,7 @@ func TestAnArrangedCountStandsBesideTheLessonsOwn(t *testing.T) {
 	assert.Equal(t, "160 of 200 runs", cure.Original.Share)
 	assert.Equal(t, &protocol.Share{Runs: 200, Bad: 10}, cure.Original.Otherwise)
 	assert.Contains(t, cure.Arranged, "still connected")
-	assert.Nil(t, learning(t, "cassandra-17461&cure=v2-wait").Place().Cure.Original.Otherwise)
+	assert.Nil(t, learning(t, "cassandra-echo-race&cure=wait").Place().Cure.Original.Otherwise)
 }
 
 func TestARoomChoosesAnOrderThatIsHiddenAndThenSeesTheHarmfulOne(t *testing.T) {

@@ -49,7 +49,7 @@ func TestAPausedMasterAnswersWronglyAtAnyPace(t *testing.T) {
 	if testsize.IsRelease() {
 		paces = append(paces, 1000, 200_000, 1_200_000, 1_600_000, 2_000_000, 4_000_000, 9_900_000, 31_000_000, 70_000_000)
 	}
-	for _, scene := range []string{"kudu-live", "sandbox-kudu", "sandbox"} {
+	for _, scene := range []string{"kudu-live", "sandbox"} {
 		for i := range len(paces) * len(paces) {
 			beforeCreate, beforeAsk := paces[i/len(paces)], paces[i%len(paces)]
 			t.Run(fmt.Sprint(scene, "/", beforeCreate, "/", beforeAsk), func(t *testing.T) {
@@ -115,13 +115,17 @@ func TestASandboxAsksForNoOrderByItself(t *testing.T) {
 func TestTheBarSwitchesTheWorkload(t *testing.T) {
 	bar := func(h *learner) []string { return labels(h.session.Menus().Requests("", "")) }
 	assert.Equal(t, []string{"Stop writing", "Create a table"}, bar(playing(t, "kudu-live")))
-	for _, scene := range []string{"sandbox-kudu", "sandbox-etcd"} {
+	for _, scene := range []string{"kudu-live", "sandbox-etcd"} {
 		h := playing(t, scene)
+		if scene == "kudu-live" {
+			h.click("", "Stop writing")
+		}
+		before := len(h.State().Operations)
 		h.click("", "Keep writing")
 		h.pass(5e6)
 		h.click("", "Stop writing")
 		made := len(h.State().Operations)
-		assert.Greater(t, made, 10)
+		assert.Greater(t, made-before, 10)
 		h.pass(5e6)
 		assert.Len(t, h.State().Operations, made)
 		h.click("", "Keep writing")
@@ -158,7 +162,7 @@ func TestAPartitionIsHealedAsAWhole(t *testing.T) {
 }
 
 func TestACutOffMasterAnswersWrongly(t *testing.T) {
-	for _, scene := range []string{"kudu-live", "sandbox-kudu", "sandbox"} {
+	for _, scene := range []string{"kudu-live", "sandbox"} {
 		h := playing(t, scene)
 		h.pass(3e6)
 		old := h.leader()
@@ -173,11 +177,14 @@ func TestACutOffMasterAnswersWrongly(t *testing.T) {
 	}
 }
 
-func TestFurtherMastersContinueTheNumberingUnlessReleasedLinksNameThem(t *testing.T) {
-	for scene, want := range map[string][]string{"kudu-live": {"M4", "M5"}, "sandbox-kudu": {"A", "B"}} {
-		nodes := visit(t, desktop, "#scene="+scene+"&set=master-count:4,spare-masters:1").Place().Nodes
-		assert.Equal(t, want, []string{nodes[3].ID, nodes[4].ID})
-	}
+func TestFurtherMastersContinueTheNumberingOnlyIfTheSceneSaysSo(t *testing.T) {
+	further := func(n *Navigator) []string { return []string{n.Place().Nodes[3].ID, n.Place().Nodes[4].ID} }
+	n := learning(t, "kudu-live&set=master-count:4,spare-masters:1")
+	assert.Equal(t, []string{"M4", "M5"}, further(n))
+
+	withoutDots := strings.NewReplacer("kudu-live", "own", "M3 ...", "M3", "master-count", "master-count 4",
+		"spare-masters", "spare-masters 1")
+	assert.Equal(t, []string{"A", "B"}, further(openText(t, withoutDots.Replace(n.scene().Text))))
 }
 
 func TestOneClickSendsTwoContendingWrites(t *testing.T) {

@@ -46,12 +46,12 @@ func TestEachPlaceOfATalkHasItsAddress(t *testing.T) {
 }
 
 func TestAClickerWalksACourseOfTheFirstVersionOnlyInPresent(t *testing.T) {
-	const course = "version 1\nlesson kudu-basics\nlesson challenge-lost-entry\nlesson raft-replication\n"
-	assert.Equal(t, []string{"stop", "remember"}, pressAll(t, withCourse(t, course, "", "#scene=kudu-basics"), "next"))
+	const course = "version 1\nlesson kudu-tablets\nlesson challenge-lost-entry\nlesson raft-replication\n"
+	assert.Equal(t, []string{"stop", "remember"}, pressAll(t, withCourse(t, course, "", "#scene=kudu-tablets"), "next"))
 	n := withCourse(t, course, "present", "")
 	assert.Equal(t, []string{"stop", "remember", "live", "stop", "remember"}, pressAll(t, n, "next"))
 	pressAll(t, n, "previous")
-	assert.Equal(t, "kudu-basics", n.Place().Scene)
+	assert.Equal(t, "kudu-tablets", n.Place().Scene)
 }
 
 func TestAnEmbedKeepsToItsRange(t *testing.T) {
@@ -66,15 +66,15 @@ func TestAnEmbedKeepsToItsRange(t *testing.T) {
 }
 
 func TestATalkInADeckKeepsALessonsEnding(t *testing.T) {
-	n := withCourse(t, "version 2\nlesson kudu-basics\ncard Thanks\n", "", "#part=1")
+	n := withCourse(t, "version 2\nlesson kudu-tablets\ncard Thanks\n", "", "#part=1")
 	do(t, n, protocol.Intent{Type: "layout", Text: "embed", On: true})
 	do(t, n, protocol.Intent{Type: "seek", Step: new(n.pathEnd()), ByPosition: true}, protocol.Intent{Type: "next"})
 	assert.EqualValues(t, "remember", n.Place().Screen)
 }
 
 func TestTheNextScreenIsAnnouncedWhileACureMoves(t *testing.T) {
-	n := withCourse(t, "version 2\nlesson why-replicate stops=6 cures=ask-majority\ncard Thanks\n", "present", "#part=1")
-	do(t, n, protocol.Intent{Type: "next", Animate: true})
+	n := withCourse(t, "version 2\nlesson keeping-copies stops=12 cures=ask-majority\ncard Thanks\n", "present", "#part=1")
+	do(t, n, next, protocol.Intent{Type: "next", Animate: true}) // The cure has two screens before its outcomes.
 	require.True(t, n.Place().Moving)
 	assert.True(t, n.View().Coming.Outcomes)
 	do(t, n, next, next)
@@ -204,7 +204,7 @@ func TestASandboxOfATalkHasANoteAndANextSlide(t *testing.T) {
 }
 
 func TestEtcdsSlideBeginsWithASteadyClient(t *testing.T) {
-	n := withCourse(t, "version 2\nlesson sandbox-etcd\nlesson sandbox-kudu\n", "present", "#part=1")
+	n := withCourse(t, "version 2\nlesson sandbox-etcd\nlesson kudu-live\n", "present", "#part=1")
 	begun := n.Lesson().Do
 	require.Len(t, begun, 1)
 	assert.Contains(t, begun[0], "workload x steady")

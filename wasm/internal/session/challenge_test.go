@@ -221,7 +221,7 @@ func TestAChallengeOffersWhatItNeedsFirstAndWithoutAForm(t *testing.T) {
 	assert.Subset(t, labels("challenge-both-writes", "node1"), []string{
 		"Forget a node: node2", "Forget a node: node4", "Cut both ways: node3",
 	})
-	assert.NotContains(t, labels("sandbox-cassandra", "node1"), "Forget a node: node4")
+	assert.NotContains(t, labels("cassandra-live", "node1"), "Forget a node: node4")
 }
 
 func TestTheGuidePassesOverWhatWasDoneInAnotherWay(t *testing.T) {

@@ -16,11 +16,11 @@ func drawnWords(s *Session) (words []string) {
 }
 
 func TestASandboxKeepsACloseUpOpenUntilItIsClickedAgain(t *testing.T) {
-	s, click := learning(t, "sandbox-kudu"), protocol.Intent{Type: "select", Node: "M2", On: true}
+	s, click := learning(t, "kudu-live"), protocol.Intent{Type: "select", Node: "M2", On: true}
 	do(t, s, click, protocol.Intent{Type: "select", Node: "ts-1"}, protocol.Intent{Type: "command", Text: "crash ts-1"})
-	assert.Contains(t, drawnWords(s), "Memory: soft state")
+	assert.Contains(t, drawnWords(s), "lost in a crash")
 	do(t, s, click)
-	assert.NotContains(t, drawnWords(s), "Memory: soft state")
+	assert.NotContains(t, drawnWords(s), "lost in a crash")
 }
 
 func TestAPreviewIsLabelledAndGoneWithTheFirstStep(t *testing.T) {

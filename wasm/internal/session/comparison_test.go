@@ -73,7 +73,7 @@ func TestWhatCanStandBeside(t *testing.T) {
 	assert.Nil(t, s.State().Beside)
 	assert.Equal(t, s.run.Data().Trace.End(), s.Lesson().EndUs)
 	require.NoError(t, s.Do(protocol.Intent{Type: "beside", Variant: "retry"}))
-	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "hard-soft"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "soft-state"}))
 	assert.Nil(t, s.State().Beside, "another lesson begins alone")
 }
 

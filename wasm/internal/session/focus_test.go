@@ -137,18 +137,18 @@ func TestALogEntryTellsItsTermUnderThePointer(t *testing.T) {
 }
 
 func TestASelectionIsTheSubjectOfItsOwnStopOnly(t *testing.T) {
-	v := lesson(t, "kudu-1353", "")
-	v.stop(5)
+	v := lesson(t, "alter-delete-through-failover", "")
+	v.stop(2)
 	v.do(protocol.Intent{Type: "select", Node: "M3"})
 	assert.Equal(t, "M3", v.Place().Subject)
 	assert.Contains(t, v.Display.DiagramText()[0], "What M3 knows")
-	v.stop(7)
+	v.stop(3)
 	assert.Equal(t, "M1", v.Place().Subject)
 	assert.Contains(t, v.Display.DiagramText()[0], "What M1 knows")
 }
 
 func TestAChosenDiagramStaysUntilTheLessonChoosesAgain(t *testing.T) {
-	v := lesson(t, "hard-soft", "")
+	v := lesson(t, "soft-state", "")
 	v.do(protocol.Intent{Type: "show", Text: "log of orders #2"})
 	v.stop(4)
 	assert.Equal(t, "log of orders #2", v.Place().Show)
@@ -166,10 +166,10 @@ func TestTheLegendHasWhatIsOnScreen(t *testing.T) {
 		}
 		return all
 	}
-	v := lesson(t, "hard-soft", "")
-	assert.NotContains(t, shapes(v, 2), "Hatching")
-	assert.Subset(t, shapes(v, 3), []string{"Hatching", "Hatched bar in the timeline"})
-	assert.Contains(t, shapes(v, 7), "Dashed outline")
+	v := lesson(t, "failover", "")
+	assert.NotContains(t, shapes(v, 1), "Hatching")
+	assert.Subset(t, shapes(v, 5), []string{"Hatching", "Hatched bar in the timeline"})
+	assert.Contains(t, shapes(lesson(t, "kudu-1353-stuck-alter", ""), 7), "Dashed outline")
 	assert.NotContains(t, shapes(lesson(t, "cassandra-17461-v1", ""), 3), "Hexagon")
 }
 

@@ -24,9 +24,10 @@ func TestInspector(t *testing.T) {
 			settings[arg.Key] = arg.Vals[0]
 		}
 		v, lines := sandbox(t, nil), strings.Split(d.Input, "\n")
-		scene := cmp.Or(settings["scene"], "sandbox").(string)
+		x := opening(t, cmp.Or(settings["scene"], "sandbox").(string))
 		delete(settings, "scene")
-		v.do(protocol.Intent{Type: "open", Scene: scene, Settings: settings})
+		x.Settings = settings
+		v.do(x)
 		var out strings.Builder
 		list := func(steps []protocol.Step) {
 			for _, s := range steps {

@@ -128,7 +128,7 @@ func TestRandomActionsSeeksAndUndos(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			x := []protocol.Intent{
-				{Scene: "sandbox"}, {Scene: "kudu-3266"}, {Scene: "kudu-1353"}, {Scene: "recover-dead-master"},
+				{Scene: "sandbox"}, {Scene: "kudu-3266"}, {Scene: "kudu-1353-stuck-alter"}, {Scene: "recover-dead-master"},
 				{Scene: "sandbox", Settings: map[string]any{"tablet-servers": 3, "workload": "busy", "read": "read-index"}},
 				{
 					Scene:    "sandbox",

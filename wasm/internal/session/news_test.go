@@ -91,7 +91,7 @@ func TestLearnSpeaksPlainlyInEverySandboxAndChallenge(t *testing.T) {
 }
 
 func TestTheNewsGoesBackWithTheCursor(t *testing.T) {
-	v := viewer{learning(t, "sandbox-kudu"), t}
+	v := viewer{learning(t, "kudu-live"), t}
 	assert.Nil(t, v.Place().News, "the opening text stays until something is done")
 	v.script("3s")
 	assert.Nil(t, v.Place().News)
@@ -117,5 +117,5 @@ func TestOnlyAStoreWithALocalReadOffersOne(t *testing.T) {
 	assert.Equal(t, "get x serializable by=client within=5s", local(menus.Common("")))
 	assert.Equal(t, "get x serializable at=B by=client within=5s", local(menus.Common("B")))
 	assert.Empty(t, local(learning(t, "sandbox").Menus().Common("")))
-	assert.Empty(t, local(learning(t, "sandbox-cassandra").Menus().Common("")))
+	assert.Empty(t, local(learning(t, "cassandra-live").Menus().Common("")))
 }

@@ -1,7 +1,7 @@
 package session
 
 import (
-	"cmp"
+	"os"
 	"strings"
 	"testing"
 
@@ -31,8 +31,19 @@ func learning(t *testing.T, scene string) *Session {
 	t.Helper()
 	s := New()
 	s.Display.Arrange(draw.Point{X: 1280, Y: 468}, draw.Rect{})
-	do(t, s, protocol.Intent{Type: "learn", On: true}, protocol.Intent{Type: "open", Scene: scene})
+	do(t, s, protocol.Intent{Type: "learn", On: true}, opening(t, scene))
 	return s
+}
+
+// opening returns the intent that opens a built-in scene, or the tests' own if the name is that of a file.
+func opening(t *testing.T, name string) protocol.Intent {
+	t.Helper()
+	if !strings.HasSuffix(name, ".scene") {
+		return protocol.Intent{Type: "open", Scene: name}
+	}
+	text, err := os.ReadFile("../testdata/" + name)
+	require.NoError(t, err)
+	return protocol.Intent{Type: "open", Files: []protocol.File{{Name: name, Text: string(text)}}}
 }
 
 // playUntil ticks until done, and fails after some minutes of wall time.
@@ -56,7 +67,7 @@ func press(t *testing.T, s *Session, node, label string) {
 }
 
 func TestALayoutChangesNothingInTheStateButPositionsAndPace(t *testing.T) {
-	for _, id := range []string{"kudu-3266", "hard-soft", "paxos-basics", "sandbox", "challenge-stuck-alter"} {
+	for _, id := range []string{"kudu-3266", "soft-state", "paxos-promises", "sandbox", "challenge-stuck-alter"} {
 		learn, details := learning(t, id), learning(t, id)
 		do(t, details, protocol.Intent{Type: "learn"})
 		for range 8 {
@@ -122,9 +133,9 @@ func TestPlusAddsANode(t *testing.T) {
 	do(t, kudu, protocol.Intent{Type: "undo"})
 	assert.Equal(t, "crashed", kudu.State().Nodes[4].Process, "one Undo takes back the start too")
 
-	ring := learning(t, "sandbox-cassandra")
+	ring := learning(t, "cassandra-live")
 	do(t, ring, protocol.Intent{Type: "add-node"}, protocol.Intent{Type: "add-node"},
-		protocol.Intent{Type: "seek", AtUs: new(trace.Time(2e6))})
+		protocol.Intent{Type: "seek", AtUs: new(ring.State().AtUs + 2e6)})
 	running := 0
 	for _, n := range ring.State().Nodes {
 		if n.Kind == "member" && n.Process == "running" {
@@ -148,11 +159,14 @@ func TestWriteAndReadWorkInEverySandbox(t *testing.T) {
 		}
 		begun, scripted := s.State().AtUs, len(s.State().Operations)
 		labels := []string{"Write", "Write", "Read"}
-		switch sc.ID {
-		case "sandbox":
+		actions := 5
+		switch {
+		case sc.ID == "sandbox":
 			labels = []string{"Create a table", "Create a table", "Open the table"}
-		case "sandbox-kudu", "kudu-live":
-			labels = []string{"Write a row", "Write a row", "Read the rows"}
+		case sc.System == "kudu":
+			labels, actions = []string{"Write a row", "Write a row", "Read the rows"}, 4
+		case sc.System == "etcd":
+			actions = 6
 		}
 		for i, label := range labels {
 			do(t, s, protocol.Intent{Type: "seek", AtUs: new(begun + trace.Time(5e6*(i+1)))})
@@ -164,8 +178,7 @@ func TestWriteAndReadWorkInEverySandbox(t *testing.T) {
 			assert.NotNil(t, op.ReturnUS, sc.ID)
 			assert.NotRegexp(t, `(?i)not |NotFound|time`, op.Result, sc.ID)
 		}
-		actions := map[string]int{"sandbox-etcd": 6, "sandbox-kudu": 4, "kudu-live": 4}
-		assert.Len(t, s.Menus().Common(s.State().Nodes[0].ID), cmp.Or(actions[sc.ID], 5), sc.ID)
+		assert.Len(t, s.Menus().Common(s.State().Nodes[0].ID), actions, sc.ID)
 	}
 }
 
@@ -209,7 +222,7 @@ func TestAChallengeStopsAtTheMomentOfSuccess(t *testing.T) {
 }
 
 func TestNodesGlideWhenTheViewChanges(t *testing.T) {
-	s := learning(t, "raft-election")
+	s := learning(t, "raft-leader-election")
 	glides := 0
 	for _, show := range []string{"log", "nodes"} {
 		do(t, s, protocol.Intent{Type: "show", Text: show, Animate: true})

@@ -40,10 +40,10 @@ func (v viewer) savedLesson() viewer {
 
 func TestASavedSandboxPlaysAsALesson(t *testing.T) {
 	for id, script := range map[string][]string{
-		"sandbox":           {"5s", "split A", "create-table t", "40s", "heal", "pause leader", "5s"},
-		"sandbox-kudu":      {"5s", "create-table t", "2s", "crash leader", "5s", "scan t", "2s"},
-		"sandbox-etcd":      {"3s", "put x 1", "1s", "crash leader", "3s", "get x", "1s"},
-		"sandbox-cassandra": {"1s", "insert 0 blue", "1s", "crash node2", "30s"},
+		"sandbox":        {"5s", "split A", "create-table t", "40s", "heal", "pause leader", "5s"},
+		"kudu-live":      {"5s", "create-table t", "2s", "crash leader", "5s", "scan t", "2s"},
+		"sandbox-etcd":   {"3s", "put x 1", "1s", "crash leader", "3s", "get x", "1s"},
+		"cassandra-live": {"1s", "insert 0 blue", "1s", "crash node2", "30s"},
 	} {
 		t.Run(id, func(t *testing.T) {
 			v := open(t, protocol.Intent{Scene: id})

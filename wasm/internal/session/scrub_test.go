@@ -46,8 +46,8 @@ func TestScrubbingStaysWithinEachStepOfTheCourse(t *testing.T) {
 }
 
 func TestScrubbingLeavesRoomForMessages(t *testing.T) {
-	s := learning(t, "raft-election")
-	do(t, s, protocol.Intent{Type: "seek", Step: number(8)})
+	s := learning(t, "raft-leader-election")
+	do(t, s, protocol.Intent{Type: "seek", Step: number(15)})
 	// The step takes over a second, and a vote is on the wire for a few milliseconds of it.
 	seen := map[string]bool{}
 	for part := range 50 {

@@ -72,10 +72,10 @@ func TestAShorterStepTellsItsEvent(t *testing.T) {
 // A stop names the node that it is about, whose memory the page shows beside the stage.
 func TestAStopIsAboutANode(t *testing.T) {
 	s := New()
-	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "hard-soft"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "kudu-1353-stuck-alter"}))
 	assert.Empty(t, s.State().About)
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(4)}))
-	assert.Equal(t, "M3", s.State().About)
+	assert.Equal(t, "M2", s.State().About)
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "failover"}))
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(7)}))
 	leader := s.State().About

@@ -10,7 +10,7 @@ import (
 )
 
 func TestAFaultOfSeveralNodesIsNarratedLinkedAndSaved(t *testing.T) {
-	v := viewer{learning(t, "sandbox-kudu"), t}
+	v := viewer{learning(t, "kudu-live"), t}
 	for _, step := range []struct{ command, news string }{
 		{"crash ts-1 ts-2 leader", "ts-1, ts-2 and M1 crash."},
 		{"restart M1 ts-1 ts-2", "M1, ts-1 and ts-2 are restarted"},

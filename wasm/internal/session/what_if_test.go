@@ -71,10 +71,9 @@ func TestTheChangedRunCanBeWatched(t *testing.T) {
 func TestEveryOfferedChangeCanBeTried(t *testing.T) {
 	testsize.NeedsFull(t)
 	for scene, do := range map[string][]string{
-		"kudu-live":         {"10s pause ts-1"},
-		"sandbox-etcd":      {"0s workload x", "4s split A", "9s heal"},
-		"sandbox-cassandra": {"3s pause node2", "4s insert 0 red"},
-		"cassandra-live":    {"10s split node2"},
+		"kudu-live":      {"10s pause ts-1"},
+		"sandbox-etcd":   {"0s workload x", "4s split A", "9s heal"},
+		"cassandra-live": {"10s split node2", "11s insert 0 red"},
 	} {
 		s := sandboxAfter(t, scene, do...)
 		require.NotEmpty(t, s.SettingChanges())
