@@ -100,7 +100,7 @@ func TestATrainersCourse(t *testing.T) {
 		`.*my.course:3: .*did you mean my-stale-read\?\n`, stderr)
 	assert.NoFileExists(t, out+"/index.html")
 
-	course := []string{"raft-partition", "my-stale-read", "why-replicate"}
+	course := []string{"raft-partition", "my-stale-read", "keeping-copies"}
 	saveInto(t, dir, "my.course", "version 1\ntitle "+markup+"\nlesson "+strings.Join(course, "\nlesson "))
 	status, _, stderr = call(t, "bundle", "--scenes", dir, "--out", out)
 	require.Equal(t, exitOK, status, stderr)

@@ -17,10 +17,11 @@ func BenchmarkWorkload(b *testing.B) {
 	const start, step, length = 10, 60, 300 // All are in simulated seconds.
 	browser := context.WithValue(startBrowser(b), newcomer{}, true)
 	for b.Loop() {
-		p := openTab(b, browser, sharedServer(b), "#scene=sandbox-kudu&set=tablet-servers:4&at=0", 1280, 720)
+		p := openTab(b, browser, sharedServer(b), "#scene=kudu-live", 1280, 720)
 		p.ready()
 		seek := func(second int) { require.Empty(b, p.do(fmt.Sprintf(`{type: "seek", at_us: %de6}`, second))) }
 		seek(start)
+		require.Empty(b, p.do(`{type: "command", text: "stop-workload"}`)) // The sandbox's own has another pace.
 		require.Empty(b, p.do(`{type: "command", text: "workload orders"}`))
 		began := time.Now()
 		for second := start + step; second <= start+length; second += step {

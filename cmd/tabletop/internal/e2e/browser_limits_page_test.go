@@ -27,7 +27,7 @@ func TestDroppedTextIsTakenAsPasted(t *testing.T) {
 	t.Parallel()
 	const line = `{"level":"info","ts":"2026-11-21T01:50:59.376891Z","logger":"raft","caller":"v3/raft.go:1",` +
 		`"msg":"4000000000000001 became leader at term 2"}`
-	p := learner(t, "#scene=why-replicate", 1280, 720)
+	p := learner(t, "#scene=keeping-copies", 1280, 720)
 	p.run(chromedp.KeyEvent("o"))
 	p.until(`document.querySelector("#opener").open`)
 	p.dropText("#opener textarea", line)
@@ -43,7 +43,7 @@ func TestDroppedTextIsTakenAsPasted(t *testing.T) {
 // to end, so this test ignores the changes in its place.
 func TestAChangeOfTheAddressThatWasIgnoredIsRepeated(t *testing.T) {
 	t.Parallel()
-	p := learner(t, "#scene=why-replicate", 1280, 720)
+	p := learner(t, "#scene=keeping-copies", 1280, 720)
 	p.run(chromedp.Evaluate(`void (history.replaceState = history.pushState = () => {})`, nil))
 	require.Empty(t, p.do(`{type: "seek", step: 2}`))
 	require.False(t, p.is(`location.hash.includes("at=2")`))
@@ -53,7 +53,7 @@ func TestAChangeOfTheAddressThatWasIgnoredIsRepeated(t *testing.T) {
 
 func TestBoldTextIsBolderThanSemibold(t *testing.T) {
 	t.Parallel()
-	p := learner(t, "#scene=why-replicate", 1280, 720)
+	p := learner(t, "#scene=keeping-copies", 1280, 720)
 	var widths [2]float64
 	p.run(chromedp.Evaluate(`[600, 700].map((weight) => {
 		const canvas = document.createElement("canvas").getContext("2d");

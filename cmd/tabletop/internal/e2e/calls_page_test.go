@@ -16,7 +16,7 @@ func TestAFileOfCallsOpensAsALessonOnItsBrokenRule(t *testing.T) {
 	t.Parallel()
 	text, err := os.ReadFile("../../../../internal/calls/testdata/log-matching.ndjson")
 	require.NoError(t, err)
-	p := learner(t, "#scene=why-replicate", 1280, 720)
+	p := learner(t, "#scene=keeping-copies", 1280, 720)
 	require.Empty(t, p.do(fmt.Sprintf(`{type: "open", files: [{name: "calls.ndjson", text: %q}]}`,
 		strings.Replace(string(text), "x=1", "<b>x</b>", 1))))
 	p.sees("#caption", "with the command <b>x</b>.")

@@ -167,15 +167,15 @@ func TestThreeLearnersLinksMakeATable(t *testing.T) {
 	// Progress as the second release stored it.
 	p.press("#forget")
 	p.run(chromedp.Evaluate(`localStorage.setItem("tabletop-progress", `+
-		`'{"version":1,"last":"why-replicate","lessons":{"why-replicate":{"stop":7,"done":true}}}')`, nil))
-	require.Empty(t, p.do(`{type: "open", scene: "raft-election"}`))
+		`'{"version":1,"last":"raft-partition","lessons":{"raft-partition":{"stop":8,"done":true}}}')`, nil))
+	require.Empty(t, p.do(`{type: "open", scene: "raft-leader-election"}`))
 	links = append(links, p.resultLink("<b>Cy</b>"))
 
 	p.pasteLinks(links...)
 	p.sees("#class-status", "3 learners. Solutions of challenges were run again")
 	rows := p.classRows()
 	assert.Equal(t, []string{"Ada|1|The stale leader|0 of 1|0||", "=1+1|0||1 of 1|1||",
-		"<b>Cy</b>|1|Why keep copies?||0||"}, rows[:3])
+		"<b>Cy</b>|1|" + runOf(t, "raft-partition").Scene.Title + "||0||"}, rows[:3])
 	assert.Contains(t, rows[3], "1 of 2|The stale leader, stop 4|")
 	p.sees("#class-tables .refused", "Line 3 does not count")
 	p.accessible()

@@ -59,7 +59,7 @@ func TestThePageSaysThatAWorkerHasDiedAndCountsOn(t *testing.T) {
 	server := httptest.NewServer(site)
 	t.Cleanup(server.Close)
 
-	p := person{openTab(t, browser, server.URL+"/", "#scene=why-replicate&cure=ask-majority&step=outcomes", 1280, 720), "mouse"}
+	p := person{openTab(t, browser, server.URL+"/", "#scene=keeping-copies&cure=ask-majority&step=outcomes", 1280, 720), "mouse"}
 	p.ready()
 	p.sees("#alert", "the worker crashed")
 	p.seesCount("changed")

@@ -53,7 +53,7 @@ func TestAFrameThatMayNotCopyShowsItsOwnLink(t *testing.T) {
 	t.Parallel()
 	p := openTab(t, context.WithValue(sharedBrowser(t), newcomer{}, true), sharedServer(t), "wasm/page/icon.svg", 1280, 720)
 	frame := `<iframe src="` + p.base +
-		`?embed#scene=raft-election&at=2" width="960" height="540" allow="clipboard-write 'none'"></iframe>`
+		`?embed#scene=raft-leader-election&at=2" width="960" height="540" allow="clipboard-write 'none'"></iframe>`
 	var host string
 	p.run(chromedp.Evaluate(fmt.Sprintf(`URL.createObjectURL(new Blob([%q], {type: "text/html"}))`, frame), &host))
 	p.run(chromedp.Navigate(host)) // Wait for the new document, because a script fails if its document is replaced.
@@ -63,7 +63,7 @@ func TestAFrameThatMayNotCopyShowsItsOwnLink(t *testing.T) {
 	})
 	p.run(chromedp.Evaluate(`frames[0].focus(), frames[0].document.querySelector("#stage").focus()`, nil), chromedp.KeyEvent("y"))
 	eventually(t, "the link is shown", func() bool {
-		return is(`/The link is http.*#scene=raft-election.*at=2/.test(frames[0].document.querySelector("#alert").textContent)`)
+		return is(`/The link is http.*#scene=raft-leader-election.*at=2/.test(frames[0].document.querySelector("#alert").textContent)`)
 	})
 }
 

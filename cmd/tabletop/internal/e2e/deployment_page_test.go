@@ -34,7 +34,7 @@ func TestASlowScriptAfterADeploymentIsNotReplacedByTheOldOne(t *testing.T) {
 	dir := t.TempDir()
 	require.NoError(t, os.CopyFS(dir, os.DirFS(filepath.Join(work, "site"))))
 	server := plainServer(t, dir)
-	p := openTab(t, browser, server.URL+"/course/", "#scene=why-replicate", 1280, 720)
+	p := openTab(t, browser, server.URL+"/course/", "#scene=keeping-copies", 1280, 720)
 	p.ready()
 	p.until(`navigator.serviceWorker.controller !== null`)
 
@@ -43,7 +43,7 @@ func TestASlowScriptAfterADeploymentIsNotReplacedByTheOldOne(t *testing.T) {
 	assert.Contains(t, p.do(`{type: "open", scene: "kudu-3266-log"}`), "reload the page")
 
 	server.slowBoot.Store(true)
-	p.run(chromedp.Navigate("about:blank"), chromedp.Navigate(p.base+"#scene=why-replicate"))
+	p.run(chromedp.Navigate("about:blank"), chromedp.Navigate(p.base+"#scene=keeping-copies"))
 	require.NotEmpty(t, p.attribute("#next-front-theme", "id"), "the new page is used at once")
 	p.ready()
 	require.Empty(t, p.do(`{type: "step"}`))

@@ -18,7 +18,7 @@ func TestDiagramsAndTabsAreAccessible(t *testing.T) {
 	for _, size := range [][2]int64{{1280, 720}, {390, 844}, {844, 390}} {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
 			oneWalk(t, size[0] == 1280)
-			p := openTab(t, browser, base, "#scene=hard-soft&at=2", size[0], size[1])
+			p := openTab(t, browser, base, "#scene=kudu-1353-stuck-alter&at=2", size[0], size[1])
 			p.ready()
 			for _, tab := range []string{"lesson", "node", "inspect", "checks", "setup"} {
 				p.run(chromedp.Evaluate(`document.getElementById("tab-`+tab+`").click()`, nil))
@@ -33,9 +33,9 @@ func TestDiagramsAndTabsAreAccessible(t *testing.T) {
 // Without the simulator, the page stays in its loading state, which this test inspects.
 func TestALinkIsNotIntroducedAsAnotherLesson(t *testing.T) {
 	t.Parallel()
-	p := openTab(t, sharedBrowser(t), serveWithoutSimulator(t), "#scene=hard-soft&at=4", 1280, 720)
+	p := openTab(t, sharedBrowser(t), serveWithoutSimulator(t), "#scene=kudu-1353-stuck-alter&at=4", 1280, 720)
 	p.until(`document.querySelector("#loading").textContent.includes("did not start")`)
-	assert.Equal(t, runOf(t, "hard-soft").Scene.Title, p.text("#first h2"))
+	assert.Equal(t, runOf(t, "kudu-1353-stuck-alter").Scene.Title, p.text("#first h2"))
 	p.holds(`!(document.title + document.body.innerText).includes("stale leader")`)
 }
 
@@ -53,7 +53,7 @@ func TestATimeoutIsNoOpenOperation(t *testing.T) {
 
 func TestChoosingWhatIsShown(t *testing.T) {
 	t.Parallel()
-	p := openTab(t, sharedBrowser(t), sharedServer(t), "#scene=hard-soft&at=7", 1280, 720)
+	p := openTab(t, sharedBrowser(t), sharedServer(t), "#scene=kudu-1353-stuck-alter&at=7", 1280, 720)
 	p.ready()
 	pick := func(entries ...string) {
 		p.click("#show")
@@ -61,26 +61,26 @@ func TestChoosingWhatIsShown(t *testing.T) {
 			p.click(fmt.Sprintf(`#menu [data-key=%q]`, entry))
 		}
 	}
-	assert.Contains(t, p.text("#diagram-text"), "Memory of M3: lost in the crash")
-	assert.Contains(t, p.text(".held"), "Memory of M3")
+	assert.Contains(t, p.text("#diagram-text"), "Memory of M2: lost in the crash")
+	assert.Contains(t, p.text(".held"), "Memory of M1")
 
-	pick("Log of a tablet", "orders #2")
+	pick("Log of a tablet", "orders #1")
 	p.until(`location.hash.includes("show=log%20of%20")`)
 	p.run(chromedp.Reload())
 	p.ready()
-	assert.Contains(t, p.text("#diagram-text"), "Log of orders #2")
+	assert.Contains(t, p.text("#diagram-text"), "Log of orders #1")
 
 	pick("What a node believes", "ts-1")
-	assert.Contains(t, p.text("#diagram-text"), "In fact M2 leads term 3")
+	assert.Contains(t, p.text("#diagram-text"), "In fact M1 leads term 3")
 	p.click("#lens-off")
 	pick("As the lesson says")
 	p.until(`tabletop.state().diagram === "map" && !location.hash.includes("show=")`)
 
 	// The right arrow steps, and does not change the focused guess.
-	require.Empty(t, p.do(`{type: "seek", step: 2}`))
-	p.click(`.quiz input[value="1"]`)
+	require.Empty(t, p.do(`{type: "seek", step: 8}`))
+	p.click(`.quiz input[value="0"]`)
 	p.run(chromedp.KeyEvent(kb.ArrowRight))
-	p.until(`tabletop.state().step === 3`)
+	p.until(`tabletop.state().step === 9`)
 	assert.Contains(t, p.text(".quiz"), "Not what you expected")
 
 	// The Checks tab must not reveal the answer to an open question.

@@ -95,7 +95,7 @@ func TestADroppedFolderIsReadAsInTheTerminal(t *testing.T) {
 		"several nested folders": {layout: "kudu-%s.example.org/var/log/kudu", dropped: "*"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := learner(t, "#scene=why-replicate", 1280, 720)
+			p := learner(t, "#scene=keeping-copies", 1280, 720)
 			dir := swappedServers(t, c.layout)
 			paths, err := filepath.Glob(filepath.Join(dir, c.dropped))
 			require.NoError(t, err)
@@ -109,7 +109,7 @@ func TestADroppedFolderIsReadAsInTheTerminal(t *testing.T) {
 
 func TestADroppedFolderWithoutFilesIsReported(t *testing.T) {
 	t.Parallel()
-	p := learner(t, "#scene=why-replicate", 1280, 720)
+	p := learner(t, "#scene=keeping-copies", 1280, 720)
 	p.dropFolders(t.TempDir())
 	p.sees("#alert", "contains no files")
 }

@@ -102,11 +102,11 @@ func TestTheCourseBeginsWithItsChaptersAndEndsWithItsPictures(t *testing.T) {
 	p.press(`.card[data-scene="create-through-failover"]`)
 	p.until(`tabletop.state().variant === "today" && tabletop.state().screen === "stop"`)
 
-	p.run(chromedp.Evaluate(`location.hash = "#scene=kudu-422&screen=remember"`, nil))
-	p.press(`.leads a[href*="soft-state"]`)
-	p.shows("soft-state")
+	p.run(chromedp.Evaluate(`location.hash = "#scene=kudu-422-masters&screen=remember"`, nil))
+	p.press(`.leads a[href*="scene=failover"]`)
+	p.shows("failover")
 
-	p.run(chromedp.Evaluate(`location.hash = "#scene=cassandra-17461&screen=course-end"`, nil))
+	p.run(chromedp.Evaluate(`location.hash = "#scene=cassandra-echo-race&screen=course-end"`, nil))
 	p.sees(".ideas", runOf(t, "kudu-422-masters").Scene.Remember[0])
 	p.isDrawn(".ideas", "kudu-422-masters")
 	p.accessible()
@@ -117,14 +117,14 @@ func TestTheCourseBeginsWithItsChaptersAndEndsWithItsPictures(t *testing.T) {
 
 func TestAWrongMoveAtATurnPlaysOut(t *testing.T) {
 	t.Parallel()
-	p := learner(t, "#scene=kudu-422&at=1", 1280, 720)
+	p := learner(t, "#scene=kudu-422-masters&at=1", 1280, 720)
 	assert.NotContains(t, p.text("#turn"), "M1")
 	p.stroke(p.place("ts-1"))
 	p.press(`#menu button[data-verb="crash"]`)
 	p.until(`tabletop.state().attempt?.solved === false && tabletop.state().nodes.some((n) => n.id === "ts-1" && ` +
 		`n.process === "crashed")`)
 	p.press("#try-again")
-	p.sees("#turn", "Crash or pause the leading master.")
+	p.sees("#turn", "Stop the master.")
 
 	p.stroke(p.place("M1"))
 	p.sees("#menu", "Pause")

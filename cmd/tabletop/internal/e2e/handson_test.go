@@ -32,7 +32,7 @@ func TestHandsOn(t *testing.T) {
 		{"take over", "touch", "#scene=kudu-3266&at=3", takeOver},
 		{"wall", "touch", "#scene=sandbox&at=1s", func(p person) { p.cutOffB(); p.stepTo("elected in term 2") }},
 		{"command line", "keyboard", "#scene=sandbox&at=1s", commandLine},
-		{"two inserts", "mouse", "#scene=sandbox-cassandra&set=paxos:v1,gossip:off", twoInserts},
+		{"two inserts", "mouse", "#scene=cassandra-live&set=paxos:v1,gossip:off", twoInserts},
 	} {
 		t.Run(c.name+" by "+c.device, func(t *testing.T) {
 			oneWalk(t, c.device != "mouse" || c.name == "two inserts")

@@ -74,8 +74,8 @@ func twoRuns(t *testing.T, browser context.Context, base string) {
 	p.holds(`document.querySelector("#beside").value === "read-index" && location.hash.includes("&beside=read-index&")`)
 	p.shot("two-runs")
 	takeAlong(t, p, 2)
-	require.Empty(t, p.do(`{type: "open", scene: "kudu-1353", beside: "shipped"}`))
-	require.Empty(t, p.do(`{type: "seek", step: 10}`))
+	require.Empty(t, p.do(`{type: "open", scene: "kudu-1353-stuck-alter", beside: "shipped"}`))
+	require.Empty(t, p.do(`{type: "seek", step: 8}`))
 	p.shot("two-runs-servers")
 	p.run(chromedp.Evaluate(`(() => {
 		const choice = document.querySelector("#beside");
@@ -84,7 +84,7 @@ func twoRuns(t *testing.T, browser context.Context, base string) {
 	})()`, nil))
 	p.until(`tabletop.state().beside === null && !location.hash.includes("beside")`)
 	p.holds(displayed + ` === "header stage caption transport lanes side"`)
-	assert.Equal(t, 10, p.state().Step)
+	assert.Equal(t, 8, p.state().Step)
 	p.quiet()
 }
 

@@ -19,7 +19,7 @@ const besides = `(() => {
 
 // besideTheStage looks at what the side panel says of a stop.
 func besideTheStage(t *testing.T, browser context.Context, base string) {
-	p := openTab(t, browser, base, "#scene=hard-soft", 1280, 720)
+	p := openTab(t, browser, base, "#scene=failover", 1280, 720)
 	p.ready()
 	const legend, model = "How to read the picture", "Not modelled:"
 	assert.Contains(t, p.text("#pane-lesson"), legend)
@@ -30,17 +30,20 @@ func besideTheStage(t *testing.T, browser context.Context, base string) {
 	p.shot("desktop-help")
 	p.click("#keys .main")
 
-	require.Empty(t, p.do(`{type: "seek", step: 4}`))
-	assert.Contains(t, p.text(".held"), "Memory of M3") // M1 believes to lead as well
+	require.Empty(t, p.do(`{type: "seek", step: 5}`))
+	assert.Contains(t, p.text(".held"), "Memory of M2") // M1 believes to lead as well
 	p.holds(`!document.querySelector("#pane-lesson .marks").open`)
 	assert.NotContains(t, p.text(".read"), p.text("#caption"))
 	require.Empty(t, p.do(`{type: "select", node: "M1"}`))
 	assert.Contains(t, p.text(".held"), "Memory of M1")
-	require.Empty(t, p.do(`{type: "seek", step: 11}`))
+
+	require.Empty(t, p.do(`{type: "open", scene: "kudu-tablets"}`))
+	assert.NotContains(t, p.text("#pane-lesson"), model)
+	require.Empty(t, p.do(`{type: "seek", step: tabletop.state().steps}`))
 	assert.Contains(t, p.text("#pane-lesson"), model)
 
-	require.Empty(t, p.do(`{type: "open", scene: "kudu-1353"}`))
-	for _, step := range []string{"7", "10"} { // asked, and answered
+	require.Empty(t, p.do(`{type: "open", scene: "kudu-1353-stuck-alter"}`))
+	for _, step := range []string{"8", "9"} { // asked, and answered
 		require.Empty(t, p.do(`{type: "seek", step: `+step+`}`))
 		p.until(`document.querySelector(".quiz .lead")`)
 		p.holds(besides)

@@ -335,7 +335,7 @@ func narrow(t *testing.T, browser context.Context, base string) {
 	require.Empty(t, p.do(`{type: "set", key: "clients", value: "8"}`))
 	require.Empty(t, p.do(fmt.Sprintf(`{type: "seek", step: %d}`, steps-1)))
 	p.shot("narrow-clients")
-	require.Empty(t, p.do(`{type: "open", scene: "kudu-1353"}`))
+	require.Empty(t, p.do(`{type: "open", scene: "kudu-1353-stuck-alter"}`))
 	require.Empty(t, p.do(`{type: "seek", step: 9}`))
 	p.run(chromedp.EmulateViewport(1366, 641)) // a laptop of 768 px, without what its browser takes
 	p.until(`document.querySelector("#stage").clientHeight > 400`)

@@ -100,9 +100,9 @@ func TestEachRaceIsDraggedToBothOutcomesAndReopened(t *testing.T) {
 			p := learner(t, "#scene=kudu-3266", width, 844)
 			p.device = device
 			for scene, outcomes := range map[string][2]string{ // The outcomes at the handle's first and last positions.
-				"kudu-3266":       {"no table-1", "table-1 exists"},
-				"cassandra-17461": {"already red", "bob times out"},
-				"soft-state":      {"too few live servers", "The table is created"},
+				"kudu-3266":           {"no table-1", "table-1 exists"},
+				"cassandra-echo-race": {"bob is refused", "bob times out"},
+				"soft-state":          {"too few live servers", "The table is created"},
 			} {
 				require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, scene)))
 				require.Empty(t, p.do(`{type: "drag"}`))

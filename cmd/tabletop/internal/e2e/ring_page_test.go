@@ -15,8 +15,9 @@ func twoInserts(p person) {
 		}
 		p.press("#prompt .main")
 	}
+	assert.Empty(p.t, p.do(`{type: "command", text: "stop-workload"}`)) // Otherwise its answers would come between the two.
 	choose("node1", "forget", "0", "node4")
-	assert.Contains(p.t, p.text("#diagram-text"), "key 0 belongs to node2, node3, node1")
+	assert.Contains(p.t, p.text("#diagram-text"), "key 1 belongs to node2, node3, node1") // The workload's key is still shown.
 	for _, link := range []string{"node4 node2", "node1 node3"} {
 		assert.Empty(p.t, p.do(`{type: "act", text: "filter `+link+` prepare,propose,commit"}`))
 	}

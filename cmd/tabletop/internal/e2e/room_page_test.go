@@ -30,14 +30,14 @@ func TestPresentLeavesTheStageItsShare(t *testing.T) {
 
 func TestAReaderMeetsCaptionPictureAndControlsInThatOrder(t *testing.T) {
 	t.Parallel()
-	p := learner(t, "#scene=why-replicate", 1280, 720)
+	p := learner(t, "#scene=keeping-copies", 1280, 720)
 	p.holds(`[...document.querySelectorAll("#caption, #twin, #step, #lanes-twin")].map((part) => part.id).join() ===
 		"caption,twin,step,lanes-twin"`)
 	for !p.is(`document.querySelector("#onward a.main") !== null`) {
 		require.Empty(t, p.do(`{type: "next"}`))
 	}
 	p.press("#onward a.main")
-	p.until(`tabletop.state().scene !== "why-replicate" && document.activeElement.id === "text"`)
+	p.until(`tabletop.state().scene !== "keeping-copies" && document.activeElement.id === "text"`)
 }
 
 func TestAZoomedPageScrollsAndKeepsItsStage(t *testing.T) {

@@ -116,7 +116,7 @@ func TestACourseThatWasFinishedInAnEarlierReleaseStaysFinished(t *testing.T) {
 
 func TestWhyExplainsAWriteAndClosesOnStep(t *testing.T) {
 	t.Parallel()
-	p := learner(t, "#scene=hard-soft&at=2", 390, 844)
+	p := learner(t, "#scene=alter-delete-through-failover&at=2", 390, 844)
 	p.sees("#position", fmt.Sprintf("Stop 2 of %d", p.state().Steps))
 	p.holds(`document.querySelector("#learn-why").hidden`) // The lesson's own note says why.
 	p.run(chromedp.KeyEvent("w"))
@@ -129,12 +129,12 @@ func TestWhyExplainsAWriteAndClosesOnStep(t *testing.T) {
 
 func TestARecordedLessonSaysThatItLoads(t *testing.T) {
 	t.Parallel()
-	p := learner(t, "#scene=hard-soft&at=2", 1280, 720)
+	p := learner(t, "#scene=alter-delete-through-failover&at=2", 1280, 720)
 	const open = `location.hash = "#scene=kudu-3266-log"`
 	p.run(chromedp.Evaluate(`var post = Worker.prototype.postMessage; Worker.prototype.postMessage = () => {}; `+open, nil))
 	p.sees("#opening", "What the ticket's lines prove")
 	p.press("#opening button")
-	p.until(`document.querySelector("#opening").hidden && location.hash.startsWith("#scene=hard-soft")`)
+	p.until(`document.querySelector("#opening").hidden && location.hash.startsWith("#scene=alter-delete-through-failover")`)
 	p.run(chromedp.Evaluate(`Worker.prototype.postMessage = post; `+open, nil))
 	p.shows("kudu-3266-log")
 	p.holds(`document.querySelector("#opening").hidden && document.querySelector("#alert").hidden`)

@@ -82,7 +82,7 @@ func TestAStepIsGoneThroughByKeys(t *testing.T) {
 func TestOnlyAStopOfLearnHasTheHandle(t *testing.T) {
 	t.Parallel()
 	const none = `!document.querySelector("#scrubber")`
-	p := learner(t, "#scene=why-replicate", 1280, 720)
+	p := learner(t, "#scene=keeping-copies", 1280, 720)
 	p.holds(none)
 	require.Empty(t, p.do(`{type: "seek", step: tabletop.state().steps}`))
 	p.scrub(0.5)
@@ -92,7 +92,7 @@ func TestOnlyAStopOfLearnHasTheHandle(t *testing.T) {
 	p.press("#step")
 	p.until(`tabletop.state().variant === "ask-majority" && !!document.querySelector("#scrubber")`) // A cure has stops too.
 	p.quiet()
-	for _, address := range []string{"#scene=why-replicate&cure=ask-majority&step=outcomes",
+	for _, address := range []string{"#scene=keeping-copies&cure=ask-majority&step=outcomes",
 		"?present#scene=kudu-3266&at=5", "?embed#scene=kudu-3266&at=5",
 		"?details#scene=kudu-3266&at=5", "#scene=sandbox&at=2s"} {
 		t.Run(address, func(t *testing.T) { learner(t, address, 1280, 720).holds(none) })

@@ -79,19 +79,19 @@ func (p person) textsOfAStep() (seen []textPanel) {
 
 func TestAStepSaysWhatToWatchAndThenItsResult(t *testing.T) {
 	t.Parallel()
-	stops := runOf(t, "raft-election").Stops
-	stop := stops[1]
+	stops := runOf(t, "raft-leader-election").Stops
+	stop := stops[2]
 	require.NotEmpty(t, stop.Watch)
 	require.NotNil(t, stop.Question)
 	for _, layout := range []string{"", "?present", "?embed"} {
 		t.Run(layout, func(t *testing.T) {
 			oneWalk(t, layout == "")
-			p := learner(t, layout+"#scene=raft-election&at=1", 1280, 720)
+			p := learner(t, layout+"#scene=raft-leader-election&at=2", 1280, 720)
 			seen := p.textsOfAStep()
 			require.Len(t, seen, 2, "with reduced motion nothing comes between two stops")
 			assert.Equal(t, stop.Caption, seen[1].Spoken)
 
-			require.Empty(t, p.do(`{type: "seek", step: 1}`))
+			require.Empty(t, p.do(`{type: "seek", step: 2}`))
 			p.withMotion()
 			seen = p.textsOfAStep()
 			require.Len(t, seen, 3)
@@ -151,7 +151,7 @@ stop not process client crashed
 
 func TestWithNothingToWatchTheCaptionIsShownFromTheStart(t *testing.T) {
 	t.Parallel()
-	p := learner(t, "#scene=why-replicate", 1280, 720)
+	p := learner(t, "#scene=keeping-copies", 1280, 720)
 	p.withMotion()
 	require.Empty(t, p.do(fmt.Sprintf(`{type: "open", files: [{name: "unwatched.scene", bytes: new TextEncoder()`+
 		`.encode(%q)}]}`, unwatched)))
@@ -166,14 +166,14 @@ func TestWithNothingToWatchTheCaptionIsShownFromTheStart(t *testing.T) {
 
 func TestALessonOpensOnItsQuestionAndEndsOnWhatHappened(t *testing.T) {
 	t.Parallel()
-	run := runOf(t, "why-replicate")
+	run := runOf(t, "keeping-copies")
 	sc, last := run.Scene, run.PathEnd()
-	p := learner(t, "#scene=why-replicate&variant="+sc.Variants[1].ID, 1280, 720)
+	p := learner(t, "#scene=keeping-copies&variant="+sc.Variants[1].ID, 1280, 720)
 	assert.Equal(t, sc.Question, p.text("#caption"))
 	p.sees("#note", sc.Story)
 	p.sees("#note", sc.Variants[1].Title)
 
-	require.Empty(t, p.do(`{type: "open", scene: "why-replicate"}`))
+	require.Empty(t, p.do(`{type: "open", scene: "keeping-copies"}`))
 	assert.Equal(t, sc.Story, p.text("#note"))
 	p.press(fmt.Sprintf(`#stops [data-stop="%d"]`, last))
 	p.press("#step")
@@ -186,7 +186,7 @@ func TestALessonOpensOnItsQuestionAndEndsOnWhatHappened(t *testing.T) {
 	}
 	p.sees("#caption", sc.Next)
 	p.sees("#caption", runOf(t, chapter.CorePath()[1]).Scene.Title)
-	assert.Equal(t, len(run.Stops), p.state().Step, "to a script the lesson is at its end, also where the last stop is skipped")
+	assert.Equal(t, len(run.Stops), p.state().Step, "to a script the lesson is at its end")
 	p.holds(`document.querySelector("#step").disabled && document.activeElement.matches("#onward .main")`)
 	p.accessible()
 
@@ -209,7 +209,7 @@ func TestOnAPhoneTheStageKeepsItsSize(t *testing.T) {
 		withServers   string
 	}{{390, 844, "390x470", "390x500"}, {844, 390, "554x390", "554x390"}} {
 		p.run(chromedp.EmulateViewport(c.width, c.height))
-		for _, lesson := range []struct{ id, stage string }{{"hard-soft", c.withServers}, {"kudu-3266", c.stage}} {
+		for _, lesson := range []struct{ id, stage string }{{"kudu-1353-stuck-alter", c.withServers}, {"kudu-3266", c.stage}} {
 			require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, lesson.id)))
 			for step := range p.state().Steps + 1 {
 				require.Empty(t, p.do(fmt.Sprintf(`{type: "seek", step: %d}`, step)))
@@ -245,7 +245,7 @@ func (p person) described() (text string) {
 
 func TestWhatExplainsThePictureKeepsToIt(t *testing.T) {
 	t.Parallel()
-	p := learner(t, "#scene=why-replicate", 1280, 720)
+	p := learner(t, "#scene=keeping-copies", 1280, 720)
 	p.run(chromedp.KeyEvent("w"))
 	for step := range 4 { // None of these stops has introduced leaders yet.
 		require.Empty(t, p.do(fmt.Sprintf(`{type: "seek", step: %d}`, step)))
@@ -270,7 +270,7 @@ func TestWhatExplainsThePictureKeepsToIt(t *testing.T) {
 
 func TestTheThemeIsTheSystemsUntilOneIsChosen(t *testing.T) {
 	t.Parallel()
-	p := learner(t, "#scene=why-replicate", 1280, 720)
+	p := learner(t, "#scene=keeping-copies", 1280, 720)
 	becomes := func(theme string) {
 		t.Helper()
 		p.until(fmt.Sprintf(`document.documentElement.dataset.theme === %q`, theme))

@@ -130,7 +130,7 @@ func TestARunOfACureIsPickedAmongItsDots(t *testing.T) {
 	for _, device := range []string{"mouse", "keyboard"} {
 		t.Run(device, func(t *testing.T) {
 			oneWalk(t, device == "keyboard")
-			p := learner(t, "#scene=why-replicate&cure=ask-majority&step=outcomes", 1280, 720)
+			p := learner(t, "#scene=keeping-copies&cure=ask-majority&step=outcomes", 1280, 720)
 			p.device = device
 			p.seesCount("original")
 			if device == "keyboard" {
@@ -251,7 +251,7 @@ func TestKnobsAndCuresFit(t *testing.T) {
 
 func TestACureWithTwoPricesFitsAndFollowsTheWindow(t *testing.T) {
 	t.Parallel()
-	p := learner(t, "#scene=kudu-1353", 1280, 720)
+	p := learner(t, "#scene=kudu-1353-stuck-alter", 1280, 720)
 	require.Empty(t, p.do(`{type: "cure", variant: "shipped", step: 9}`))
 	p.until(`document.querySelectorAll("#cure dd").length === 4 && ` +
 		`document.querySelectorAll("#cure .dots[aria-busy=false]").length === 2`)
