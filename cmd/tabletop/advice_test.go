@@ -54,6 +54,6 @@ func TestASettingThatSparesOneRunIsCountedOverMany(t *testing.T) {
 }
 
 func TestASearchThatFindsNothingUnderPaxosV2NamesItsLimit(t *testing.T) {
-	_, stdout, _ := call("explore", "sandbox-cassandra", "--runs", "5")
+	_, stdout, _ := call("explore", "cassandra-live", "--runs", "5")
 	assert.Regexp(t, "(?s)^Not found.*v2 gives wrong answers too if a node forgets all others, or two miss the same third", stdout)
 }

@@ -53,7 +53,7 @@ func TestAClassHasOneRowForEachLearnerAcrossFiles(t *testing.T) {
 		return class.Result{Name: name, Done: done}.Fragment() + "\n"
 	}
 	require.NoError(t, os.WriteFile(monday, []byte(link("Ana")+link("Ben", "kudu-3266")), 0o600))
-	require.NoError(t, os.WriteFile(tuesday, []byte(link("Ana", "why-replicate")+link("Ben", "why-replicate")), 0o600))
+	require.NoError(t, os.WriteFile(tuesday, []byte(link("Ana", "keeping-copies")+link("Ben", "keeping-copies")), 0o600))
 
 	status, stdout, stderr := call("class", tuesday, monday)
 	require.Equal(t, exitOK, status, stderr)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"io"
+	"os"
 	"path/filepath"
 	"regexp"
 	"runtime"
@@ -75,7 +76,7 @@ func TestExploreRefusesWrongUsage(t *testing.T) {
 		{"sandbox", "--from", "0"}, {"sandbox", "--faults", ""},
 		{"sandbox", "--faults", "power-off"}, {"sandbox", "--find", "trouble"}, {"sandbox", "--find", ""},
 		{"sandbox", "--set", "read=fast"},
-		{"sandbox", "--variant", "none"}, {"sandbox", "--out", "-"}, {"sandbox-cassandra", "--find", "no-leader"}} {
+		{"sandbox", "--variant", "none"}, {"sandbox", "--out", "-"}, {"cassandra-live", "--find", "no-leader"}} {
 		status, stdout, stderr := call(append([]string{"explore"}, args...)...)
 		assert.Equal(t, exitUsage, status, args)
 		assert.Empty(t, stdout)
@@ -85,13 +86,19 @@ func TestExploreRefusesWrongUsage(t *testing.T) {
 
 func TestExploreSaysWhatIsExpectedToHoldAndItsAdviceFindsAFailure(t *testing.T) {
 	testsize.NeedsFull(t)
-	status, _, stderr := call("explore", "sandbox-cassandra", "--runs", "1")
+	// Nothing is promised of a scene whose script may have done harm, so the sandbox loses its workload.
+	sandbox, err := scenes.Find("cassandra-live")
+	require.NoError(t, err)
+	quiet := strings.NewReplacer("cassandra-live", "own", "may-time-out workload 1\n", "").Replace(sandbox.Text)
+	ring := filepath.Join(t.TempDir(), "own.scene")
+	require.NoError(t, os.WriteFile(ring, []byte(quiet), 0o600))
+	status, _, stderr := call("explore", ring, "--runs", "1")
 	require.Equal(t, exitOK, status)
 	advice := regexp.MustCompile(`^These settings are expected to hold against wrong-answer\. .*\n` +
 		`  To weaken them: (.*?)  `).FindStringSubmatch(stderr)
 	require.NotNil(t, advice, stderr)
-	_, stdout, stderr := call(append([]string{"explore", "sandbox-cassandra"}, strings.Fields(advice[1])...)...)
+	_, stdout, stderr := call(append([]string{"explore", ring}, strings.Fields(advice[1])...)...)
 	assert.NotContains(t, stderr, "expected to hold")
 	assert.Regexp(t, `\nWhy: Earlier, .* its ring lacked .*\n`+
-		`This is a stale ring, as in the lesson cassandra-both-writes\.\n`, stdout)
+		`This is a stale ring, as in the lesson cassandra-two-rings\.\n`, stdout)
 }

@@ -47,7 +47,7 @@ func TestATalksMistakesAreReportedTogether(t *testing.T) {
 		{"caption 1 : x", "shows no stop"},
 		{"lesson kudu-3266 cures=read-indx", "unknown cure"},
 		{"caption read-indx : x", `needs "version 3"`},
-		{"lesson raft-figure-8 at=4", "unknown option"},
+		{"lesson failover at=4", "unknown option"},
 		{"note 1 : x", "passes over stop 1"},
 		{"logs ../other", "outside the course's folder"},
 		{"logs /var/log", "outside the course's folder"},

@@ -115,7 +115,10 @@ func TestExportOfAWholeRunTakesAPlace(t *testing.T) {
 func TestExportOfAKnobAndOfACure(t *testing.T) {
 	testsize.NeedsRelease(t)
 	t.Parallel()
-	for _, args := range [][]string{{"raft-election", "--to", "knob", "--set", "timeout-spread=2s"}, {"why-replicate", "--to", "cure", "--variant", "ask-majority"}} {
+	for _, args := range [][]string{
+		{"raft-leader-election", "--to", "knob", "--set", "timeout-spread=2s"},
+		{"keeping-copies", "--to", "cure", "--variant", "ask-majority"},
+	} {
 		status, stdout, stderr := call(append([]string{"export", "--out", "-"}, args...)...)
 		require.Equal(t, exitOK, status, stderr)
 		picture, err := png.DecodeConfig(strings.NewReader(stdout))

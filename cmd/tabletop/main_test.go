@@ -115,7 +115,7 @@ func TestScenes(t *testing.T) {
 	assert.Equal(t, exitOK, status)
 	assert.Contains(t, stdout, "read-index")
 	assert.Contains(t, stdout, "--set machine=slow-build")
-	assert.NotContains(t, stdout, "raft-election")
+	assert.NotContains(t, stdout, "raft-leader-election")
 	status, stdout, _ = call("scenes", "--json")
 	assert.Equal(t, exitOK, status)
 	type scene struct {

@@ -38,7 +38,7 @@ func TestReplayReportsOnCallsAndTheirSavedTraceKeepsThat(t *testing.T) {
 	r := reportOnCalls(t, path, "--trace", saved)
 	assert.Equal(t, "calls", r.Files[0].Dialect)
 	require.Len(t, r.Findings, 1)
-	assert.Equal(t, []string{"commit-of-earlier-term", "raft-figure-8"}, []string{r.Findings[0].Kind, r.Findings[0].Scene})
+	assert.Equal(t, []string{"commit-of-earlier-term", "raft-commit-rule"}, []string{r.Findings[0].Kind, r.Findings[0].Scene})
 	assert.Equal(t, []report.Ref{{File: path, Line: 5}, {File: path, Line: 6}}, r.Findings[0].Refs)
 	require.Len(t, r.Leaders, 2)
 	assert.EqualValues(t, 2, r.Leaders[1].Term)

@@ -75,7 +75,7 @@ func BenchmarkCatalogBesideRaft(b *testing.B) {
 
 // BenchmarkLearnPicture builds the display lists of all stops of a core lesson, without turning them into triangles.
 func BenchmarkLearnPicture(b *testing.B) {
-	for _, id := range []string{"raft-partition", "hard-soft", "cassandra-17461"} {
+	for _, id := range []string{"raft-partition", "soft-state", "cassandra-echo-race"} {
 		b.Run(id, func(b *testing.B) {
 			models, err := stopsOf(id)
 			require.NoError(b, err)

@@ -18,7 +18,7 @@ const benchScene = "kudu-3266"
 
 // benchHunt measures how many runs a hunt does in a second, and how many the raft in them would take alone.
 func benchHunt(b *bencher) ([]Figure, error) {
-	const wanted, ringScene = 2000, "cassandra-17461"
+	const wanted, ringScene = 2000, "cassandra-echo-race"
 	sc, err := scenes.Find(benchScene)
 	if err != nil {
 		return nil, err

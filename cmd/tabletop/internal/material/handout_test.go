@@ -48,7 +48,7 @@ func TestAHandoutHasEachStopAndTheAnswersLast(t *testing.T) {
 
 func TestAHandoutAsksItsQuestionAndEndsOnWhatHappened(t *testing.T) {
 	testsize.NeedsFull(t)
-	lesson, page := handoutOf(t, "why-replicate", scenes.Options{})
+	lesson, page := handoutOf(t, "keeping-copies", scenes.Options{})
 	_, body, _ := strings.Cut(html.UnescapeString(page), "<body>")
 	sc := lesson.Run.Scene
 	told, happened, _ := strings.Cut(body, "In the real system")
@@ -74,7 +74,7 @@ func TestAHandoutOfAChallengeEndsWithItsHints(t *testing.T) {
 
 func TestTheGlossaryOfAHandoutIsThatOfItsSystem(t *testing.T) {
 	testsize.NeedsFull(t)
-	lesson := played(t, "paxos-basics", scenes.Options{})
+	lesson := played(t, "paxos-promises", scenes.Options{})
 	lesson.Run.Stops[0].Note += " No late proposal can alter it."
 	var out strings.Builder
 	require.NoError(t, lesson.WriteHandout(&out))
@@ -103,19 +103,20 @@ func TestTheExportsOfAKnobAndACureDrawWhatWasCounted(t *testing.T) {
 		}
 		return all
 	}
-	sc, err := scenes.Find("cassandra-17461")
+	sc, err := scenes.Find("cassandra-echo-race")
 	require.NoError(t, err)
 	race, err := drag.New(sc)
 	require.NoError(t, err)
 	diagram, err := Race(race, 10_000)
 	require.NoError(t, err)
-	assert.Subset(t, texts(diagram.Frame()), []string{"Timeouts in 100 runs", "10 ms", "94", "29 of 30", "gossip thread"})
-	cures, err := Cures(sc, scenes.Options{}, "v2-wait", "v1")
+	assert.Subset(t, texts(diagram.Frame()), []string{"Timeouts in 100 runs", "10 ms", "90", "29 of 30", "gossip thread"})
+	cures, err := Cures(sc, scenes.Options{}, "wait", "known-ring")
 	require.NoError(t, err)
 	ofRace, played := cures[0].Slides(), cures[1].Slides()
 	require.Len(t, ofRace, 2)
-	assert.Subset(t, texts(ofRace[0].race.Frame()), []string{"With the change: Wait for the echo", "7 ms", "node1 chooses whom to ask"})
+	assert.Subset(t, texts(ofRace[0].race.Frame()), []string{"With the change: Wait for the echo", "6 ms", "node1 chooses whom to ask"})
 	assert.Subset(t, texts(ofRace[1].pair.Frame()), []string{"Wait for the echo", "Timeouts: none in 200 runs"})
 	assert.NotNil(t, played[0].story, "it has no race")
-	assert.Subset(t, texts(played[len(played)-1].pair.Frame()), []string{"No check", "Wrong or no answers: 69 of 200 runs"})
+	assert.Subset(t, texts(played[len(played)-1].pair.Frame()), []string{"Add node4 beforehand", "Timeouts: 68 of 200 runs",
+		"Timeouts: none in 200 runs. Passes, and tests nothing"})
 }

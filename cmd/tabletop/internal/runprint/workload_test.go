@@ -10,11 +10,37 @@ import (
 	"tabletop/scenes"
 )
 
+const pausedTabletLeader = `-- scene --
+id      own
+title   A tablet's leader is paused under a workload
+system  kudu
+source  no ticket
+mode    sandbox
+
+-- cluster --
+masters  M1 M2 M3
+servers  ts-1 ts-2 ts-3
+clients  client
+
+-- variants --
+default  clean  linearizable  The table orders has three tablets.
+
+-- settings --
+machine  idle
+
+-- script --
+lead M1
+wait 3s
+create-table orders hash=3
+wait 4s
+workload orders
+wait 1.1s
+pause leader of orders #2
+wait 7s
+`
+
 func TestAWorkloadIsCountedAndOnlyItsFailuresAreListed(t *testing.T) {
-	sandbox, err := scenes.Find("sandbox-kudu")
-	require.NoError(t, err)
-	script := "wait 4s\nworkload orders\nwait 1.1s\npause leader of orders #2\nwait 7s\n"
-	scene, err := scenes.Parse("own.scene", []byte(strings.Replace(sandbox.Text, "wait 4s\n", script, 1)))
+	scene, err := scenes.Parse("own.scene", []byte(pausedTabletLeader))
 	require.NoError(t, err)
 	run, err := scene.Run(scenes.Options{})
 	require.NoError(t, err)

@@ -40,19 +40,19 @@ func TestAServedDirectoryIsFollowed(t *testing.T) {
 	broken := strings.Replace(smallScene, "ready", "redy", 1)
 	typo := []mistake{{Line: 11, Text: problem, Source: "stop redy A", Problem: problem}}
 	assert.Equal(t, []draft{{Name: "a.scene", ID: "mine", Mistakes: typo}}, save("a.scene", broken).Files)
-	assert.Empty(t, save("my.course", "version 1\nlesson mine\nlesson hard-soft\n").Files[1].Mistakes,
+	assert.Empty(t, save("my.course", "version 1\nlesson mine\nlesson soft-state\n").Files[1].Mistakes,
 		"the broken lesson is not unknown")
 	assert.Equal(t, draft{"a.scene", "mine", smallScene, "1", []mistake{}}, save("a.scene", smallScene).Files[0])
 	assert.Equal(t, draft{"a.scene", "mine", smallScene, "1", typo}, save("a.scene", broken).Files[0])
 
 	assert.Equal(t, 2, save("my.course", "version 1\nlesson mien\n").Files[1].Mistakes[0].Line)
-	assert.Equal(t, []string{"mine", "hard-soft"}, counted(get(s, "/").Body.String()),
+	assert.Equal(t, []string{"mine", "soft-state"}, counted(get(s, "/").Body.String()),
 		"the last good course, with the last good lesson")
 	assert.Equal(t, "left out: my.course is the course already: want one in a directory",
 		save("other.course", "").Files[2].Mistakes[0].Text)
 
 	require.NoError(t, os.Remove(filepath.Join(dir, "a.scene")))
-	assert.Equal(t, []string{"hard-soft"}, counted(get(s, "/").Body.String()))
+	assert.Equal(t, []string{"soft-state"}, counted(get(s, "/").Body.String()))
 	assert.Equal(t, http.StatusNotFound, get(s, "/extra/a.scene").Code)
 	require.NoError(t, os.RemoveAll(dir))
 	assert.Equal(t, http.StatusOK, get(s, "/").Code)
