@@ -18,7 +18,7 @@ import (
 //go:embed scenes/*.go scenes/*/*.go scenes/*/*/*.go
 //go:embed wasm/*.go wasm/*/*.go wasm/*/*/*.go
 //go:embed assets/fonts/*.ttf assets/fonts/*.txt scenes/lessons scenes/recorded/*/* scenes/internal/glossary/*.txt
-//go:embed internal/export/*/*.css internal/export/*/*.scene internal/teaching/class/*.json
+//go:embed internal/export/*/*.css internal/export/*/*.scene internal/teaching/class/*.json internal/teaching/archive/*/*.scene
 var sources embed.FS
 
 // Sources returns the files that the page is built from, laid out as in the repository.

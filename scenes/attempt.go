@@ -61,7 +61,7 @@ type Attempt struct {
 }
 
 // Attempt runs the scene with the learner's move in place of the task's scripted command. The script then continues to
-// its next numbered stop, whose lines "solved" define the goal.
+// its next line "stop", whose lines "solved" define the goal.
 func (s *Scene) Attempt(o Options, task *Turn, move engine.Command) (Attempt, error) {
 	return s.AttemptMoves(o, task, []engine.Command{move})
 }
@@ -97,7 +97,7 @@ func (r *runner) playToVerdict(task *Turn, moves []engine.Command) (solved bool,
 		}
 	}
 
-	// Drop the named stops before the next numbered one. Their captions describe the script's own command, which the
+	// Drop the named stops before the next line "stop". Their captions describe the script's own command, which the
 	// learner has replaced.
 	rest := lines[taskLine+1:]
 	next := slices.IndexFunc(rest, func(l *line) bool { return l.stop != nil })
@@ -138,7 +138,7 @@ func (s *stop) verdictsIn(variant string) []taskVerdict {
 	return slices.DeleteFunc(slices.Clone(s.verdicts), isForOthers)
 }
 
-// hasGoalAfter reports whether the first numbered stop below the given line number has a line "solved".
+// hasGoalAfter reports whether the first line "stop" below the given line number has a line "solved".
 func (s *Scene) hasGoalAfter(number int, variant string) bool {
 	for _, l := range s.linesOf(variant) {
 		if l.at > number && l.stop != nil {

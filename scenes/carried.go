@@ -10,8 +10,8 @@ func CarriedStops(t *trace.Trace) (stops []Stop) {
 	if t.Header.Lesson == nil {
 		return nil
 	}
-	for _, carried := range t.Header.Lesson.Stops {
-		stop := Stop{Event: carried.Event, Caption: trace.Visible(carried.Caption), Note: carried.Note, Occurred: true}
+	for i, carried := range t.Header.Lesson.Stops {
+		stop := Stop{Line: i + 1, Event: carried.Event, Caption: trace.Visible(carried.Caption), Note: carried.Note, Occurred: true}
 		stop.Name, stop.Skipped = carried.Name, carried.Skipped
 		if carried.Turn != nil {
 			stop.Watch = trace.Visible(carried.Turn.Watch)

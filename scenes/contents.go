@@ -3,26 +3,53 @@ package scenes
 import (
 	"slices"
 
-	"tabletop/internal/chapter"
+	"tabletop/engine/trace"
 )
 
-// Replaces returns the id of the unlisted lesson that this lesson has replaced, or "" if there is none.
-func (s *Scene) Replaces() string { return chapter.Predecessor(s.ID) }
+// ListedStop is a stop as the scene's file has it.
+type ListedStop struct {
+	Line    int // as in Stop
+	Number  int // 0 for a skipped stop
+	Name    string
+	Caption string // with its placeholders
+	Asks    bool   // whether the stop has a question or a decision
+}
+
+// ListStops returns the stops of the default variant without running it, so its numbers are those of a run that meets
+// every stop.
+func (s *Scene) ListStops() []ListedStop { return s.listStops(s.DefaultVariant) }
+
+func (s *Scene) listStops(variant string) (all []ListedStop) {
+	number := 0
+	for _, l := range s.script {
+		at := l.stop
+		if l.named != nil && s.Kind != Recorded {
+			at = l.named
+		}
+		if at == nil || !l.in(variant) {
+			continue
+		}
+		isAsked := func(q *question) bool { return (line{variants: q.variants}).in(variant) }
+		listed := ListedStop{Line: at.at, Name: at.name, Caption: at.caption}
+		listed.Asks = slices.ContainsFunc(at.questions, isAsked) || s.decision != nil && s.decision.stop == at
+		if !at.skippedIn(variant) {
+			number++
+			listed.Number = number
+		}
+		all = append(all, listed)
+	}
+	return all
+}
 
 // Contents lists the stops and cures of a scene that a talk can choose from.
 type Contents struct {
-	Stops   int
-	Skipped []int // the stops that are skipped when the whole lesson is shown
-	Asking  []int // the stops that have a question or a decision
-	Cures   []string
+	Stops []ListedStop
+	Cures []string
 }
 
-// Contents returns those of the default variant, without running it.
-func (s *Scene) Contents() (c Contents) {
-	// Load the whole scene, because s may come from Outlines, which reads no scripts.
-	if whole, err := Find(s.ID); err == nil {
-		s = whole
-	}
+// Contents returns those of the default variant with some settings. The stops have the numbers that the page shows, also if the run lacks a
+// named stop or misses a skipped one.
+func (s *Scene) Contents(settings []trace.Setting) (c Contents) {
 	if s.IsDrill() || s.Sandbox {
 		return c
 	}
@@ -31,29 +58,26 @@ func (s *Scene) Contents() (c Contents) {
 			c.Cures = append(c.Cures, v.ID)
 		}
 	}
-	for _, l := range s.script {
-		if l.stop == nil || !l.in(s.DefaultVariant) {
-			continue
-		}
-		c.Stops++
-		inDefault := func(q *question) bool { return (line{variants: q.variants}).in(s.DefaultVariant) }
-		asks := slices.ContainsFunc(l.stop.questions, inDefault)
-		if asks || s.decision != nil && s.decision.stop == l.stop {
-			c.Asking = append(c.Asking, c.Stops)
-		}
-		if l.stop.skippedIn(s.DefaultVariant) {
-			c.Skipped = append(c.Skipped, c.Stops)
-		}
+	c.Stops = s.ListStops()
+	run, err := s.Run(Options{Settings: settings})
+	if err != nil { // A recorded scene needs its logs.
+		return c
+	}
+	for i, listed := range c.Stops {
+		c.Stops[i].Number = run.Number(run.PositionOfLine(listed.Line))
 	}
 	return c
 }
 
-// StopLines returns the line number of each stop of the default variant. The numbers match Stop.Line.
-func (s *Scene) StopLines() (all []int) {
-	for _, l := range s.script {
-		if l.stop != nil && l.in(s.DefaultVariant) {
-			all = append(all, l.stop.at)
-		}
+// LineOf returns the line of the stop at a position, or 0 for the opening.
+func (r *Run) LineOf(position int) int {
+	if position < 1 || position > len(r.Stops) {
+		return 0
 	}
-	return all
+	return r.Stops[position-1].Line
+}
+
+// PositionOfLine returns the position of the stop that a line of the scene's file makes, or 0 if the run has none.
+func (r *Run) PositionOfLine(number int) int {
+	return 1 + slices.IndexFunc(r.Stops, func(s Stop) bool { return s.Line == number })
 }

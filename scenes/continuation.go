@@ -12,7 +12,7 @@ import (
 
 // Continuation is the rest of a lesson after the learner has solved a task with moves of their own.
 type Continuation struct {
-	// Run begins like the run of the Attempt, and includes the named stops.
+	// Run begins like the run of the Attempt.
 	Run *Run
 	// Verdict is the position of the stop that judges the moves, and Last is that of the last stop that still holds. Up
 	// to there, Run has its stops at the same positions as the lesson.
@@ -31,13 +31,12 @@ func (s *Scene) Continue(o Options, lesson *Run, task *Turn, moves []engine.Comm
 	if err != nil || !solved {
 		return nil, err
 	}
-	lesson, judged := lesson.WithNamedStops(), len(r.stops)
+	judged := len(r.stops)
 	if err := r.playToEnd(r.withRecoveryFrom(moves, task, left)); err != nil {
 		return nil, err
 	}
 	r.holdPlacesOfNamedStops(lesson, judged)
-	own := r.finishRun(seed).WithNamedStops()
-	verdict := own.StopPosition(judged)
+	own, verdict := r.finishRun(seed), r.positionOf(judged)
 	last := lastStopThatHolds(own, lesson, verdict, task)
 	if last == verdict {
 		return nil, nil
@@ -88,13 +87,13 @@ func recoveryFrom(c engine.Command) (engine.Command, bool) {
 }
 
 // holdPlacesOfNamedStops adds an empty stop for each named one that an attempt leaves out before its verdict, which is
-// the stop with the number judged. The learner's guesses and progress go by positions, so those must not shift.
+// r.stops[judged-1]. The later stops must keep the numbers that they have in the lesson.
 func (r *runner) holdPlacesOfNamedStops(lesson *Run, judged int) {
-	at := len(slices.DeleteFunc(slices.Clone(r.added), func(s addedStop) bool { return s.after >= judged }))
-	for ; judged+at < lesson.StopPosition(judged); at++ {
-		leftOut := lesson.Stops[judged+at-1]
-		empty := Stop{Name: leftOut.Name, Line: leftOut.Line, Event: r.stops[judged-1].Event, Skipped: leftOut.Skipped}
-		r.added = slices.Insert(r.added, at, addedStop{Stop: empty, after: judged - 1})
+	verdict := r.stops[judged-1]
+	for at := r.positionOf(judged); at < lesson.PositionOfLine(verdict.Line); at++ {
+		leftOut := lesson.Stops[at-1]
+		empty := Stop{Name: leftOut.Name, Line: leftOut.Line, Event: verdict.Event, Skipped: leftOut.Skipped}
+		r.added = slices.Insert(r.added, at-judged, addedStop{Stop: empty, after: judged - 1})
 	}
 }
 

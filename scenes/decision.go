@@ -31,7 +31,7 @@ func (d *Decision) Has(variant string) bool {
 	return slices.ContainsFunc(d.Ways, func(w Way) bool { return w.Variant == variant })
 }
 
-// Decision returns the run's decision and the number of its stop, or nil and 0 if the run has none.
+// Decision returns the run's decision and the position of its stop, or nil and 0 if the run has none.
 func (r *Run) Decision() (d *Decision, stop int) {
 	for i := range r.Stops {
 		if r.Stops[i].Decision != nil {

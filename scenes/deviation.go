@@ -13,7 +13,7 @@ import (
 type Deviation struct {
 	Kind DeviationKind `json:"kind"`
 	Line int           `json:"line"`           // the line of the scene file that expects something else
-	Stop int           `json:"stop,omitempty"` // the stop that was missed, counted from 1
+	Stop int           `json:"stop,omitempty"` // the number of the stop that was missed
 }
 
 // DeviationKind says which expectation of a scene a run has failed.
@@ -27,6 +27,17 @@ const (
 	OtherLinearizability DeviationKind = "linearizability"
 	ViolatedSafety       DeviationKind = "safety"
 )
+
+// missed returns the deviation of a run that has missed a stop. Such a stop has a number even if it is meant to be skipped.
+func (r *runner) missed(s *stop) Deviation {
+	before := 0
+	for _, listed := range r.scene.listStops(r.variant.ID) {
+		if listed.Line < s.at {
+			before = max(before, listed.Number)
+		}
+	}
+	return Deviation{Kind: MissedStop, Line: s.at, Stop: before + 1}
+}
 
 // deviation returns the first way in which a finished run differs from its scene, or the zero value if it does not
 // differ.
@@ -87,8 +98,9 @@ func (r *Run) unmetLines() (all []string) {
 			continue
 		}
 		if e.OfStop() {
+			position := r.PositionOfLine(lines[i].at)
 			all = append(all, fmt.Sprintf("Line %d expects stop %d, which did not occur (%s); %s.",
-				lines[i].at, e.stop+1, strings.TrimSuffix(r.Stops[e.stop].Instead, "."), r.adviceFor(lines[i])))
+				lines[i].at, r.Number(position), strings.TrimSuffix(r.Stops[position-1].Instead, "."), r.adviceFor(lines[i])))
 			continue
 		}
 		all = append(all, fmt.Sprintf("Line %d expects “%s”, which does not hold at %s; %s.",

@@ -244,13 +244,13 @@ func (p *parser) completeKnob() error {
 	return nil
 }
 
-// KnobStop returns the number of the stop to show while the learner drags the knob. That is the first stop that
+// KnobStop returns the position of the stop to show while the learner drags the knob. That is the first stop that
 // explains why the run ends as it does (see Reason), or else the stop above the line "knob".
 func (r *Run) KnobStop() int {
 	if n, _ := r.Reason(); n > 0 || r.Scene.Knob == nil {
 		return n
 	}
-	return 1 + slices.IndexFunc(r.Stops, func(s Stop) bool { return s.Line == r.Scene.Knob.stop })
+	return r.PositionOfLine(r.Scene.Knob.stop)
 }
 
 // KnobRace is like Race. But if the knob measures its durations from a mark of the script, the returned race begins at

@@ -1,8 +1,10 @@
 package scenes
 
 import (
+	"cmp"
 	"slices"
-	"strings"
+
+	"tabletop/internal/text/prose"
 )
 
 func (s *stop) skippedIn(variant string) bool {
@@ -12,20 +14,6 @@ func (s *stop) skippedIn(variant string) bool {
 func (s *stop) previewIn(variant string) bool {
 	return slices.ContainsFunc(s.previews, func(variants []string) bool { return (line{variants: variants}).in(variant) })
 }
-
-// Path returns the numbers of the stops that are not skipped. If all stops are skipped, it returns the last one.
-func (r *Run) Path() []int {
-	path := []int{}
-	for i := range r.Stops {
-		if !r.Stops[i].Skipped || len(path) == 0 && i == len(r.Stops)-1 {
-			path = append(path, i+1)
-		}
-	}
-	return path
-}
-
-// PathEnd returns the number of the last stop in Path, or 0 if the run has no stops.
-func (r *Run) PathEnd() int { return slices.Max(append(r.Path(), 0)) }
 
 // path returns the stops of the default variant that are not skipped, the named ones included.
 func (s *Scene) path() (stops []*stop) {
@@ -40,27 +28,51 @@ func (s *Scene) path() (stops []*stop) {
 	return stops
 }
 
-// PathLength returns how many stops a learner sees. Unlike Steps, it counts named stops and omits skipped stops.
-func (s *Scene) PathLength() int {
+// Steps returns how many stops of the default variant have a number.
+func (s *Scene) Steps() int {
 	if s.IsDrill() {
-		return s.Steps()
+		return len(s.DrillSet().CheckTitles())
 	}
 	return len(s.path())
 }
 
-// Minutes estimates how long a learner takes for the default variant and its ending: 150 words a minute, and a quarter
-// of a minute to look at each picture.
-func (s *Scene) Minutes() int {
-	const wordsPerMinute, wordsPerPicture, minutesToSolve = 150, 38, 5
+// Minutes estimates how long a learner takes for the lesson as the course opens it, with its ending: 150 words a minute,
+// and a quarter of a minute to look at each picture.
+func (s *Scene) Minutes() int { return s.AsTaught().MinutesOf(nil, nil) }
+
+// MinutesOf is like Minutes, for some stops of the default variant and some of its cures. The stops are given by their
+// lines, with 0 for the opening. Without stops, it counts the whole lesson.
+func (s *Scene) MinutesOf(lines []int, cures []string) int {
+	const minutesToSolve, picturesOfCure = 5, 4
 	switch {
-	case s.taught != nil:
-		return s.taught.Minutes()
 	case s.IsDrill():
 		return minutesToSolve * int(s.DrillSet().CourseSeeds())
-	case s.Challenge != nil:
+	case s.Sandbox:
 		return minutesToSolve
 	}
-	texts := slices.Concat([]string{s.Question, s.Story, s.Next, s.Today}, s.Remember, s.Happened)
+	var texts []string
+	pictures := len(lines)
+	if lines == nil {
+		texts, pictures = s.wholeLesson(cures == nil)
+	} else if lines[0] == 0 {
+		texts = []string{s.Question, s.Story}
+	}
+	for _, l := range s.script {
+		if at := cmp.Or(l.stop, l.named); at != nil && slices.Contains(lines, at.at) {
+			texts = append(texts, at.texts(s.DefaultVariant)...)
+		}
+	}
+	for _, v := range s.Variants {
+		if slices.Contains(cures, v.ID) {
+			texts, pictures = append(texts, v.Text), pictures+picturesOfCure
+		}
+	}
+	return prose.Minutes(prose.Words(texts...), pictures)
+}
+
+// wholeLesson returns what a learner reads from the opening to the ending, and the number of pictures.
+func (s *Scene) wholeLesson(withChanges bool) (texts []string, pictures int) {
+	texts = slices.Concat([]string{s.Question, s.Story, s.Next, s.Today}, s.Remember, s.Happened)
 	for _, stop := range s.path() {
 		texts = append(texts, stop.texts(s.DefaultVariant)...)
 	}
@@ -68,16 +80,15 @@ func (s *Scene) Minutes() int {
 		texts = append(texts, lead.Text)
 	}
 	onlyCure := s.Cure() != "" && !s.ComparesChanges()
-	changes := slices.DeleteFunc(s.Changes(), func(v Variant) bool { return onlyCure && v.ID != s.Cure() })
+	changes := slices.DeleteFunc(s.Changes(), func(v Variant) bool { return !withChanges || onlyCure && v.ID != s.Cure() })
 	for _, change := range changes {
 		texts = append(texts, change.Text)
 	}
-	pictures := len(s.path()) + min(2, len(changes))
+	pictures = len(s.path()) + min(2, len(changes))
 	if s.KnobIsOnPath() {
 		pictures += 2
 	}
-	words := len(strings.Fields(strings.Join(texts, " "))) + pictures*wordsPerPicture
-	return max(1, (words+wordsPerMinute/2)/wordsPerMinute)
+	return texts, pictures
 }
 
 // texts returns what a learner reads at a stop.

@@ -5,16 +5,14 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/scenes/internal/stopsubject"
 )
 
-// A named stop is a stop that was added to a lesson after its stops were numbered. Stored links and talks rely on those
-// numbers and on the run's events. So a named stop has no number, and the script never waits for it. The runner only
-// watches for its condition, and a run may lack it.
+// The script never waits for a named stop, so adding one cannot change the run. The runner only watches for its
+// condition until the next line "stop", and a run may lack it.
 
 // stopName matches the name of a named stop. A name cannot be confused with the other positions that a link can have: a
 // stop number, an event such as e12, or a time.
@@ -36,7 +34,7 @@ func (p *parser) namedStop(l *line, text string) (err error) {
 	case slices.ContainsFunc(p.scene.script, isTaken):
 		return fmt.Errorf("named-stop: the name %s stands twice", name)
 	case strings.Contains(conditions, " within "):
-		return errors.New("named-stop: it takes no `within`, because it is watched for until the next numbered stop")
+		return errors.New("named-stop: it takes no `within`, because it is watched for until the next line `stop`")
 	}
 	l.named = &stop{at: l.at, name: name}
 	p.last, p.lasts = l.named, l.variants
@@ -51,7 +49,7 @@ func (p *parser) sharesVariant(a, b line) bool {
 // addedStop is a named stop whose conditions were met in a run.
 type addedStop struct {
 	Stop
-	after  int // how many numbered stops come before it
+	after  int // how many of the runner's other stops come before it
 	points []stopsubject.Resolved
 }
 
@@ -78,7 +76,7 @@ func (r *runner) watchNamedStops() {
 	}
 }
 
-// lastStopEvent returns the event of the latest stop, with or without a number.
+// lastStopEvent returns the event of the latest stop, with or without a name.
 func (r *runner) lastStopEvent() trace.EventID {
 	last := trace.NoEvent
 	for _, s := range r.stops {
@@ -91,14 +89,14 @@ func (r *runner) lastStopEvent() trace.EventID {
 }
 
 // closeNamedStops drops the named stops that were not met by the given event, with a warning for each. The event is
-// that of the next numbered stop, or the last event of the run.
+// that of the next line "stop", or the last event of the run.
 func (r *runner) closeNamedStops(at trace.EventID) {
 	warn := func(line int, name, why string) {
 		r.missedStops = append(r.missedStops, Warning{Line: line, Text: fmt.Sprintf("this run lacks the stop %s: %s", name, why)})
 	}
 	for i, s := range r.awaitedStops {
 		if i == 0 {
-			warn(s.at, s.name, "its condition did not hold before the next numbered stop")
+			warn(s.at, s.name, "its condition did not hold before the next stop")
 		} else {
 			warn(s.at, s.name, "it lacks the named stop before it")
 		}
@@ -108,119 +106,44 @@ func (r *runner) closeNamedStops(at trace.EventID) {
 	r.added = slices.DeleteFunc(r.added, func(s addedStop) bool {
 		isLate := s.Event > at && s.after == len(r.stops)
 		if isLate {
-			warn(s.Line, s.Name, "its condition came true only after that of the next numbered stop")
+			warn(s.Line, s.Name, "its condition came true only after that of the next stop")
 		}
 		return isLate
 	})
 }
 
 // fillNamedStops fills in the placeholders of the named stops, and finds their subjects.
-func (r filler) fillNamedStops(t *trace.Trace, numbered []Stop, added []addedStop) {
+func (r filler) fillNamedStops(t *trace.Trace, awaited []Stop, added []addedStop) {
 	cursor, before := t.Cursor(), trace.NoEvent
 	for i := range added {
 		s := &added[i]
 		if s.after > 0 {
-			before = max(before, numbered[s.after-1].shown.drawn)
+			before = max(before, awaited[s.after-1].shown.drawn)
 		}
 		before = r.fillStop(cursor, &s.Stop, s.points, before)
 	}
 }
 
-// WithNamedStops returns the run as a learner sees it, with the named stops inserted into Stops. Methods of the result
-// that take or return a stop number then use positions in that longer list. StopNumber and StopPosition convert between
-// numbers and positions.
-func (r *Run) WithNamedStops() *Run {
-	if len(r.added) == 0 {
-		return r
-	}
-	whole := *r
-	whole.added, whole.numbered = nil, r
-	whole.Stops = slices.Clone(r.Stops)
+// allStops returns the stops that the script has waited for and the named ones, in the order of the script.
+func (r *runner) allStops() []Stop {
+	all := slices.Clone(r.stops)
 	for i, s := range r.added {
-		position := s.after + i
-		whole.Stops = slices.Insert(whole.Stops, position, s.Stop)
-		if s.Turn != nil && !s.Skipped { // The named stop takes over the task from the numbered stop before it.
-			whole.Stops[whole.StopPosition(s.after)-1].Turn = nil
+		all = slices.Insert(all, s.after+i, s.Stop)
+		if s.Turn != nil && !s.Skipped { // The named stop takes over the task from the stops before it.
+			all[r.positionOf(s.after)-1].Turn = nil
 		}
 	}
-	whole.noteMoves()
-	whole.noteClients()
-	return &whole
+	return all
 }
 
-// keepNumberedEvents adjusts the events at which the stops are shown, so that adding named stops does not move the
-// numbered ones. Each stop needs an event of its own, so a named stop moves to an earlier event to make room. Only if
-// there are too few events for that does a numbered stop move to a later one.
-func (r *Run) keepNumberedEvents(events []trace.EventID) {
-	own := r.numbered.StopEvents()
-	for i := len(events) - 1; i >= 0; i-- {
-		if r.Stops[i].Name == "" {
-			events[i] = min(events[i], own[r.StopNumber(i+1)-1])
-		} else if i+1 < len(events) {
-			events[i] = max(0, min(events[i], events[i+1]-1))
-		}
+// positionOf returns the position in allStops of the n-th stop that the script has waited for.
+func (r *runner) positionOf(n int) int {
+	named := slices.IndexFunc(r.added, func(s addedStop) bool { return s.after >= n })
+	if named < 0 {
+		named = len(r.added)
 	}
-	for i := 1; i < len(events); i++ {
-		events[i] = max(events[i], events[i-1]+1)
-	}
-}
-
-// WithoutNamedStops undoes WithNamedStops.
-func (r *Run) WithoutNamedStops() *Run {
-	if r.numbered != nil {
-		return r.numbered
-	}
-	return r
-}
-
-// StopNumber converts a position in Stops, counted from 1, to a stop number. For a named stop it returns the number of
-// the last numbered stop before it.
-func (r *Run) StopNumber(position int) int {
-	number := position
-	for _, s := range r.Stops[:max(0, min(position, len(r.Stops)))] {
-		if s.Name != "" {
-			number--
-		}
-	}
-	return number
-}
-
-// StopPosition converts a stop number to a position in Stops, counted from 1. A number beyond the last stop gives a
-// position beyond the end.
-func (r *Run) StopPosition(number int) int {
-	position := number
-	for i, s := range r.Stops {
-		if s.Name != "" && i < position {
-			position++
-		}
-	}
-	return position
-}
-
-// StopLabel returns how a link names the stop at a position: by its number, or by its name if it has none.
-func (r *Run) StopLabel(position int) string {
-	if position > 0 && position <= len(r.Stops) && r.Stops[position-1].Name != "" {
-		return r.Stops[position-1].Name
-	}
-	return strconv.Itoa(r.StopNumber(position))
+	return n + named
 }
 
 // IsStopName reports whether a word has the form of a named stop's name.
 func IsStopName(word string) bool { return stopName.MatchString(word) }
-
-// FindStop returns the position of a named stop in Stops, counted from 1.
-func (r *Run) FindStop(name string) (int, error) {
-	var names []string
-	for i, s := range r.Stops {
-		if s.Name != "" && s.Name == name {
-			return i + 1, nil
-		}
-		if s.Name != "" {
-			names = append(names, s.Name)
-		}
-	}
-	if len(names) == 0 {
-		return 0, usage("there is no stop %q: this run has only numbered stops", name)
-	}
-	return 0, usage("there is no stop %q: want a number or one of %s", name, strings.Join(names, ", "))
-}

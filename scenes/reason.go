@@ -60,8 +60,8 @@ func (r *runner) explain(s *stop, out *Stop) []stopsubject.Resolved {
 	return append(kept, other.resolvePoints(r.variant.ID, r.resolve)...)
 }
 
-// Reason returns the number of the first stop that explains why the run ends as it does, and that explanation. The
-// number is 0 if no stop has one.
+// Reason returns the position of the first stop that explains why the run ends as it does, and that explanation. The
+// position is 0 if no stop has one.
 func (r *Run) Reason() (stop int, text string) {
 	i := slices.IndexFunc(r.Stops, func(s Stop) bool { return s.Reason != "" })
 	if i < 0 {
@@ -70,14 +70,10 @@ func (r *Run) Reason() (stop int, text string) {
 	return i + 1, r.Stops[i].Reason
 }
 
-// SameStop reports whether stop n, counted from 1, has the same conditions in two runs of a scene, and either occurred
-// in both or was missed in both.
-func (r *Run) SameStop(other *Run, n int) bool {
-	if n > len(r.Stops) || n > len(other.Stops) {
-		return false
-	}
-	a, b := r.Stops[n-1], other.Stops[n-1]
-	return a.Occurred == b.Occurred && slices.Equal(r.Scene.conditionsAt(a.Line), other.Scene.conditionsAt(b.Line))
+// SameStop reports whether two stops of runs of the scene have the same conditions, and either both occurred or both were
+// missed.
+func (s *Scene) SameStop(a, b Stop) bool {
+	return a.Occurred == b.Occurred && slices.Equal(s.conditionsAt(a.Line), s.conditionsAt(b.Line))
 }
 
 func (s *Scene) conditionsAt(number int) []condition.Condition {

@@ -136,7 +136,8 @@ func (r *reel) stop(s *stop) error {
 		r.cursor.Seek(next)
 	}
 	r.reached = r.cursor.Event()
-	stop := Stop{Event: r.cursor.Event(), Caption: s.caption, Note: told(s.note, r.variant), Watch: told(s.watch, r.variant), Occurred: ok}
+	stop := Stop{Line: s.at, Event: r.cursor.Event(), Caption: s.caption, Occurred: ok}
+	stop.Note, stop.Watch = told(s.note, r.variant), told(s.watch, r.variant)
 	stop.Preview = ok && s.previewIn(r.variant)
 	stop.Skipped = ok && s.skippedIn(r.variant)
 	stop.setFocus(r.scene.focus(s, r.variant, r.Resolve))

@@ -25,6 +25,7 @@ type Report struct {
 	UnknownCells []UnknownCell     `json:"unknown_cells,omitempty"`
 	Warnings     []Warning         `json:"warnings,omitempty"`
 	Findings     []FindingReport   `json:"findings"`
+	Stops        []StopReport      `json:"stops"`
 	Questions    []QuestionReport  `json:"questions"`
 	Events       int               `json:"events"`
 	TraceHash    string            `json:"trace_hash"`
@@ -61,9 +62,18 @@ type RefusalReport struct {
 	Why     string     `json:"why"`
 }
 
+// StopReport is a stop of the run.
+type StopReport struct {
+	Number   int        `json:"number"` // 0 for a skipped stop
+	Name     string     `json:"name,omitempty"`
+	Caption  string     `json:"caption"`
+	Occurred bool       `json:"occurred"`
+	AtUS     trace.Time `json:"at_us"`
+}
+
 // QuestionReport is a question of the scene's with the answer that the run has decided.
 type QuestionReport struct {
-	Stop      int            `json:"stop"` // at which it is asked, counted from 1
+	Stop      int            `json:"stop"` // the number of the stop at which it is asked, 0 for a skipped stop
 	Text      string         `json:"text"`
 	Options   []OptionReport `json:"options"`
 	Answer    *int           `json:"answer"` // the right option, counted from 0; nil: this run decides nothing
@@ -150,7 +160,7 @@ func (r *Run) Report() Report {
 	report := Report{Scene: r.Scene.ID, Variant: r.Variant.ID, Seed: r.Seed, Settings: map[string]string{},
 		Verdict: verdict, Outcome: r.Outcome, Linearizable: r.Linearizable, Caveats: r.Caveats, Operations: Operations(r.Trace),
 		Expectations: []ExpectReport{}, Refused: []RefusalReport{}, Findings: Findings(r.Trace, r.Findings),
-		Questions: r.questions(), Events: len(r.Trace.Events), TraceHash: r.Hash, SimUS: r.Trace.End()}
+		Stops: r.stopReports(), Questions: r.questions(), Events: len(r.Trace.Events), TraceHash: r.Hash, SimUS: r.Trace.End()}
 	for _, s := range r.Settings {
 		report.Settings[s.Key] = s.Value
 	}
@@ -165,6 +175,17 @@ func (r *Run) Report() Report {
 	return report
 }
 
+func (r *Run) stopReports() []StopReport {
+	reports := make([]StopReport, len(r.Stops))
+	for i, s := range r.Stops {
+		reports[i] = StopReport{Name: s.Name, Caption: s.Caption, Occurred: s.Occurred, AtUS: r.Trace.TimeOf(s.Event)}
+	}
+	for i, position := range r.Path() {
+		reports[position-1].Number = i + 1
+	}
+	return reports
+}
+
 func (r *Run) questions() []QuestionReport {
 	reports := []QuestionReport{}
 	ids := r.QuestionIDs()
@@ -173,7 +194,7 @@ func (r *Run) questions() []QuestionReport {
 		if q == nil {
 			continue
 		}
-		report := QuestionReport{Stop: i + 1, Text: q.Text, Options: []OptionReport{}, Because: q.Because,
+		report := QuestionReport{Stop: r.Number(i + 1), Text: q.Text, Options: []OptionReport{}, Because: q.Because,
 			AskedUS: r.Trace.TimeOf(q.asked), DecidedUS: r.Trace.TimeOf(q.Decided), Event: q.Decided, ID: ids[i]}
 		if q.Answer >= 0 {
 			report.Answer = &q.Answer

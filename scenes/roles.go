@@ -40,6 +40,6 @@ func (r *runner) giveRole(l *let) {
 	node := r.find(l)
 	r.names[l.name] = node
 	if node != 0 {
-		r.roles = append(r.roles, Role{Name: l.name, Node: node, Stops: len(r.stops)})
+		r.roles = append(r.roles, Role{Name: l.name, Node: node, Stops: len(r.stops) + len(r.added)})
 	}
 }

@@ -37,7 +37,7 @@ type Run struct {
 	Seed         uint64
 	Settings     []trace.Setting // all of the scene's, defaults included, in its order; then any others that were given
 	Trace        *trace.Trace
-	Stops        []Stop
+	Stops        []Stop // in the order of the script, also those that are named or skipped; see Run.Number
 	Expectations []Expectation
 	Refused      []Refusal
 	UnknownCells []UnknownCell
@@ -61,9 +61,6 @@ type Run struct {
 	afterMarks map[string]trace.EventID
 	executed   []scriptwriter.ExecutedLine
 
-	added    []addedStop // the named stops, unless Stops has them
-	numbered *Run        // the same run without the named stops, if Stops has them
-
 	violations []check.Finding // of Raft's safety, unless the variant expects them
 
 	race     Race       // without its racers
@@ -80,8 +77,8 @@ type Action struct {
 
 // Stop is a place at which the lesson holds, with its caption.
 type Stop struct {
-	Name    string        // of a named stop, which has no number; see Run.WithNamedStops
-	Line    int           // of the scene's file: variants share it
+	Name    string        // of a named stop, by which a link can reach it
+	Line    int           // of the scene's file, which variants share; without a file, the stop's position
 	Event   trace.EventID // that met the condition, or the last one before the run gave up waiting
 	Caption string        // one sentence, its names and numbers filled in from this run
 	Note    string        // the lesson's text beside the stage; paragraphs are separated by empty lines
@@ -94,7 +91,7 @@ type Stop struct {
 	Node     trace.NodeID // that the stop is about, 0 for none
 	Turn     *Turn        // nil: the learner only steps on
 	Decision *Decision    // nil: the lesson goes on in one way only
-	Skipped  bool         // a learner's Step passes over it
+	Skipped  bool         // a learner's Step passes over it, and it has no number
 	Preview  bool         // its picture stands beside the lesson's story
 	shown    shown
 	quotes   *[]trace.LogLine // a pointer, since programs compare stops
@@ -143,9 +140,6 @@ func (r *Run) StopEvents() []trace.EventID {
 		events[i] = last
 		last--
 	}
-	if r.numbered != nil {
-		r.keepNumberedEvents(events)
-	}
 	return events
 }
 
@@ -154,7 +148,7 @@ type Expectation struct {
 	Text string
 	OK   bool
 	At   trace.Time // of the stop, or when it was judged
-	stop int        // whose caption it is, -1 for none
+	stop int        // index in the runner's stops of the one whose caption it is, -1 for none
 }
 
 // OfStop reports whether this is the caption of a stop, and not a line of the scene that only expects something.
@@ -410,8 +404,8 @@ func (r *runner) stop(s *stop) error {
 	if err != nil {
 		return err
 	}
-	if v != condition.Met {
-		r.firstUnmet = cmp.Or(r.firstUnmet, Deviation{Kind: MissedStop, Line: s.at, Stop: len(r.stops) + 1})
+	if v != condition.Met && r.firstUnmet == (Deviation{}) {
+		r.firstUnmet = r.missed(s)
 	}
 	if r.hunted {
 		r.stops = append(r.stops, Stop{Occurred: v == condition.Met})
@@ -527,15 +521,15 @@ func (r *runner) finish(seed uint64) *Run {
 	texts := filler{r.names, r.marks, r.cluster.Group()}
 	texts.fill(t, r.stops, r.points, r.expectations)
 	texts.fillNamedStops(t, r.stops, r.added)
-	inOrder(r.stops)
+	stops := r.allStops()
+	inOrder(stops)
 	report := check.Check(t)
 	if !asked && report.Linearizable == nil {
 		report.Linearizable = new(true) // nobody was told anything
 	}
-	run := &Run{Scene: r.scene, Variant: r.variant, Seed: seed, Settings: r.settings, Trace: t, Stops: r.stops,
+	run := &Run{Scene: r.scene, Variant: r.variant, Seed: seed, Settings: r.settings, Trace: t, Stops: stops, Roles: r.roles,
 		Expectations: r.expectations, Findings: report.Findings, Outcome: check.OutcomeOf(t, report.Findings),
 		Linearizable: report.Linearizable, Caveats: report.Caveats, Hash: trace.Hash(t)}
-	run.Roles, run.added = r.roles, r.added
 	texts.fillRace(run, r.race)
 	run.placeRacers()
 	run.noteMoves()

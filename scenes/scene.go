@@ -10,10 +10,9 @@
 package scenes
 
 import (
+	"cmp"
 	"embed"
 	"fmt"
-	"io/fs"
-	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -112,48 +111,28 @@ func (e *UsageError) Error() string { return e.message }
 
 func usage(format string, args ...any) error { return &UsageError{fmt.Sprintf(format, args...)} }
 
-//go:embed lessons/*.scene lessons/replaced/*.scene
+//go:embed lessons/*.scene
 var files embed.FS
 
 // Outlines returns the scenes that come with the program as a list shows them, in the order in which they are taught: without
 // variants and script, for to read a script takes a cluster to try it on, and a page that starts has no time for a dozen.
 func Outlines() []*Scene {
 	var all []*Scene
-	for _, id := range builtInIDs() {
-		all = append(all, placedOutline(id+".scene", read(id+".scene")))
+	for _, id := range chapter.IDs() {
+		all = append(all, placedOutline(id))
 	}
-	slices.SortStableFunc(all, func(a, b *Scene) int {
-		_, i := chapter.Place(a.ID)
-		_, k := chapter.Place(b.ID)
-		return i - k
-	})
 	return all
 }
 
 // placedOutline reads the outline of a built-in scene, and adds its place in the catalogue.
-func placedOutline(file string, source []byte) *Scene {
-	s := outline(file, source)
-	s.Chapter, _ = chapter.Place(s.ID)
-	s.Unlisted = chapter.IsUnlisted(s.ID)
+func placedOutline(id string) *Scene {
+	s, c := outline(id+".scene", read(id+".scene")), chapter.Of(id)
+	s.Chapter, s.Unlisted = c.Title, slices.Contains(c.Unlisted, id)
 	return s
 }
 
-func builtInIDs() (ids []string) {
-	for _, pattern := range []string{"lessons/*.scene", "lessons/replaced/*.scene"} {
-		names, _ := fs.Glob(files, pattern) // Only a malformed pattern fails.
-		for _, name := range names {
-			ids = append(ids, strings.TrimSuffix(path.Base(name), ".scene"))
-		}
-	}
-	return ids
-}
-
 func read(name string) []byte {
-	folder := "lessons/"
-	if chapter.Successor(strings.TrimSuffix(name, ".scene")) != "" {
-		folder += "replaced/"
-	}
-	source, err := files.ReadFile(folder + name)
+	source, err := files.ReadFile("lessons/" + name)
 	if err != nil {
 		panic("scenes: " + err.Error()) // each lies in a file with its id
 	}
@@ -182,15 +161,15 @@ func (s *Scene) whole() *Scene {
 	return sc
 }
 
-// Find returns the scene with the given id, in any letter case.
+// Find returns the scene with the given id, in any letter case. The name of a ticket finds its lesson, and the id of a
+// retired lesson finds the one that has taken its place.
 func Find(id string) (*Scene, error) {
-	ids := builtInIDs()
-	i := spelling.Index(ids, id)
+	ids := chapter.IDs()
+	i := spelling.Index(ids, cmp.Or(chapter.Opens(id), id))
 	if i < 0 {
 		return nil, usage("%s", spelling.UnknownScene(id, ids))
 	}
-	file := ids[i] + ".scene"
-	return placedOutline(file, read(file)).whole(), nil
+	return placedOutline(ids[i]).whole(), nil
 }
 
 // Variant returns the variant with the given id, the default one for an empty id.
@@ -206,20 +185,6 @@ func (s *Scene) Variant(id string) (Variant, error) {
 		ids = append(ids, v.ID)
 	}
 	return Variant{}, usage("unknown variant %q of %s: want one of %s", id, s.ID, strings.Join(ids, ", "))
-}
-
-// Steps returns the number of caption stops in the default variant.
-func (s *Scene) Steps() int {
-	if s.IsDrill() {
-		return len(s.DrillSet().CheckTitles())
-	}
-	n := 0
-	for _, l := range s.script {
-		if l.stop != nil && l.in(s.DefaultVariant) {
-			n++
-		}
-	}
-	return n
 }
 
 // traced reports whether the variant's script asks for what only a whole trace tells.

@@ -131,7 +131,4 @@ func (r *Run) placeRacers() {
 	for i := range r.Stops {
 		place(&r.Stops[i])
 	}
-	for i := range r.added {
-		place(&r.added[i].Stop)
-	}
 }

@@ -72,8 +72,8 @@ func (s *Scene) Cure() string {
 }
 
 // ComparesChanges reports whether Step shows all the changes together before it goes on to the Cure. Two are not worth
-// a screen, and a scene that is only kept for old links keeps its ending.
-func (s *Scene) ComparesChanges() bool { return !s.Unlisted && len(s.Changes()) > 2 }
+// a screen.
+func (s *Scene) ComparesChanges() bool { return len(s.Changes()) > 2 }
 
 // KnobIsOnPath reports whether a learner who keeps pressing Step reaches the scene's knob. Step skips the knob if the
 // lesson ends with one fixed variant (see Cure) and the knob's runs already use one of the lesson's fixes.
@@ -81,7 +81,7 @@ func (s *Scene) KnobIsOnPath() bool {
 	return s.Knob != nil && (s.Cure() == "" || !s.KnobFollowsChanges())
 }
 
-// DecisiveStop returns the number of the stop whose picture represents the lesson. That is the last stop in Path that
+// DecisiveStop returns the position of the stop whose picture represents the lesson. That is the last stop in Path that
 // has a reason, or else the last stop in Path.
 func (r *Run) DecisiveStop() int {
 	for _, stop := range slices.Backward(r.Path()) {

@@ -65,8 +65,8 @@ func (r *runner) turn(l line) *Turn {
 	return t
 }
 
-// assignTask makes the last numbered stop ask the learner for the command t. If named stops follow that stop, the last
-// of them gets t too, because a learner who sees named stops is asked there.
+// assignTask makes the last stop that the script has waited for ask the learner for the command t. If named stops follow
+// that stop, the last of them gets t too, and allStops decides which of the two asks.
 func (r *runner) assignTask(t Turn) {
 	r.stops[len(r.stops)-1].Turn = new(t)
 	if last := len(r.added) - 1; last >= 0 && r.added[last].after == len(r.stops) {

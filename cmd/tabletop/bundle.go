@@ -68,6 +68,7 @@ func (f *bundleFlags) execute(_ []string, s streams) error {
 	if len(own.Unnamed) > 0 {
 		say(s.err, "tabletop: these scenes were left out, because the course does not name them: %s\n", strings.Join(own.Unnamed, ", "))
 	}
+	printPlan(s.err, own.Course)
 	discloseWholeLessons(s.err, own)
 	discloseCourse(s.err, own.Course, holdsStops)
 	say(s.err, "the site is in %s; serve it with any web server, or open %s alone, without one\n", f.out, site.SingleName)

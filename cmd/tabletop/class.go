@@ -13,7 +13,9 @@ import (
 
 	"tabletop/cmd/tabletop/internal/outfile"
 	"tabletop/cmd/tabletop/internal/site"
+	"tabletop/internal/chapter"
 	"tabletop/internal/teaching/class"
+	"tabletop/internal/teaching/course"
 	"tabletop/internal/text/decode"
 	"tabletop/scenes"
 )
@@ -42,10 +44,12 @@ func (f *classFlags) execute(files []string, s streams) error {
 	if err := out.Check(f.csv, outfile.CSV); err != nil {
 		return err
 	}
-	table := class.New(append(own.Scenes, scenes.Catalogue()...))
+	taken := course.Course{Lessons: chapter.CorePath()}
 	if own.Course != nil {
-		table.Path = own.Course.Lessons
+		taken = own.Course.Course
 	}
+	table := class.New(slices.Concat(own.Scenes, taken.Archived, scenes.Catalogue()))
+	table.Path = taken.Lessons
 	for _, name := range files {
 		if err := readLinks(table, name, s.in); err != nil {
 			return err

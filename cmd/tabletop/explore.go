@@ -100,7 +100,7 @@ func (f *exploreFlags) execute(args []string, s streams) error {
 	}
 	target := args[0]
 	f.Variant, f.Settings = f.chosen.Variant, f.chosen.Settings
-	sc, _, err := sceneOf(target)
+	sc, _, err := sceneOf(target, s)
 	switch {
 	case err != nil:
 		return err

@@ -260,7 +260,7 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 		if saved, err := savedPostMortem(targets[0]); saved != nil || err != nil {
 			return f.reopened(lastName(targets[0]), saved, err)
 		}
-		sc, t, err := sceneOf(targets[0])
+		sc, t, err := sceneOf(targets[0], s)
 		switch {
 		case errors.As(err, &logs):
 		case err != nil:
@@ -348,7 +348,6 @@ func (f *exportFlags) scene(sc *scenes.Scene, target string) (*exported, error) 
 	if err != nil {
 		return nil, asUsage(err)
 	}
-	lesson = lesson.WithNamedStops()
 	x := &exported{trace: lesson.Run.Trace, story: lesson.Story, scene: lesson.Run, chosen: f.run}
 	if lesson.Import != nil {
 		x.trace = lesson.Import.Trace

@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/signal"
 	"slices"
+	"strings"
 
 	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/cmd/tabletop/internal/outfile"
@@ -59,8 +60,19 @@ func (f *exportFlags) exportTalk(file string, s streams) error {
 	if f.to == "html" {
 		discloseWholeLessons(s.err, talk)
 	}
+	printPlan(s.err, talk.Course)
 	discloseCourse(s.err, talk.Course, holds)
 	return nil
+}
+
+// printPlan says how long a course takes. The course may be nil.
+func printPlan(w io.Writer, c *course.Packed) {
+	if c == nil {
+		return
+	}
+	for line := range strings.Lines(material.Plan(&c.Course)) {
+		say(w, "%s\n", strings.TrimSuffix(line, "\n"))
+	}
 }
 
 // writeTalkSlides writes the slides of a talk as a folder, or as a handout.
@@ -134,7 +146,7 @@ func (f *exportFlags) writeSlides(slides []material.Slide, s streams) error {
 // cannot run, or that does not behave as its scene file says. It also warns of images that the course's cards (its text
 // slides) will not show.
 func warnBeforeShipping(w io.Writer, own site.Own) {
-	for _, warning := range material.CardWarnings(own.Course) {
+	for _, warning := range slices.Concat(own.Warnings, material.CardWarnings(own.Course)) {
 		say(w, "tabletop: warning: %s\n", warning)
 	}
 	for _, sc := range own.Scenes {

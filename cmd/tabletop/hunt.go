@@ -46,7 +46,7 @@ func (f *huntFlags) execute(args []string, s streams) error {
 		return usagef("hunt: --from %d: a seed from 1 to %d is expected", f.From, last)
 	}
 	target := args[0]
-	sc, _, err := sceneOf(target)
+	sc, _, err := sceneOf(target, s)
 	if err != nil {
 		return err
 	}

@@ -15,7 +15,7 @@ import (
 // folders of lower layers. Tests may import what they like.
 func layers() [][]string {
 	return [][]string{
-		{"", "internal/text", "internal/colors", "internal/manual", "internal/chapter", "internal/stopcount", "internal/impact"},
+		{"", "internal/text", "internal/colors", "internal/manual", "internal/chapter", "internal/impact"},
 		{"engine", "assets"},
 		{"internal/calls", "internal/chronicle", "internal/drill"},
 		{"replay", "render"},

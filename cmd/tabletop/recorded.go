@@ -18,6 +18,7 @@ type recordedReport struct {
 	Verdict      string                  `json:"verdict"`
 	Outcome      check.Outcome           `json:"outcome"`
 	Expectations []scenes.ExpectReport   `json:"expectations"`
+	Stops        []scenes.StopReport     `json:"stops"`
 	Questions    []scenes.QuestionReport `json:"questions"`
 	SimUS        trace.Time              `json:"sim_us"`
 	report.Report
@@ -42,7 +43,8 @@ func reportRecorded(sc *scenes.Scene, f runFlags, s streams) error {
 	if f.asJSON {
 		r := run.Report()
 		err = printJSON(s.out, recordedReport{Scene: r.Scene, Variant: r.Variant, Seed: r.Seed, Settings: r.Settings, Verdict: r.Verdict,
-			Outcome: r.Outcome, Expectations: r.Expectations, Questions: r.Questions, SimUS: r.SimUS, Report: imported.Report})
+			Outcome: r.Outcome, Expectations: r.Expectations, Stops: r.Stops, Questions: r.Questions,
+			SimUS: r.SimUS, Report: imported.Report})
 	} else {
 		runprint.Run(s.out, run)
 	}

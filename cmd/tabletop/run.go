@@ -85,7 +85,7 @@ func runTarget(target string, f runFlags, s streams) error {
 	if err := f.trace.prepare(s, target); err != nil {
 		return err
 	}
-	sc, t, err := sceneOf(target)
+	sc, t, err := sceneOf(target, s)
 	switch {
 	case err != nil:
 		return err
@@ -96,11 +96,12 @@ func runTarget(target string, f runFlags, s streams) error {
 }
 
 // sceneOf returns the scene of an id or a file, or the trace that a file holds.
-func sceneOf(target string) (*scenes.Scene, *trace.Trace, error) {
+func sceneOf(target string, s streams) (*scenes.Scene, *trace.Trace, error) {
 	sc, unknown := scenes.Find(target)
 	info, err := os.Stat(target)
 	switch {
-	case unknown == nil && (sc.ID == target || err != nil): // A file outranks an id that differs in case.
+	case unknown == nil && (sc.ID == target || err != nil): // A file outranks an id that is not spelt exactly.
+		sayIfRetired(s.err, target, sc)
 		return sc, nil, nil
 	case err != nil && strings.Contains(target, "#scene="):
 		return nil, nil, usagef("a link opens in a browser; here, give only the id that follows its scene=")
@@ -206,7 +207,6 @@ func runAndReport(sc *scenes.Scene, f runFlags, s streams) error {
 	} else {
 		runprint.Run(s.out, run)
 		err = compareSeeds(s.out, run, f.options)
-		sayIfReplaced(s.out, sc)
 	}
 	if err == nil && !run.AsDocumented {
 		return deviation{}
@@ -262,7 +262,7 @@ func warnOfReferences(run *scenes.Run, o scenes.Options) error {
 		return slices.ContainsFunc(s.Focus().Subjects, hasPhrase) || len(s.Focus().Played) > 0
 	}
 	isOwnRun := run.Seed == run.Scene.Seed && len(run.Changed()) == 0
-	if !isOwnRun || !slices.ContainsFunc(run.WithNamedStops().Stops, refers) {
+	if !isOwnRun || !slices.ContainsFunc(run.Stops, refers) {
 		return nil
 	}
 	lesson, err := storyboard.Play(run.Scene, o) // The pictures need details that a plain run does not record.

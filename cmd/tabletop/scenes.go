@@ -4,15 +4,12 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"slices"
-	"strings"
-	"text/tabwriter"
 
 	"github.com/spf13/pflag"
 
-	"tabletop/cmd/tabletop/internal/frontpage"
 	"tabletop/cmd/tabletop/internal/material"
-	"tabletop/internal/stopcount"
+	"tabletop/cmd/tabletop/internal/runprint"
+	"tabletop/internal/chapter"
 	"tabletop/scenes"
 )
 
@@ -33,6 +30,7 @@ func (f *scenesFlags) execute(ids []string, s streams) error {
 		if err != nil {
 			return asUsage(err)
 		}
+		sayIfRetired(s.err, id, sc)
 		chosen = append(chosen, sc)
 	}
 
@@ -49,48 +47,26 @@ func (f *scenesFlags) execute(ids []string, s streams) error {
 			describeScene(s.out, sc)
 		}
 	default:
-		printChapters(s.out, chosen, terminalOf(s.out) != nil)
+		printChapters(s.out, chosen)
 	}
 	return nil
 }
 
-// printChapters gives each scene one line, in the front page's groups, followed by those that the page does not list.
-// With folds, the replaced lessons share one line.
-func printChapters(w io.Writer, all []*scenes.Scene, folds bool) {
+// printChapters gives each scene one line, in the chapters of the front page.
+func printChapters(w io.Writer, all []*scenes.Scene) {
 	width := 0
 	for _, sc := range all {
 		width = max(width, len(sc.ID))
 	}
-	printGroup := func(heading string, entries []frontpage.Entry) {
-		fmt.Fprintln(w, heading)
-		for _, e := range entries {
-			fmt.Fprintf(w, "  %-*s  %s\n", width, e.ID, e.Title)
+	for i, sc := range all {
+		if i == 0 || sc.Chapter != all[i-1].Chapter {
+			fmt.Fprintln(w, sc.Chapter)
 		}
-	}
-	list := frontpage.NewList(nil, all, nil)
-	for _, c := range list.Chapters {
-		printGroup(c.Title, slices.Concat(c.Entries, c.Further))
-	}
-	for _, g := range list.Others {
-		printGroup(g.Title, g.Entries)
-	}
-	var unlisted, replaced []frontpage.Entry
-	for _, e := range list.Unlisted {
-		if frontpage.SuccessorOf(e.ID, all) != nil {
-			replaced = append(replaced, e)
-		} else {
-			unlisted = append(unlisted, e)
+		unlisted := ""
+		if sc.Unlisted {
+			unlisted = " (not on the front page)"
 		}
-	}
-	printGroup("Unlisted: recordings, and lessons that repeat another", unlisted)
-	if folds {
-		var ids []string
-		for _, e := range replaced {
-			ids = append(ids, e.ID)
-		}
-		fmt.Fprintln(w, "Replaced:", strings.Join(ids, ", "))
-	} else {
-		printGroup("Replaced by newer lessons", replaced)
+		fmt.Fprintf(w, "  %-*s  %s%s\n", width, sc.ID, sc.Title, unlisted)
 	}
 	fmt.Fprintln(w, "\n\"tabletop scenes ID\" shows a lesson's variants, settings and stops.")
 }
@@ -105,8 +81,7 @@ func printScenesJSON(w io.Writer, all []*scenes.Scene) error {
 
 func describeScene(w io.Writer, sc *scenes.Scene) {
 	fmt.Fprintf(w, "%s  %s\n  %s, %s, seed %d, %d stops, from %s\n", sc.ID, sc.Title, sc.System, sc.Kind, sc.Seed,
-		sc.PathLength(), sc.Source)
-	sayIfReplaced(w, sc)
+		sc.AsTaught().Steps(), sc.Source)
 	for _, v := range sc.Variants {
 		mark := " "
 		if v.ID == sc.DefaultVariant {
@@ -124,13 +99,15 @@ func describeScene(w io.Writer, sc *scenes.Scene) {
 	fmt.Fprintln(w)
 }
 
-func sayIfReplaced(w io.Writer, sc *scenes.Scene) {
-	if successor := frontpage.SuccessorOf(sc.ID, scenes.Outlines()); successor != nil {
-		fmt.Fprintf(w, "  This lesson was replaced by %s.\n", successor.ID)
+// sayIfRetired tells a user who has typed the id of a retired lesson which lesson they get. The name of a ticket is meant
+// to open a lesson with another id, so it needs no such word.
+func sayIfRetired(w io.Writer, typed string, sc *scenes.Scene) {
+	if sc != nil && chapter.Opens(typed) == sc.ID && !chapter.IsTicket(typed) {
+		say(w, "tabletop: the lesson %s was retired. This is %s, which has other stops and variants.\n", typed, sc.ID)
 	}
 }
 
-// describeStops lists the stops that the front page leads to, each as a reader counts it and as a link names it.
+// describeStops lists the stops that the front page leads to. Of the skipped ones, it lists those that a name reaches.
 func describeStops(w io.Writer, sc *scenes.Scene) {
 	if sc.IsDrill() || sc.Steps() == 0 {
 		return
@@ -140,14 +117,13 @@ func describeStops(w io.Writer, sc *scenes.Scene) {
 		fmt.Fprintf(w, "  Its stops cannot be listed: %v\n", err)
 		return
 	}
-	run := lesson.WithNamedStops().Run
-	const heading = "  The stops of the variant %s. The page shows the first number. Links, --at and course files use the second.\n"
-	fmt.Fprintf(w, heading, run.Variant.ID)
-	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	run := lesson.Run
+	fmt.Fprintf(w, "  The stops of the variant %s:\n", run.Variant.ID)
 	for i, stop := range run.Stops {
-		fmt.Fprintf(table, "    %s\tat=%s\t%s\n", stopcount.Label(run.Path(), i+1), run.StopLabel(i+1), stop.Caption)
+		if number := runprint.StopNumber(run, i+1); number != "" || stop.Name != "" {
+			fmt.Fprintf(w, "    %2s  %s%s\n", number, stop.Caption, runprint.StopAside(run, i+1))
+		}
 	}
-	_ = table.Flush() // Like the other lines, these are lost if the reader has gone.
 }
 
 func printJSON(w io.Writer, v any) error {

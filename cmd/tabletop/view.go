@@ -48,6 +48,7 @@ func (f *viewFlags) execute(paths []string, s streams) (err error) {
 			return usagef("view: no such file or directory, and %v", unknown)
 		}
 		if sc != nil {
+			sayIfRetired(s.err, paths[0], sc)
 			return servePage(s, o, func(page *site.Page) (http.Handler, string, error) {
 				handler, _, err := page.Handler("")
 				return handler, "#scene=" + sc.ID, err

@@ -39,7 +39,7 @@ type Stop struct {
 	// Remark is a note that a user has added. Reworded is true if the user has also edited the caption.
 	Remark   string `json:"remark,omitempty"`
 	Reworded bool   `json:"reworded,omitempty"`
-	// Name is set for a stop without a number. It is not stored, because all stops of a stored lesson have numbers.
+	// Name is set for a stop that a link can name by a word. It is not stored.
 	Name string `json:"-"`
 	// Skipped is true for a stop that Step passes over. It is not stored either.
 	Skipped bool `json:"-"`

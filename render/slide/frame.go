@@ -4,6 +4,7 @@ import (
 	"image"
 	"io"
 	"slices"
+	"strings"
 
 	"tabletop/assets"
 	"tabletop/engine/trace"
@@ -233,7 +234,7 @@ func (c *Camera) foot() {
 	if c.story.Number != "" {
 		place = c.story.Number
 	} else if len(c.story.Stops) > 0 {
-		place = c.story.counter(c.captioned()) + "   " + place
+		place = strings.TrimSpace(c.story.counter(c.captioned()) + "   " + place)
 	}
 	c.list.Text(draw.Point{X: Width - frameMargin, Y: footTop + 14}, place, right)
 	room := Width - 2*frameMargin - assets.Width(int(draw.MonoMedium), size, place) - 24

@@ -7,8 +7,6 @@
 package slide
 
 import (
-	"cmp"
-	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -19,7 +17,6 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/stopcount"
 	"tabletop/render/player"
 )
 
@@ -27,7 +24,7 @@ import (
 type Story struct {
 	Trace *trace.Trace
 	Title string // of the lesson, or the name of the files
-	// Number is that of a slide in a talk, such as "7/27". It stands in the place of the stop's own.
+	// Number stands in the foot of a slide in the place of the stop's number and the time, unless it is empty.
 	Number string
 	// Opening is said before the first stop.
 	Opening string
@@ -52,9 +49,9 @@ type Story struct {
 type Stop struct {
 	Event            trace.EventID
 	Caption, Instead string
-	// Name is set for a stop that has no number in an address. The other stops are numbered without it.
+	// Name is set for a stop that an address can name by a word.
 	Name string
-	// Skipped says that the page's Step button passes over the stop, so that a slide's foot does not count it.
+	// Skipped says that the page's Step button passes over the stop, so that it has no number.
 	Skipped bool
 }
 
@@ -102,33 +99,30 @@ func (s *Story) gravest() int {
 	return len(s.Stops) - 1
 }
 
-// labels returns how an address names each stop: by its number, or by its name if it has none.
-func (s *Story) labels() (labels []string, numbered int) {
-	for _, stop := range s.Stops {
-		if stop.Name == "" {
-			numbered++
-		}
-		labels = append(labels, cmp.Or(stop.Name, strconv.Itoa(numbered)))
-	}
-	return labels, numbered
-}
-
-// counter returns what a slide's foot says of the stop at a position, such as "3/9".
-func (s *Story) counter(position int) string {
-	var path []int
+// numbered returns the positions of the stops that have a number, counted from 1.
+func (s *Story) numbered() (positions []int) {
 	for i, stop := range s.Stops {
 		if !stop.Skipped {
-			path = append(path, i+1)
+			positions = append(positions, i+1)
 		}
 	}
-	return fmt.Sprintf("%s/%d", stopcount.Label(path, position), len(path))
+	return positions
+}
+
+// counter returns what a slide's foot says of the stop at a position, such as "3/9". It is empty for a skipped stop.
+func (s *Story) counter(position int) string {
+	numbered := s.numbered()
+	number := 1 + slices.Index(numbered, position)
+	if number == 0 && position > 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d/%d", number, len(numbered))
 }
 
 // Place reads a place as the page's address has it: the number or name of a stop, e and the number of an event, or
 // seconds such as 12.345s.
 func (s *Story) Place(text string) (Place, error) {
-	labels, numbered := s.labels()
-	if i := slices.Index(labels, text); i >= 0 {
+	if i := slices.IndexFunc(s.Stops, func(stop Stop) bool { return stop.Name == text && text != "" }); i >= 0 {
 		return s.Behind(s.Stops[i].Event), nil
 	}
 	form := regexp.MustCompile(`^(?:(\d+)|e(\d+)|(\d+(?:\.\d+)?)s)$`).FindStringSubmatch(text)
@@ -139,13 +133,14 @@ func (s *Story) Place(text string) (Place, error) {
 	switch stop, event, seconds := form[1], form[2], form[3]; {
 	case stop != "":
 		n, err := strconv.Atoi(stop)
-		if err != nil || n > numbered {
-			return Place{}, errors.New(stopcount.NoSuchNumber(stop, numbered))
+		numbered := s.numbered()
+		if err != nil || n > len(numbered) {
+			return Place{}, fmt.Errorf("there is no stop %s; valid: 0 to %d", stop, len(numbered))
 		}
 		if n == 0 {
 			return Place{Event: trace.NoEvent}, nil
 		}
-		return s.Place(strconv.Itoa(n)) // the number had leading zeros
+		return s.Behind(s.Stops[numbered[n-1]-1].Event), nil
 	case event != "":
 		n, err := strconv.Atoi(event)
 		if err != nil || n > events {
@@ -165,14 +160,16 @@ func (s *Story) Place(text string) (Place, error) {
 // Address names a place as the page's address does, so that Place reads it back.
 func (s *Story) Address(p Place) string {
 	i := sort.Search(len(s.Stops), func(i int) bool { return s.Stops[i].Event >= p.Event })
+	isStop := i < len(s.Stops) && s.Stops[i].Event == p.Event
 	switch {
 	case p.Event < 0 && p.At == 0:
 		return "0"
 	case p != s.Behind(p.Event):
 		return fmt.Sprintf("%.6fs", float64(p.At)/1e6)
-	case i < len(s.Stops) && s.Stops[i].Event == p.Event:
-		labels, _ := s.labels()
-		return labels[i]
+	case isStop && !s.Stops[i].Skipped:
+		return strconv.Itoa(1 + slices.Index(s.numbered(), i+1))
+	case isStop && s.Stops[i].Name != "":
+		return s.Stops[i].Name
 	}
 	return fmt.Sprintf("e%d", p.Event+1)
 }

@@ -131,7 +131,7 @@ export function createApp(go, front, extra) {
 
   const lines = new Lines({ archive });
   const lessonPane = new LessonPane({ simulator, act, archive, toast, share, inspect, openScene, goTo, lines });
-  lessonPane.quiz.onAnswer = (state, lesson, stop, guess) => front.results.guessed(state, lesson, stop, guess);
+  lessonPane.quiz.onAnswer = (state, lesson, question, guess) => front.results.guessed(state, lesson, question, guess);
   const classroom = new Classroom({ simulator, front, share });
   const services = { simulator, act, front, finds, rehearsal };
   const text = new LearnText({ services, lines, quiz: lessonPane.quiz, glossary: lessonPane.glossary });
@@ -219,7 +219,7 @@ export function createApp(go, front, extra) {
     try {
       const intent = await scriptedIntent(loader, given);
       if (intent?.logs) await loader.show(intent);
-      else simulator.callAsScript(intent);
+      else simulator.call(intent);
     } finally {
       refresh();
       await renderer.painted();

@@ -5,11 +5,11 @@ package lessonpage
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/internal/export/markup"
-	"tabletop/internal/stopcount"
 	"tabletop/render/reference"
 	"tabletop/scenes"
 )
@@ -102,35 +102,27 @@ func (l Lesson) origin() string {
 	return strings.Join(parts, " · ")
 }
 
-// number returns the number that the page gives the stop at a position, or "" for a stop that it folds.
-func (l Lesson) number(position int) string {
-	if l.isFolded(position) {
-		return ""
-	}
-	return stopcount.Label(l.Run.Path(), position)
-}
-
 // name returns how the page refers to the stop at a position.
 func (l Lesson) name(position int) string {
-	if l.isFolded(position) {
-		return "“" + l.Run.Stops[position-1].Caption + "”"
+	if number := l.Run.Number(position); number > 0 {
+		return strconv.Itoa(number)
 	}
-	return l.number(position)
+	return "“" + l.Run.Stops[position-1].Caption + "”"
 }
 
 func (l Lesson) isFolded(position int) bool {
-	return l.OnScreen && !slices.Contains(l.Run.Path(), position)
+	return l.OnScreen && l.Run.Number(position) == 0
 }
 
 func (l Lesson) stop(p *page, i int) {
-	stop, number := l.Run.Stops[i], l.number(i+1)
+	stop, number := l.Run.Stops[i], l.Run.Number(i+1)
 	section, heading := "section", "h3"
 	if l.isFolded(i + 1) {
 		section, heading = "details", "summary"
 	}
 	p.Raw("<" + section + ">\n<" + heading + ">")
-	if number != "" {
-		p.Text(number + ". ")
+	if number > 0 {
+		p.Text(strconv.Itoa(number) + ". ")
 	}
 	if stop.Occurred && l.References != nil {
 		p.Raw(reference.HTML(trace.Visible(stop.Caption), l.References(i+1)))

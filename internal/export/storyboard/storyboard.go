@@ -40,15 +40,6 @@ func Play(sc *scenes.Scene, o scenes.Options) (*Lesson, error) {
 	return &Lesson{Run: run, Story: StoryOf(run, check.Illegal(run.Trace, run.Findings))}, nil
 }
 
-// WithNamedStops returns the lesson as a learner sees it. It includes the stops that have a name instead of a number.
-func (l *Lesson) WithNamedStops() *Lesson {
-	whole := l.Run.WithNamedStops()
-	if whole == l.Run {
-		return l
-	}
-	return &Lesson{Run: whole, Story: StoryOf(whole, l.Story.Illegal)}
-}
-
 // playRecorded imports a recorded scene's logs. The import decides which answers are illegal, because it knows how the
 // nodes' clocks differ.
 func playRecorded(sc *scenes.Scene, variant string) (*Lesson, error) {

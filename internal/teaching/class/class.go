@@ -56,7 +56,7 @@ type Learner struct {
 type Question struct {
 	Scene   string `json:"scene"`
 	Title   string `json:"title"`
-	Stop    int    `json:"stop"`
+	Stop    int    `json:"stop"` // 0 if the current lesson does not ask it at a numbered stop
 	Text    string `json:"text"`
 	Answer  string `json:"answer"`
 	Guesses int    `json:"guesses"`
@@ -70,8 +70,6 @@ type Question struct {
 	place int // the position of the question's lesson in the course
 	asked *scenes.Question
 	votes []int
-
-	stopLabel string // the number that a learner sees at Stop
 }
 
 // Refusal is a link that could not be read, and so does not count.
@@ -103,17 +101,22 @@ type Class struct {
 
 type questionKey struct{ scene, id string }
 
-// New returns an empty class for the scenes of a course.
+// New returns an empty class for the scenes of a course. Of several scenes with one id, the first counts.
 func New(all []*scenes.Scene) *Class {
-	return &Class{
+	c := &Class{
 		Path:     chapter.CorePath(),
-		scenes:   all,
 		graders:  map[string]*Grader{},
 		verified: map[string]error{},
 		seen:     map[string]bool{},
 		roster:   roster{byName: map[string][]Learner{}},
 		report:   Report{Refused: []Refusal{}, Trust: trust},
 	}
+	for _, sc := range all {
+		if c.find(sc.ID) == nil {
+			c.scenes = append(c.scenes, sc)
+		}
+	}
+	return c
 }
 
 // Read adds the result links in a text, and ignores the text around them. It returns only the reader's errors: a bad
@@ -182,17 +185,26 @@ func (c *Class) find(id string) *scenes.Scene {
 	return nil
 }
 
-// place returns a lesson's sort position. The lessons in Path come first.
-func (c *Class) place(sc *scenes.Scene) int {
-	if i := slices.Index(c.Path, sc.ID); i >= 0 {
+// place returns a lesson's sort position. The lessons in Path come first, and a retired one stands with its successor.
+func (c *Class) place(id string) int {
+	if c.find(id) == nil {
+		id = chapter.Successor(id)
+	}
+	if i := slices.Index(c.Path, id); i >= 0 {
 		return i
 	}
-	return len(c.Path) + slices.Index(c.scenes, sc)
+	return len(c.Path) + slices.Index(c.scenes, c.find(id))
 }
 
 func (c *Class) addLessons(l *Learner, r Result) {
+	done := slices.Clone(r.Done)
+	for i, id := range done {
+		if c.find(id) == nil {
+			done[i] = chapter.Successor(id)
+		}
+	}
 	for _, sc := range c.scenes {
-		if slices.Contains(r.Done, sc.ID) && !sc.Sandbox {
+		if slices.Contains(done, sc.ID) && !sc.Sandbox {
 			l.Lessons, l.Furthest = append(l.Lessons, sc.ID), sc.Title
 		}
 	}
@@ -201,13 +213,12 @@ func (c *Class) addLessons(l *Learner, r Result) {
 	if slices.Equal(path, chapter.CorePath()) {
 		path = slices.Concat(path, []string{"drill", "drill-kudu"})
 	}
-	done := chapter.WithSuccessors(l.Lessons)
 	for _, id := range path {
-		if slices.Contains(done, id) && c.find(id) != nil {
+		if slices.Contains(l.Lessons, id) {
 			l.Furthest = c.find(id).Title
 		}
 	}
-	if slices.ContainsFunc(r.Done, func(id string) bool { return c.find(id) == nil }) {
+	if slices.Contains(done, "") {
 		l.Notes = append(l.Notes, "lessons that this course does not have are left out")
 	}
 }
@@ -215,14 +226,13 @@ func (c *Class) addLessons(l *Learner, r Result) {
 func (c *Class) addGuesses(l *Learner, guesses []Choice) {
 	byLesson := ByLesson(guesses)
 	for _, id := range slices.Sorted(maps.Keys(byLesson)) {
-		sc := c.find(id)
-		if sc == nil {
-			continue
+		if c.graders[id] == nil {
+			c.graders[id] = NewGrader(id, c.find(id))
 		}
 		if c.graders[id] == nil {
-			c.graders[id] = NewGrader(sc)
+			continue
 		}
-		grades := c.graders[id].Grade(byLesson[id])
+		sc, grades := c.graders[id].Lesson, c.graders[id].Grade(byLesson[id])
 		for _, grade := range grades.Graded {
 			l.Guesses++
 			if grade.Right() {
@@ -234,7 +244,7 @@ func (c *Class) addGuesses(l *Learner, guesses []Choice) {
 			l.Notes = append(l.Notes, fmt.Sprintf("“%s” has changed since it was answered: %s not graded",
 				sc.Title, trace.Counted(grades.Changed, "question")))
 		}
-		if grades.ByPosition {
+		if grades.Unverified {
 			l.Notes = append(l.Notes, fmt.Sprintf(
 				"“%s” was answered in an older release: the grade holds only if its questions were not edited since", sc.Title))
 		}

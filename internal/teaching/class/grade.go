@@ -3,7 +3,7 @@ package class
 import (
 	"slices"
 
-	"tabletop/internal/stopcount"
+	"tabletop/internal/teaching/archive"
 	"tabletop/scenes"
 )
 
@@ -20,7 +20,7 @@ type Choice struct {
 type Grade struct {
 	Question   *scenes.Question
 	QuestionID string
-	Stop       int
+	Stop       int // the number of the question's stop in the current lesson; 0 if it has none there
 	Option     int // the guessed option, as an index into Question.Options
 }
 
@@ -31,81 +31,114 @@ func (g Grade) Right() bool { return g.Option == g.Question.Answer }
 type Grades struct {
 	Graded  []Grade // the first guess at each question that has a right answer in the lesson's run, ordered by stop
 	Changed int     // how many guesses are not graded because their question has changed or been removed
-	// ByPosition is true if some guesses had no ids and the lesson is not built in. They were matched by stop number,
+	// Unverified is true if some guesses had no ids and the lesson is not built in. They were matched by stop number,
 	// so their grades are wrong if the lesson has been edited.
-	ByPosition bool
+	Unverified bool
 }
 
 // Grader grades the guesses in one lesson. The learner's page and the report of a class both use it.
 type Grader struct {
-	current  []askedQuestion
-	released []askedQuestion
-	builtIn  bool
-	recorded bool // the lesson is played from logs, so its questions are never graded
-	// stopLabels has the number that a learner sees at each current question, by the question's id.
-	stopLabels map[string]string
+	// Lesson is the lesson whose title and id stand beside the grades. It comes from the archive if it was retired.
+	Lesson *scenes.Scene
+
+	// asked has the lesson's questions, and then those of its earlier forms.
+	asked []askedQuestion
+	// positional has the questions that a guess without ids can mean.
+	positional []askedQuestion
+	builtIn    bool
 }
 
 type askedQuestion struct {
 	*scenes.Question
 	id   string
 	stop int
+	// earlierStop is the number that a guess without ids has for the question.
+	earlierStop int
 }
 
-// NewGrader runs a lesson to find its questions. A lesson that fails to run has no questions.
-func NewGrader(sc *scenes.Scene) *Grader {
-	g := &Grader{recorded: sc.Kind == scenes.Recorded, stopLabels: map[string]string{}}
-	original, err := scenes.Find(sc.ID)
-	if err == nil && original.Text == sc.Text {
-		g.builtIn = true
-		g.released = releasedQuestions()[sc.ID]
+// NewGrader returns the grader for the guesses that name a lesson's id. Current is the lesson that has that id now, if any
+// has. The result is nil if no lesson ever had it.
+func NewGrader(id string, current *scenes.Scene) *Grader {
+	earlier := archive.Editions(id)
+	if current == nil && earlier == nil {
+		return nil
 	}
-	run, err := sc.Run(scenes.Options{})
-	if err != nil {
+	g := &Grader{Lesson: current, builtIn: true}
+	if current == nil {
+		g.Lesson = earlier[0]
+	} else {
+		original, err := scenes.Find(id)
+		hasSameText := func(sc *scenes.Scene) bool { return sc.Text == current.Text }
+		g.builtIn = err == nil && hasSameText(original) || slices.ContainsFunc(earlier, hasSameText)
+		g.asked = questionsOf(current)
+	}
+	if !g.builtIn {
+		g.positional = g.asked
 		return g
 	}
-	whole := run.WithNamedStops()
-	for i, id := range run.QuestionIDs() {
-		if id != "" {
-			g.stopLabels[id] = stopcount.Label(whole.Path(), whole.StopPosition(i+1))
-			g.current = append(g.current, askedQuestion{Question: run.Stops[i].Question, id: id, stop: i + 1})
+	for _, sc := range earlier {
+		for _, q := range questionsOf(sc) {
+			q.stop = 0
+			g.asked = append(g.asked, q)
 		}
 	}
+	for _, q := range releasedQuestions()[id] {
+		if i := slices.IndexFunc(g.asked, func(same askedQuestion) bool { return same.id == q.id }); i >= 0 {
+			q.stop = g.asked[i].stop
+		}
+		g.positional = append(g.positional, q)
+	}
 	return g
+}
+
+// questionsOf runs a lesson to find its questions. A lesson that fails to run has none.
+func questionsOf(sc *scenes.Scene) (all []askedQuestion) {
+	run, err := sc.Run(scenes.Options{})
+	if err != nil {
+		return nil
+	}
+	earlierOrder := archive.EarlierOrder(sc.ListStops())
+	for i, id := range run.QuestionIDs() {
+		if stop := run.Stops[i]; id != "" {
+			earlier := 1 + slices.IndexFunc(earlierOrder, func(s scenes.ListedStop) bool { return s.Line == stop.Line })
+			all = append(all, askedQuestion{Question: stop.Question, id: id, stop: run.Number(i + 1), earlierStop: earlier})
+		}
+	}
+	return all
 }
 
 // Grade grades a learner's guesses in the lesson, given in the order in which they were made.
 func (g *Grader) Grade(choices []Choice) Grades {
 	var out Grades
-	if g.recorded {
+	if g.Lesson.Kind == scenes.Recorded { // The lesson is played from logs, so its questions are never graded.
 		return out
 	}
 	// Guesses without a question id are matched by their position. If one of them matches no question, the lesson has
 	// been edited, so the positions of the others cannot be trusted either.
 	positionsMoved := slices.ContainsFunc(choices, func(c Choice) bool {
-		_, found := byPosition(g.current, c.Guess)
+		_, found := byEarlierStop(g.positional, c.Guess)
 		return c.QuestionID == "" && !found
 	})
 	for _, c := range choices {
 		switch {
 		case c.QuestionID != "":
-			grade, found := byID(g.current, c)
+			grade, found := byID(g.asked, c)
 			if found {
 				out.add(grade)
 			} else {
 				out.Changed++
 			}
 		case g.builtIn:
-			grade, found := byPosition(g.released, c.Guess)
+			grade, found := byEarlierStop(g.positional, c.Guess)
 			if found {
 				out.add(grade)
 			}
 		case positionsMoved:
 			out.Changed++
 		default:
-			grade, _ := byPosition(g.current, c.Guess)
+			grade, _ := byEarlierStop(g.positional, c.Guess)
 			out.add(grade)
-			out.ByPosition = true
+			out.Unverified = true
 		}
 	}
 	slices.SortStableFunc(out.Graded, func(a, b Grade) int { return a.Stop - b.Stop })
@@ -131,9 +164,9 @@ func byID(questions []askedQuestion, c Choice) (Grade, bool) {
 	return Grade{}, false
 }
 
-func byPosition(questions []askedQuestion, g Guess) (Grade, bool) {
+func byEarlierStop(questions []askedQuestion, g Guess) (Grade, bool) {
 	for _, q := range questions {
-		if q.stop == g.Stop && 0 <= g.Option && g.Option < len(q.Options) {
+		if q.earlierStop == g.Stop && 0 <= g.Option && g.Option < len(q.Options) {
 			return q.grade(g.Option), true
 		}
 	}

@@ -29,7 +29,7 @@ var releasedQuestions = sync.OnceValue(func() map[string][]askedQuestion {
 	all := map[string][]askedQuestion{}
 	for _, row := range rows {
 		q := &scenes.Question{Text: row.Text, Options: row.Options, Answer: row.Answer}
-		all[row.Scene] = append(all[row.Scene], askedQuestion{Question: q, id: q.ID(), stop: row.Stop})
+		all[row.Scene] = append(all[row.Scene], askedQuestion{Question: q, id: q.ID(), earlierStop: row.Stop})
 	}
 	return all
 })

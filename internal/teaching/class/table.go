@@ -55,17 +55,17 @@ func (r Report) QuestionRows() [][]string {
 
 // askedIn adds the question's stop to the name of its lesson, unless only an earlier release asked the question.
 func (q Question) askedIn(lesson string) string {
-	if q.stopLabel == "" {
+	if q.Stop == 0 {
 		return lesson
 	}
-	return lesson + ", stop " + q.stopLabel
+	return lesson + ", stop " + strconv.Itoa(q.Stop)
 }
 
 // numberRows returns numeric columns for a spreadsheet, with one row for each row of Rows. The cell of a question that
 // a learner did not answer stays empty, so that the column's mean is the share of right guesses.
 func (r Report) numberRows() [][]string {
 	questions := slices.SortedFunc(slices.Values(r.Questions), func(a, b Question) int {
-		return cmp.Or(a.place-b.place, a.Stop-b.Stop, cmp.Compare(a.id, b.id))
+		return cmp.Or(a.place-b.place, cmp.Compare(a.Scene, b.Scene), a.Stop-b.Stop, cmp.Compare(a.id, b.id))
 	})
 	heading := []string{"questions answered", "questions right", "drills answered", "drills solved"}
 	for _, q := range questions {

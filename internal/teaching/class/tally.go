@@ -29,7 +29,7 @@ func (c *Class) tally(learners []Learner) []Question {
 }
 
 func (c *Class) newQuestion(key questionKey, grade Grade) *Question {
-	sc, asked := c.find(key.scene), grade.Question
+	sc, asked := c.graders[key.scene].Lesson, grade.Question
 	return &Question{
 		Scene:    sc.ID,
 		Title:    sc.Title,
@@ -38,11 +38,10 @@ func (c *Class) newQuestion(key questionKey, grade Grade) *Question {
 		Answer:   asked.Options[asked.Answer],
 		MissedBy: []string{},
 
-		id:        key.id,
-		place:     c.place(sc),
-		asked:     asked,
-		votes:     make([]int, len(asked.Options)),
-		stopLabel: c.graders[sc.ID].stopLabels[key.id],
+		id:    key.id,
+		place: c.place(sc.ID),
+		asked: asked,
+		votes: make([]int, len(asked.Options)),
 	}
 }
 

@@ -14,13 +14,14 @@ import (
 // Side is a run, and the stop at which it is shown beside another.
 type Side struct {
 	Run  *scenes.Run
-	Stop int // counted from 1; 0 if the run has no stops
+	Stop int // a position in Run.Stops, counted from 1; 0 if the run has no stops
 }
 
 // Pair is the run of a scene's original variant and the run of a changed variant, with the same seed and settings.
 type Pair struct {
 	Original, Changed Side
-	// Parts is the number of the first stop at which the two runs diverge, or 0 if they never do.
+	// Parts is the position in the changed run of the first stop at which the two runs diverge. It is past that run's
+	// last stop if only the original goes on, and 0 if they never diverge.
 	Parts int
 }
 
@@ -37,25 +38,53 @@ type leadership struct {
 // runs are shown at that stop.
 func NewPair(original, changed *scenes.Run) Pair {
 	p := Pair{Original: Side{Run: original}, Changed: Side{Run: changed}}
-	for n := 1; n <= max(len(original.Stops), len(changed.Stops)) && p.Parts == 0; n++ {
-		if !original.SameStop(changed, n) || differAt(original, changed, n) {
-			p.Parts = n
+	ofOriginal, ofChanged := awaited(original), awaited(changed)
+	alike := 0
+	for alike < min(len(ofOriginal), len(ofChanged)) {
+		a, b := original.Stops[ofOriginal[alike]-1], changed.Stops[ofChanged[alike]-1]
+		if !changed.Scene.SameStop(a, b) || differAt(original, changed, a.Event, b.Event) {
+			break
 		}
+		alike++
 	}
-	for _, s := range []*Side{&p.Original, &p.Changed} {
-		reason, _ := s.Run.Reason()
-		s.Stop = cmp.Or(reason, FirstBadStop(s.Run), min(len(s.Run.Stops), cmp.Or(p.Parts, len(s.Run.Stops))))
+	if alike < max(len(ofOriginal), len(ofChanged)) {
+		p.Parts = append(ofChanged, len(changed.Stops)+1)[alike]
 	}
-	if n := p.Changed.Stop; n > 0 && n <= len(original.Stops) && original.Stops[n-1].Reason != "" {
-		p.Original.Stop = n
+	p.Original.Stop, p.Changed.Stop = stopToShow(original, alike), stopToShow(changed, alike)
+	if i := slices.Index(ofChanged, p.Changed.Stop); i >= 0 && i < len(ofOriginal) && original.Stops[ofOriginal[i]-1].Reason != "" {
+		p.Original.Stop = ofOriginal[i]
 	}
 	return p
 }
 
-// differAt reports whether two runs differ in their leader or in their clients' answers, at a stop that both have. It
+// awaited returns the positions of the stops that the script waits for. Only those are compared, because a run may lack
+// a named stop without going another way.
+func awaited(run *scenes.Run) (positions []int) {
+	for i, stop := range run.Stops {
+		if stop.Name == "" {
+			positions = append(positions, i+1)
+		}
+	}
+	return positions
+}
+
+// stopToShow returns the position of the stop that represents a run whose first stops are like those of the other run.
+func stopToShow(run *scenes.Run, alike int) int {
+	positions := awaited(run)
+	if reason, _ := run.Reason(); reason > 0 || len(positions) == 0 {
+		return reason
+	}
+	if bad := FirstBadStop(run); bad > 0 {
+		if i, _ := slices.BinarySearch(positions, bad); i < len(positions) {
+			return positions[i]
+		}
+	}
+	return positions[min(alike, len(positions)-1)]
+}
+
+// differAt reports whether two runs differ in their leader or in their clients' answers, each at one of its events. It
 // does not compare times, because a change that adds one message shifts all later messages slightly.
-func differAt(a, b *scenes.Run, stop int) bool {
-	x, y := a.Stops[stop-1].Event, b.Stops[stop-1].Event
+func differAt(a, b *scenes.Run, x, y trace.EventID) bool {
 	theirs := byClient(b.Trace)
 	for client, own := range byClient(a.Trace) {
 		for i, op := range own[:min(len(own), len(theirs[client]))] {
@@ -107,7 +136,7 @@ func leaderAt(t *trace.Trace, at trace.EventID) (l leadership) {
 	return l
 }
 
-// FirstBadStop returns the number of the first stop by which a client has got a wrong answer or timed out, or 0 if
+// FirstBadStop returns the position of the first stop by which a client has got a wrong answer or timed out, or 0 if
 // there is none.
 func FirstBadStop(run *scenes.Run) int {
 	first := trace.EventID(len(run.Trace.Events))
@@ -160,11 +189,13 @@ func (p Pair) Sentence() string {
 // Parting returns a notice for the viewer if the two runs diverge two or more stops earlier than the displayed ones.
 // Otherwise it returns "". It never calls two runs the same, because their times and messages may still differ.
 func (p Pair) Parting() string {
+	parts, _ := slices.BinarySearch(awaited(p.Changed.Run), p.Parts)
+	shown := min(slices.Index(awaited(p.Original.Run), p.Original.Stop), slices.Index(awaited(p.Changed.Run), p.Changed.Stop))
 	switch {
-	case p.Parts == 0 || p.Parts >= min(p.Original.Stop, p.Changed.Stop)-1:
+	case p.Parts == 0 || parts >= shown-1:
 		// A difference one stop earlier only leads up to the stop that is shown, and needs no mention.
 		return ""
-	case p.Parts == 1:
+	case parts == 0:
 		return "The runs differ from the first stop."
 	}
 	return "The change also alters some earlier steps."

@@ -27,6 +27,10 @@ type Course struct {
 	// stops that a line "ask" lists.
 	NamesPrompts bool
 	Parts        []Part
+	// Archived has the earlier lessons that the course shows in place of the built-in ones with the same ids.
+	Archived []*scenes.Scene `json:"-"`
+	// Warnings tells the author where the course is not read as it may seem. Each names the file and a line.
+	Warnings []string `json:"-"`
 }
 
 // The versions of the course format. A file states its version, so that an older release refuses a newer file instead
@@ -35,14 +39,17 @@ const (
 	courseVersion = 1 + iota
 	talkVersion
 	stageVersion
-	latestVersion = stageVersion
+	planVersion
+	latestVersion = planVersion
 )
 
 // Packed is a course together with precomputed data, so that the page can show it without waiting.
 type Packed struct {
 	Course
-	Incidents map[int]string // the trace of each part that has logs, by the part's line number
-	Cards     map[int]Card   // the content of each card that has text or an image, by its line number
+	// ArchivedTexts has the file of each lesson in Archived.
+	ArchivedTexts []string       `json:",omitempty"`
+	Incidents     map[int]string // the trace of each part that has logs, by the part's line number
+	Cards         map[int]Card   // the content of each card that has text or an image, by its line number
 	// Counts has, by lesson and variant, the results of many seeds for the variants that a talk compares.
 	Counts map[string]map[string][]scenes.Result
 	// NotesLeftOut is true if the course file has speaker's notes that Parts lacks, because this copy is for the audience.
@@ -67,8 +74,9 @@ func Parse(name string, source []byte, among []*scenes.Scene, readLogs LogReader
 }
 
 func parse(name, source string, among []*scenes.Scene, readLogs LogReader) (*Course, proofread.Mistakes) {
-	r := &courseReader{file: name, among: among, lines: map[string]int{}, readLogs: readLogs, version: latestVersion}
-	lines := readLines(source, r.ids())
+	r := &courseReader{file: name, among: among, lines: map[string]int{}, readLogs: readLogs, version: stageVersion}
+	r.at = 1
+	lines := readLines(source, r.ids(), latestVersion)
 	if i := slices.IndexFunc(lines, func(l line) bool { return l.key == "version" && l.value != "" }); i >= 0 {
 		named, _, _ := strings.Cut(strings.TrimLeft(lines[i].value, ": "), " ")
 		r.version, _ = strconv.Atoi(named)
@@ -77,6 +85,13 @@ func parse(name, source string, among []*scenes.Scene, readLogs LogReader) (*Cou
 			text := fmt.Sprintf("version %q: want 1 to %d, which this release of Tabletop reads", named, latestVersion)
 			return nil, proofread.Mistakes{{File: name, Line: lines[i].number, Text: text}}
 		}
+	} else {
+		r.warn(fmt.Sprintf("the file names no version, so it is read as version %d, whose numbers of stops can differ from those "+
+			"on the page. Begin a new course with \"version %d\"", r.version, latestVersion))
+	}
+	if r.version < planVersion { // There, a caption may go on with a line that begins with the word "minutes".
+		lines = readLines(source, r.ids(), stageVersion)
+		r.detailed = detailedLessons(lines)
 	}
 	r.course.Talk, r.course.NamesPrompts = r.version >= talkVersion, r.version >= stageVersion
 	for _, l := range lines {
@@ -86,6 +101,8 @@ func parse(name, source string, among []*scenes.Scene, readLogs LogReader) (*Cou
 			return nil, proofread.Limited(r.mistakes)
 		}
 	}
+	r.endPart()
+	r.checkChapterHasParts()
 	r.at = 1
 	if r.lines["lesson"]+r.lines["logs"]+r.lines["card"] == 0 {
 		r.addMistake("", "the course has no lesson: want a line such as %q", "lesson "+chapter.CorePath()[0])
@@ -99,16 +116,28 @@ func parse(name, source string, among []*scenes.Scene, readLogs LogReader) (*Cou
 
 type courseReader struct {
 	readLogs LogReader
-	stops    int // the number of stops in the latest part, or -1 if it is unknown
-	// contents lists the stops and cures of the lesson in the Part that is being read.
-	contents scenes.Contents
 	version  int
 	file     string
 	among    []*scenes.Scene
-	at       int            // the line that is being read
-	lines    map[string]int // the line number at which each key, and each "lesson ID", last appeared
+	detailed map[string]bool // see detailedLessons
+	at       int             // the line that is being read
+	lines    map[string]int  // the line number at which each key, and each "lesson ID", last appeared
 	course   Course
 	mistakes proofread.Mistakes
+
+	// These describe the part that is being read. Its scene is nil unless it is a lesson without mistakes.
+	part  *Part
+	scene *scenes.Scene
+	stops stopList
+	cures []string
+
+	// These are the title and the line number of a chapter that has no part yet.
+	nextChapter     string
+	nextChapterLine int
+}
+
+func (r *courseReader) warn(text string) {
+	r.course.Warnings = append(r.course.Warnings, fmt.Sprintf("%s:%d: %s", r.file, r.at, text))
 }
 
 func (r *courseReader) addMistake(nearest, format string, args ...any) {
@@ -125,6 +154,9 @@ func (r *courseReader) ids() (all []string) {
 
 // neededVersion returns the first version of the format that allows a line, or 0 if no version does.
 func neededVersion(l line) int {
+	if l.key == "lesson" && strings.Contains(strings.ToLower(plainOptions(l.value)), " set=") {
+		return planVersion
+	}
 	if l.key == "lesson" && strings.Contains(l.value, "=") {
 		return talkVersion
 	}
@@ -182,38 +214,15 @@ func (r *courseReader) line(l line) {
 		r.image(value)
 	case key == "ask":
 		r.ask(value)
+	case key == "chapter":
+		r.chapter(value)
+	case key == "minutes":
+		r.minutes(value)
 	case before > 0:
 		r.addMistake("", "%s stands in line %d already: want it once", key, before)
 	case key == "title":
 		r.course.Title = value
 	case key == "intro":
 		r.course.Intro = value
-	}
-}
-
-func (r *courseReader) lesson(id string) {
-	options := ""
-	if r.course.Talk {
-		id, options, _ = strings.Cut(id, " ")
-	}
-	ids := r.ids()
-	id = asListed(id, ids)
-	part := r.begin(Part{Lesson: id})
-	r.options(part, options, "stops", "cures")
-	switch i, before := slices.Index(ids, id), r.lines["lesson "+id]; {
-	case i < 0:
-		r.addMistake(proofread.Nearest(id, ids),
-			"unknown lesson %q: want the id of a scene file beside the course, or one that \"tabletop scenes\" lists", id)
-	case r.course.Talk: // A talk may repeat a lesson, and may include a sandbox.
-		r.checkLesson(part, r.among[i])
-		if r.among[i].InCourse() && !slices.Contains(r.course.Lessons, id) {
-			r.course.Lessons = append(r.course.Lessons, id)
-		}
-	case !r.among[i].InCourse():
-		r.addMistake("", "%s is a sandbox, which has no end: want a lesson or a challenge", id)
-	case before > 0:
-		r.addMistake("", "%s stands in line %d already: want each lesson once", id, before)
-	default:
-		r.course.Lessons, r.lines["lesson "+id] = append(r.course.Lessons, id), r.at
 	}
 }

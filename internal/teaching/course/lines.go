@@ -21,6 +21,7 @@ var keysByVersion = [][]string{
 	1: {"version", "title", "lesson"},
 	2: {"intro", "card", "logs", "caption", "note"},
 	3: {"text", "image", "ask"},
+	4: {"chapter", "minutes"},
 }
 
 // keysOfProse lists the keys whose values may continue on the next line.
@@ -30,8 +31,9 @@ var keysOfProse = []string{"intro", "caption", "note", "text"}
 var keyAndRest = regexp.MustCompile(`^\s*([^\s:]+|\S+)(.*)$`)
 
 // readLines splits a course file into lines. It drops comments, and joins continuation lines to the line above.
-func readLines(source string, lessons []string) (all []line) {
-	keys := slices.Concat(keysByVersion...)
+// A line that begins with a key of the given version is no continuation.
+func readLines(source string, lessons []string, version int) (all []line) {
+	keys := slices.Concat(keysByVersion[:version+1]...)
 	lastIndent, mayGoOn := 0, false
 	for i, text := range strings.Split(source, "\n") {
 		words := withoutComment(text)
@@ -75,7 +77,7 @@ func withoutComment(text string) []string {
 
 var (
 	longDashes      = strings.NewReplacer("–", "-", "—", "-", "−", "-", "‑", "-")
-	blanksInOptions = regexp.MustCompile(` ?([=,]) ?`)
+	blanksInOptions = regexp.MustCompile(` ?([=,:]) ?`)
 	blanksInRange   = regexp.MustCompile(`(\d) ?- ?(\d)`)
 )
 

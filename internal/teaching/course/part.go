@@ -9,21 +9,30 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/engine/trace"
 	"tabletop/internal/text/proofread"
 	"tabletop/scenes"
 )
 
 // Part is one item of a course file: a lesson, an incident from logs, or a card (a slide of the author's own). Exactly
 // one of Card, Lesson and Logs is set.
+//
+// A part identifies a stop by scenes.Stop.Line, which is the same in all variants of a lesson, and which a skipped stop
+// has too. The line 0 is a lesson's opening.
 type Part struct {
-	Line     int
-	Card     string // the card's heading
-	Lesson   string // the id of a scene
-	Logs     string // a path below the course's folder, with slashes
-	Incident int    // which incident in the logs to show, counted from 1; 0 means the worst
-	Stops    []int  // ascending; stop 0 is a lesson's opening, and an empty list means the whole lesson
-	Cures    []string
-	// Captions and Notes are texts that the course's author wrote. The key is a stop's number, or an id from Cures for
+	Line        int
+	Chapter     string // the title of the chapter that begins with this part, if one does
+	Minutes     int
+	Card        string // the card's heading
+	Lesson      string // the id of a scene
+	LessonTitle string
+	Variant     string // the variant that the lesson opens with, if that is not its default
+	Settings    []trace.Setting
+	Logs        string // a path below the course's folder, with slashes
+	Incident    int    // which incident in the logs to show, counted from 1; 0 means the worst
+	Stops       []int  // ascending; an empty list means the whole lesson
+	Cures       []string
+	// Captions and Notes are texts that the course's author wrote. The key is a stop's line, or an id from Cures for
 	// the slide that shows that cure. A card's texts have the key "", and a sandbox's note has "0".
 	Captions, Notes map[string]string
 	// Titles holds the headings that the course's author wrote. The key "" has the heading of the whole Part. Each
@@ -40,94 +49,42 @@ type Part struct {
 // LogReader reads the incident of a part, and returns how many stops it has.
 type LogReader func(Part) (stops int, err error)
 
-// ParseStops reads a list such as "2-5,8".
-func ParseStops(text string) (stops []int, err error) {
-	const bits = 10 // No lesson has more than 1023 stops.
-	for item := range strings.SplitSeq(text, ",") {
-		first, last, isRange := strings.Cut(item, "-")
-		if !isRange {
-			last = first
-		}
-		from, errFrom := strconv.ParseUint(first, 10, bits)
-		to, errTo := strconv.ParseUint(last, 10, bits)
-		goesBack := from > to || len(stops) > 0 && int(from) <= stops[len(stops)-1]
-		if cmp.Or(errFrom, errTo) != nil || goesBack {
-			return nil, fmt.Errorf("stops=%.40s: want rising numbers or ranges, such as 2-5,8", text)
-		}
-		for n := from; n <= to; n++ {
-			stops = append(stops, int(n))
-		}
-	}
-	return stops, nil
-}
-
 // begin adds a part to the course. It is called even for a line with a mistake, so that the captions below that line
 // are not reported as mistakes too.
 func (r *courseReader) begin(p Part) *Part {
-	p.Line, r.stops, r.contents = r.at, -1, scenes.Contents{}
+	r.endPart()
+	p.Line, p.Chapter = r.at, r.nextChapter
 	r.course.Parts = append(r.course.Parts, p)
-	return &r.course.Parts[len(r.course.Parts)-1]
+	r.part, r.scene, r.stops, r.cures, r.nextChapter = &r.course.Parts[len(r.course.Parts)-1], nil, stopList{}, nil, ""
+	return r.part
 }
 
-func (r *courseReader) options(p *Part, text string, valid ...string) {
-	seen := map[string]bool{}
+// options returns the values of a line's options, by their names.
+func (r *courseReader) options(text string, valid ...string) map[string]string {
+	values := map[string]string{}
 	for word := range strings.FieldsSeq(plainOptions(text)) {
-		var err error
 		name, value, _ := strings.Cut(word, "=")
 		name = strings.ToLower(name)
-		switch {
+		switch _, isRepeated := values[name]; {
 		case !slices.Contains(valid, name):
 			r.addMistake(proofread.Nearest(name, valid), "unknown option %q: want %s=…", word, strings.Join(valid, "=… or "))
-		case seen[name]:
+		case isRepeated:
 			r.addMistake("", "%s= is given twice", name)
-		case name == "stops":
-			p.Stops, err = ParseStops(value)
-		case name == "cures":
-			p.Cures = strings.Split(value, ",")
 		default:
-			p.Incident, err = strconv.Atoi(value)
-			if err != nil || p.Incident < 1 {
-				p.Incident, err = 0, fmt.Errorf("incident=%.40s: want a number from 1", value)
-			}
+			values[name] = value
 		}
-		if err != nil {
-			r.addMistake("", "%v", err)
-		}
-		seen[name] = true
 	}
+	return values
 }
 
-func (r *courseReader) checkLesson(p *Part, sc *scenes.Scene) {
-	if sc.Title == "" { // The scene has mistakes, and only its id is known.
+func (r *courseReader) chooseStops(p *Part, options map[string]string) {
+	text, isGiven := options["stops"]
+	if !isGiven {
 		return
 	}
-	contents := sc.Contents()
-	r.checkStops(p, sc.ID, contents.Stops)
-	r.contents = contents
-	cures := contents.Cures
-	for i, cure := range p.Cures {
-		cure = asListed(cure, cures)
-		p.Cures[i] = cure
-		switch {
-		case len(cures) == 0:
-			r.addMistake("", "%s has no cures", sc.ID)
-			return
-		case !slices.Contains(cures, cure):
-			r.addMistake(proofread.Nearest(cure, cures), "unknown cure %q: want one of %s", cure, strings.Join(cures, ", "))
-		case slices.Contains(p.Cures[:i], cure):
-			r.addMistake("", "the cure %s is given twice", cure)
-		}
-	}
-}
-
-func (r *courseReader) checkStops(p *Part, what string, stops int) {
-	r.stops = stops
-	switch {
-	case len(p.Stops) == 0:
-	case stops == 0:
-		r.addMistake("", "%s has no stops to choose from", what)
-	case slices.Max(p.Stops) > stops:
-		r.addMistake("", "there is no stop %d: the last of %s is %d", slices.Max(p.Stops), what, stops)
+	var err error
+	if p.Stops, err = r.stops.choose(text); err != nil {
+		r.addMistake("", "%v", err)
 	}
 }
 
@@ -137,12 +94,19 @@ var pathAndOptions = regexp.MustCompile(`^(.*?)((?: \w+ ?= ?[\w.]*(?: ?[-–—�
 func (r *courseReader) logs(value string) {
 	halves := pathAndOptions.FindStringSubmatch(value)
 	p := r.begin(Part{Logs: plainPath(halves[1])})
-	r.options(p, halves[2], "incident", "stops")
+	options := r.options(halves[2], "incident", "stops")
+	if text, isGiven := options["incident"]; isGiven {
+		if p.Incident, _ = strconv.Atoi(text); p.Incident < 1 {
+			p.Incident = 0
+			r.addMistake("", "incident=%.40s: want a number from 1", text)
+		}
+	}
+	mistakes := len(r.mistakes)
+	r.chooseStops(p, options) // Which stops the logs have depends on whether the part chooses any.
 	if !fs.ValidPath(p.Logs) {
 		r.addMistake("", "%q is outside the course's folder: want a path below it", halves[1])
-		return
 	}
-	if r.readLogs == nil {
+	if r.readLogs == nil || len(r.mistakes) > mistakes {
 		return
 	}
 	stops, err := r.readLogs(*p)
@@ -150,10 +114,9 @@ func (r *courseReader) logs(value string) {
 		r.addMistake("", "%v", err)
 		return
 	}
-	r.checkStops(p, "this incident", stops)
-	if p.Stops == nil {
-		p.Stops, _ = ParseStops(fmt.Sprint("1-", stops)) // An incident has at least one stop.
-	}
+	r.stops = stopsOfIncident(stops)
+	options["stops"] = cmp.Or(options["stops"], fmt.Sprint("1-", stops)) // An incident has at least one stop.
+	r.chooseStops(p, options)
 }
 
 // captionOrNote parses a caption or a note for the part above. Several notes on one stop become the paragraphs of one
@@ -168,23 +131,26 @@ func (r *courseReader) captionOrNote(key, value string) {
 		place, text = "", strings.TrimPrefix(value, ":")
 	}
 	place, text = asListed(strings.TrimSpace(place), p.Cures), strings.TrimSpace(text)
-	if place == "" && key == "note" && r.stops == 0 { // A sandbox has no stops, so its note belongs to its opening.
+	if place == "" && key == "note" && r.stops.isEmpty() { // A sandbox has no stops, so its note belongs to its opening.
 		place = "0"
 	}
 	if p.Notes == nil {
 		p.Captions, p.Notes = map[string]string{}, map[string]string{}
 	}
 	isCure := slices.Contains(p.Cures, place)
-	stop, _ := strconv.Atoi(place) // 0 if place is not a number; stop 0 is never skipped
+	var notShown error
+	if p.Card == "" && !isCure {
+		var stop scenes.ListedStop
+		stop, notShown = r.shownStop(p, place)
+		place = strconv.Itoa(stop.Line)
+	}
 	switch {
 	case text == "":
 		r.addMistake("", "this %s has no text: want %q", key, key+" STOP : TEXT")
 	case isCure && key == "caption" && r.version < stageVersion:
 		r.addMistake("", "the caption of a cure needs \"version %d\"", stageVersion)
-	case p.Stops == nil && slices.Contains(r.contents.Skipped, stop):
-		r.addMistake("", "%s passes over stop %d: want it named in stops= on line %d", p.Lesson, stop, p.Line)
-	case p.Card == "" && !isCure && !r.shows(p, place):
-		r.addMistake("", "line %d shows no stop %.40q", p.Line, place)
+	case notShown != nil:
+		r.addMistake("", "%v", notShown)
 	case key == "note":
 		p.Notes[place] = strings.TrimSpace(p.Notes[place] + "\n\n" + text)
 	case p.Captions[place] != "":
@@ -194,10 +160,14 @@ func (r *courseReader) captionOrNote(key, value string) {
 	}
 }
 
-func (r *courseReader) shows(p *Part, place string) bool {
-	stop, err := strconv.Atoi(place)
-	if err != nil || stop < 0 || place != strconv.Itoa(stop) {
-		return false
+// shownStop returns the stop that has a number or a name, if the part shows it.
+func (r *courseReader) shownStop(p *Part, word string) (scenes.ListedStop, error) {
+	stop, err := r.stops.find(word)
+	switch {
+	case err != nil || p.Stops != nil && !slices.Contains(p.Stops, stop.Line):
+		return stop, fmt.Errorf("line %d shows no stop %.40q", p.Line, word)
+	case p.Stops == nil && slices.Contains(r.stops.skipped, stop.Line):
+		return stop, fmt.Errorf("%s passes over stop %s: want it named in stops= on line %d", p.Lesson, word, p.Line)
 	}
-	return slices.Contains(p.Stops, stop) || p.Stops == nil && (r.stops < 0 || stop <= r.stops)
+	return stop, nil
 }

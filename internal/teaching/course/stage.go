@@ -12,11 +12,10 @@ import (
 
 // lastPart returns the part that the current line belongs to. If there is none, it records a mistake and returns nil.
 func (r *courseReader) lastPart(key, want string) *Part {
-	if len(r.course.Parts) == 0 {
+	if r.part == nil {
 		r.addMistake("", "this %s belongs to nothing: want it below %s", key, want)
-		return nil
 	}
-	return &r.course.Parts[len(r.course.Parts)-1]
+	return r.part
 }
 
 func (r *courseReader) lastCard(key string) *Part {
@@ -67,50 +66,39 @@ func (r *courseReader) ask(value string) {
 	if err != nil {
 		r.addMistake("", "ask %.40s: want the number of a stop", value)
 	}
-	for _, stop := range stops {
-		switch {
+	for _, number := range stops {
+		switch stop, err := r.shownStop(p, strconv.Itoa(number)); {
 		case p.Lesson == "":
 			r.addMistake("", "line %d is no lesson: want this ask below one", p.Line)
 			return
-		case !r.shows(p, strconv.Itoa(stop)) || p.Stops == nil && slices.Contains(r.contents.Skipped, stop):
-			r.addMistake("", "line %d shows no stop %d", p.Line, stop)
-		case r.stops >= 0 && !slices.Contains(r.contents.Asking, stop):
-			r.addMistake("", "stop %d of %s has no question or decision: %s", stop, p.Lesson, listOfAsking(r.contents.Asking))
-		case !slices.Contains(p.Asks, stop):
-			p.Asks = append(p.Asks, stop)
+		case err != nil:
+			r.addMistake("", "line %d shows no stop %d", p.Line, number)
+		case !stop.Asks:
+			r.addMistake("", "stop %d of %s has no question or decision: %s", number, p.Lesson, r.stops.asking())
+		case !slices.Contains(p.Asks, stop.Line):
+			p.Asks = append(p.Asks, stop.Line)
 		}
 	}
-}
-
-func listOfAsking(stops []int) string {
-	if len(stops) == 0 {
-		return "none has"
-	}
-	var numbers []string
-	for _, stop := range stops {
-		numbers = append(numbers, strconv.Itoa(stop))
-	}
-	return "want " + strings.Join(numbers, " or ")
 }
 
 // isPartTitle reports whether a line "title" belongs to the latest part or one of its cures, and not to the whole
 // course.
 func (r *courseReader) isPartTitle(l line) bool {
-	if r.version < stageVersion || len(r.course.Parts) == 0 {
+	if r.version < stageVersion || r.part == nil {
 		return false
 	}
 	place, _, hasColon := strings.Cut(l.value, ":")
-	cures := r.course.Parts[len(r.course.Parts)-1].Cures
+	cures := r.part.Cures
 	place = asListed(strings.TrimSpace(place), cures)
 	return l.indented || hasColon && (place == "" || slices.Contains(cures, place))
 }
 
 func (r *courseReader) partTitle(value string) {
-	p := &r.course.Parts[len(r.course.Parts)-1]
+	p := r.part
 	place, text, _ := strings.Cut(value, ":")
-	place = asListed(strings.TrimSpace(place), slices.Concat(p.Cures, r.contents.Cures))
+	place = asListed(strings.TrimSpace(place), slices.Concat(p.Cures, r.cures))
 	if place != "" && !slices.Contains(p.Cures, place) {
-		if slices.Contains(r.contents.Cures, place) {
+		if slices.Contains(r.cures, place) {
 			r.addMistake("", "line %d shows no cure %s: want it named in cures=", p.Line, place)
 			return
 		}

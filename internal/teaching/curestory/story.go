@@ -20,8 +20,7 @@ const MostStops = 4
 // Story is a run with a change, to be told after the original run.
 type Story struct {
 	compare.Pair
-	// Run is the changed run with its named stops.
-	Run *scenes.Run
+	Run *scenes.Run // the changed run
 	// Stops has the positions in Run.Stops that are played, counted from 1. It is empty if the run has no stops.
 	Stops []int
 }
@@ -29,12 +28,12 @@ type Story struct {
 // New chooses the stops of a cure. They begin with the first one that the change affects, and end when a client has got
 // the answer that follows from it.
 func New(original, changed *scenes.Run) Story {
-	s := Story{Pair: compare.NewPair(original.WithoutNamedStops(), changed.WithoutNamedStops()), Run: changed.WithNamedStops()}
+	s := Story{Pair: compare.NewPair(original, changed), Run: changed}
 	if s.Changed.Stop == 0 {
 		return s
 	}
-	decisive := s.Run.StopPosition(s.Changed.Stop)
-	affected := s.affectedStops(original.WithNamedStops())
+	decisive := s.Changed.Stop
+	affected := s.affectedStops(original)
 	last := s.answeredStop(decisive, affected)
 	isLater := func(position int) bool { return position > last }
 	s.Stops = append(slices.DeleteFunc(affected, isLater), decisive, last)
@@ -90,7 +89,7 @@ func (s Story) affectedStops(original *scenes.Run) (positions []int) {
 		}
 	}
 	if positions == nil && 0 < s.Parts && s.Parts <= len(s.Changed.Run.Stops) {
-		return []int{s.Run.StopPosition(s.Parts)}
+		return []int{s.Parts}
 	}
 	return positions
 }

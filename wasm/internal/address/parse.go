@@ -2,14 +2,11 @@ package address
 
 import (
 	"fmt"
-	"math"
 	"net/url"
 	"strconv"
 	"strings"
 
-	"tabletop/engine/trace"
 	"tabletop/internal/teaching/course"
-	"tabletop/scenes"
 	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
@@ -191,35 +188,14 @@ func (r *reader) place() intent.Place {
 		}
 		return nil
 	}
-	if stop, ok := whole(at); ok {
-		return intent.Stop(stop)
+	place := intent.ParsePlace(at)
+	if place == nil {
+		r.refuse("at", at, "a stop number or name, e and an event number, or seconds such as 12.345s are")
 	}
-	if event, ok := whole(strings.TrimPrefix(at, "e")); ok {
-		return intent.Event(event)
-	}
-	if instant, ok := seconds(at); ok {
-		return intent.Instant(instant)
-	}
-	if scenes.IsStopName(at) {
-		return intent.StopName(at)
-	}
-	r.refuse("at", at, "a stop number or name, e and an event number, or seconds such as 12.345s are")
-	return nil
+	return place
 }
 
 func whole(text string) (int, bool) {
 	n, err := strconv.ParseUint(text, 10, strconv.IntSize-1)
 	return int(n), err == nil
-}
-
-// seconds reads an instant such as 12.345s.
-func seconds(text string) (trace.Time, bool) {
-	const most = 1e12 // Any number of seconds up to this fits a trace.Time as microseconds.
-	digits, hasUnit := strings.CutSuffix(text, "s")
-	n, err := strconv.ParseFloat(digits, 64)
-	isDecimal := err == nil && strings.Trim(digits, "0123456789.") == ""
-	if !hasUnit || !isDecimal || n > most {
-		return 0, false
-	}
-	return trace.Time(math.Round(n * 1e6)), true
 }

@@ -48,10 +48,10 @@ type Display struct {
 	marked bool
 	// inTrial is true while the knob screen or the cure screen shows another run of the lesson. The stops of such a run
 	// ask the learner for no command.
-	inTrial       bool
-	hinted        *scenes.Turn // the task for which the learner has asked for a hint
-	alwaysHints   bool
-	numberedOnly  bool // whether a talk leaves out the named stops
+	inTrial     bool
+	hinted      *scenes.Turn // the task for which the learner has asked for a hint
+	alwaysHints bool
+
 	reducedMotion bool
 }
 
@@ -314,7 +314,7 @@ func (d *Display) xInPane(x float32) float32 {
 // Describe adds to a state what the stage and the lanes show.
 func (d *Display) Describe(out *protocol.State) {
 	out.Nodes, out.Selected, out.Lanes, out.Marked, out.Asked = d.nodes(), d.selectedID(), d.scale(), d.marked, d.model.Asked
-	out.InSight, out.Turn, out.Latest = d.player.StopInSight(), d.describeTurn(), d.latest()
+	out.PositionInSight, out.Turn, out.Latest = d.player.StopInSight(), d.describeTurn(), d.latest()
 	_, layout, scale := d.OnStage()
 	for _, place := range layout.Places {
 		out.Nodes[place.Node-1].X, out.Nodes[place.Node-1].Y = place.At.X*scale, place.At.Y*scale

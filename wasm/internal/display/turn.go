@@ -8,7 +8,6 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
 	"tabletop/scenes"
-	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -26,15 +25,8 @@ func (d *Display) Task() *scenes.Turn {
 	if d.picture.recalled > 0 || d.Learning() && n == d.run.PathEnd() {
 		return nil
 	}
-	if d.numberedOnly && d.run.Stops[n-1].Name == "" {
-		return d.run.WithoutNamedStops().Stops[intent.StopPosition(n).Number(d.run.Run)-1].Turn
-	}
 	return d.run.Stops[n-1].Turn
 }
-
-// LeaveOutNamedStops tells the display whether the viewer is shown only numbered stops. If so, a numbered stop asks the
-// learner for its command itself, instead of leaving that to a named stop after it.
-func (d *Display) LeaveOutNamedStops(on bool) { d.numberedOnly = on }
 
 func (d *Display) describeTurn() *protocol.Turn {
 	turn := d.Task()

@@ -35,7 +35,9 @@ type entry struct {
 	*scenes.Scene
 	file    string // the file that the scene was opened from; empty for a scene that came with the page
 	outline bool   // whether only the scene's header has been parsed so far, and not its script
-	offered bool   // whether the scene is from a file that was passed to the server
+	// archived is set for an earlier lesson that a course has brought. It hides any later entry with its id.
+	archived bool
+	offered  bool // whether the scene is from a file that was passed to the server
 }
 
 // Unnamed is the display name of a file that a script opens without naming it.
@@ -56,6 +58,9 @@ func (l *Library) Find(id string) (*scenes.Scene, error) {
 		ids = append(ids, e.ID)
 	}
 	i := spelling.Index(ids, id)
+	if i < 0 {
+		i = slices.Index(ids, chapter.Opens(id))
+	}
 	if i < 0 {
 		return nil, errors.New(spelling.UnknownScene(id, ids))
 	}
@@ -103,6 +108,20 @@ func (l *Library) Offer(files []protocol.File) error {
 		}
 		l.catalogue = append(slices.Clone(l.catalogue), entry{Scene: sc, offered: true})
 	}
+	return nil
+}
+
+// UseArchived adds the earlier lessons that a course shows, in place of those that the course before it has added.
+func (l *Library) UseArchived(texts []string) error {
+	var added []entry
+	for _, text := range texts {
+		sc, err := scenes.Parse("an earlier lesson", []byte(text))
+		if err != nil {
+			return err
+		}
+		added = append(added, entry{Scene: sc, archived: true})
+	}
+	l.catalogue = append(added, slices.DeleteFunc(slices.Clone(l.catalogue), func(e entry) bool { return e.archived })...)
 	return nil
 }
 
@@ -184,13 +203,16 @@ func (l *Library) OwnTexts() []string {
 func (l *Library) Entries() []protocol.CatalogueEntry {
 	out := []protocol.CatalogueEntry{}
 	for _, e := range l.catalogue {
+		if slices.ContainsFunc(out, func(listed protocol.CatalogueEntry) bool { return listed.ID == e.ID }) {
+			continue
+		}
 		words := e.Heading()
 		if e.file != "" {
 			words += " (" + e.file + ")"
 		}
 		system, _ := engine.FindSystem(e.System) // A recording may be of a system that is not simulated.
 		out = append(out, protocol.CatalogueEntry{ID: e.ID, Heading: words, Kind: e.Kind, InCourse: e.InCourse(),
-			Unlisted: e.Unlisted, Replaces: e.Replaces(), Own: e.Chapter == "", File: e.file,
+			Unlisted: e.Unlisted, Own: e.Chapter == "", File: e.file,
 			System: e.System, SystemTitle: cmp.Or(system.Title, e.System),
 			Core: 1 + slices.Index(chapter.CorePath(), e.ID), Challenge: e.Challenge != nil,
 			Opens: e.Opens, Idea: cmp.Or(e.Remember...),

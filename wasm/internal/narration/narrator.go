@@ -59,10 +59,9 @@ type Narrator struct {
 	exchangeCounts [purposes]int
 	examples       [purposes]int // how many messages of each purpose have been slowed since the last command
 
-	// listsNews says that news items are also added to the highlights. It becomes true at a client's first request to a
-	// tablet, or when a ring gets a workload. It stays false in all other runs, because links name highlights by number,
-	// and more highlights would break the links of earlier releases.
-	listsNews bool
+	// hadWorkload becomes true at a client's first request to a tablet, or when a ring gets a workload. There are then too
+	// many small steps to list, so the highlights have the news items instead.
+	hadWorkload bool
 }
 
 // step is a command of the user's, or what one node does at one instant. Narrator.judge runs only between steps.

@@ -49,7 +49,7 @@ func (n *Narrator) noteRingAnnotation(a *trace.Annotation) {
 	case coordination.Progress:
 		if value.Step == coordination.Sent && vocab.FromWorkload(n.trace, value.Invoke) {
 			c.nodes[a.Node].workloadKey, c.nodes[a.Node].keepsCoordinator = value.Key, value.Named
-			n.listsNews = true
+			n.hadWorkload = true
 		}
 	case coordination.Suspicion:
 		t := timer{kind: countedDownTimer, at: value.At, server: value.Peer, master: a.Node}

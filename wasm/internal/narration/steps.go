@@ -59,7 +59,7 @@ func (n *Narrator) markStep() {
 			continue
 		}
 		if kind == trace.Invoke && n.trace.Events[id].Tablet() != 0 {
-			n.listsNews = true
+			n.hadWorkload = true
 		}
 		followed := quiet || n.servesUser(id)
 		if kind.IsSend() {
@@ -104,16 +104,9 @@ func (n *Narrator) markNews() {
 		n.changes = append(n.ChangesUpTo(end-1), change)
 	}
 	isListed := len(n.highlights) > 0 && n.highlights[len(n.highlights)-1].End >= end
-	if begun = slices.DeleteFunc(begun, (*fact).isUnnumbered); n.listsNews && !isListed && len(begun) > 0 {
-		event = max(begun[0].event, n.step.first)
-		n.highlights = append(n.highlights, Highlight{Event: event, End: end, Caption: w.sentence(storyOf(begun[0], begun))})
+	if n.hadWorkload && !isListed {
+		n.highlights = append(n.highlights, Highlight{Event: event, End: end, Caption: w.sentence(storyOf(first, begun))})
 	}
-}
-
-// isUnnumbered reports whether a fact gets no highlight. Released links number the highlights, so no kind may add any.
-func (f *fact) isUnnumbered() bool {
-	isNewKind := f.kind == tookEffect || f.kind == rejoined || f.kind == inTurn
-	return isNewKind || f.obstacle == leaderStillHeard || f.kind == deposed && f.unnoticed
 }
 
 // isWorthStopping reports whether Step should stop for a new fact. It should not for a fact that only accompanies
@@ -212,7 +205,7 @@ func (n *Narrator) rank(id trace.EventID) int {
 		_, isSlowSync := query.SlowSync(t, id)
 		isDecision := !vocab.TraitsOf(t).Raft && t.Node(e.Node).Kind != trace.Client &&
 			!vocab.SyncBegins.Begins(t.Text(e.Text))
-		if isSlowSync || isDecision && !n.listsNews {
+		if isSlowSync || isDecision && !n.hadWorkload {
 			return 1
 		}
 	case e.Group != 0 && e.Group != n.cluster.main.name.id:
@@ -220,17 +213,17 @@ func (n *Narrator) rank(id trace.EventID) int {
 	}
 	rank := slices.Index(highlighted, e.Kind)
 	repeatsCampaign := rank < slices.Index(highlighted, trace.Ready) && n.cluster.main.campaigns > campaignsShown
-	if repeatsCampaign && n.listsNews {
+	if repeatsCampaign && n.hadWorkload {
 		return 0
 	}
 	return 1 + rank
 }
 
-// isUnlistedResult reports whether the result of a workload's request is left out of the run's numbered stops.
+// isUnlistedResult reports whether the result of a workload's request is left out of the highlights.
 // A workload makes so many requests that they would hide everything else.
 func (n *Narrator) isUnlistedResult(id trace.EventID) bool {
 	t, e := n.trace, &n.trace.Events[id]
-	if n.listsNews {
+	if n.hadWorkload {
 		return vocab.FromWorkload(t, id)
 	}
 	isOrdinary := e.Peer != 0 && t.Text(e.Text) != vocab.ResultNotFound

@@ -34,7 +34,9 @@ func (n *Navigator) guessesByNumber() map[int]int {
 	}
 	guesses := map[int]int{}
 	for position, option := range n.answers.Guesses {
-		guesses[int(intent.StopPosition(position).Number(n.lessonRun()))] = option
+		if number := n.lessonRun().Number(position); number > 0 {
+			guesses[number] = option
+		}
 	}
 	return guesses
 }
@@ -145,7 +147,11 @@ func (n *Navigator) takeAnswers(a screen.Answers) error {
 		n.answers.Handle = a.Handle
 	}
 	for _, stop := range slices.Sorted(maps.Keys(a.Guesses)) {
-		if err := n.guess(int(intent.Stop(stop).Position(n.session.Run())), a.Guesses[stop]); err != nil {
+		position, err := n.session.Run().Position(stop)
+		if err == nil {
+			err = n.guess(position, a.Guesses[stop])
+		}
+		if err != nil {
 			return err
 		}
 	}

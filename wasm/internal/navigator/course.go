@@ -17,6 +17,9 @@ func (n *Navigator) chooseCourse(lessons []string, text string) error {
 	if err := json.Unmarshal([]byte(cmp.Or(text, "{}")), &packed); err != nil {
 		return fmt.Errorf("course: %w", err)
 	}
+	if err := n.session.Library.UseArchived(packed.ArchivedTexts); err != nil {
+		return fmt.Errorf("course: %w", err)
+	}
 	n.lessons, n.packed = lessons, packed
 	clear(n.takenWays)
 	n.choice.Part = min(n.choice.Part, len(packed.Parts))

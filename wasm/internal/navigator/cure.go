@@ -8,7 +8,6 @@ import (
 	"tabletop/internal/teaching/curestory"
 	"tabletop/internal/teaching/drag"
 	"tabletop/scenes"
-	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
 	"tabletop/wasm/internal/screen"
@@ -45,7 +44,7 @@ func (c *cure) steps() int {
 func (c *cure) stopOn(s screen.Screen) int {
 	switch {
 	case c.isRace || len(c.Stops) == 0:
-		return int(intent.Stop(c.Changed.Stop).Position(c.Run))
+		return c.Changed.Stop
 	case s.Outcomes:
 		return c.Stops[len(c.Stops)-1]
 	}

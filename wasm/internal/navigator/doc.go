@@ -44,6 +44,6 @@
 //   - A live run's timeline and its sentences take what a fault cost from one account, service.Log.
 //   - Logs stay in a worker, which returns a report and a trace, and sends lines on demand.
 //
-// The page counts stops by their positions, which include the named stops. Links, talks, stored progress and
-// window.tabletop go by stop numbers. session/numbers.go and wasm/page/lib/stops.js translate.
+// Intents, links and the state name a stop by the number that the page shows. A skipped stop has none, so inside the
+// navigator a stop is a position in the run's list of stops; see scenes.Run.Number.
 package navigator

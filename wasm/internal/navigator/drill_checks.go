@@ -16,7 +16,7 @@ func (n *Navigator) check(stop int) error {
 	if err := n.noteCheck(stop); err != nil {
 		return err
 	}
-	return n.leave(&stop, false)
+	return n.leave(intent.Stop(stop), false)
 }
 
 func (n *Navigator) noteCheck(stop int) error {
@@ -48,7 +48,7 @@ func (n *Navigator) goToCheck(stop int) error {
 	if stop > 0 {
 		return n.check(stop)
 	}
-	return n.seek(intent.StopPosition(stop), false)
+	return n.goToStop(stop)
 }
 
 // lastCheck returns the stop of the check that was made last, 0 for none.

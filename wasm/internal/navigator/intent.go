@@ -25,7 +25,7 @@ var decoders = map[string]decoder{
 	"solve":        func(n *Navigator, x protocol.Intent) error { return n.solve(x.Animate) },
 	"screen":       decodeScreen,
 	"address":      func(n *Navigator, x protocol.Intent) error { return n.goToAddress(x.Text) },
-	"leave":        func(n *Navigator, x protocol.Intent) error { return n.leave(n.positionIn(x), x.Animate) },
+	"leave":        decodeLeave,
 	"attempt":      func(n *Navigator, x protocol.Intent) error { return n.attempt(x.Text, x.Animate) },
 	"watch":        func(n *Navigator, x protocol.Intent) error { return n.watch(x.Step) },
 	"knob":         decodeKnob,
@@ -91,7 +91,6 @@ func (n *Navigator) do(x protocol.Intent) protocol.Reply {
 	}
 	n.session.SetLearn(n.learning())
 	n.session.Display.AlwaysHint(n.layout.Present && !n.showsOnlyChosen())
-	n.session.Display.LeaveOutNamedStops(n.isOpen() && n.chosenStops() != nil)
 	n.session.Display.OfferRacersAt(n.stopWithRacers())
 	n.session.Display.Recall(n.recalledStop())
 	if !n.keptPicture && x.Type != "point" {
@@ -301,19 +300,24 @@ func pickedSeed(x protocol.Intent) (uint64, error) {
 	return intent.Seed(x.Seed)
 }
 
+// decodeGuess takes the number of the question's stop or, because a skipped stop has none, the question's id.
 func decodeGuess(n *Navigator, x protocol.Intent) error {
-	if x.Step == nil || x.Option == nil {
+	if x.Step == nil && x.ID == nil || x.Option == nil {
 		return errors.New("guess: step and option are expected")
 	}
-	return n.guess(*n.positionIn(x), *x.Option)
+	if x.Step == nil {
+		return n.guess(1+slices.Index(n.session.Run().QuestionIDs(), intent.Text(x.ID)), *x.Option)
+	}
+	position, err := n.lessonRun().Position(*x.Step)
+	if err != nil {
+		return fmt.Errorf("guess: %w", err)
+	}
+	return n.guess(position, *x.Option)
 }
 
-// positionIn returns the position of the lesson's stop that an intent names, nil if it names none.
-func (n *Navigator) positionIn(x protocol.Intent) *int {
-	if x.Step == nil {
-		return nil
-	}
-	return new(int(intent.PositionOf(x, n.lessonRun())))
+func decodeLeave(n *Navigator, x protocol.Intent) error {
+	to, _ := intent.PlaceOf(x) // Without a place, the run stays where it is.
+	return n.leave(to, x.Animate)
 }
 
 func decodeCheck(n *Navigator, x protocol.Intent) error {

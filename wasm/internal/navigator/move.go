@@ -169,28 +169,32 @@ func (n *Navigator) step(b button, unit string, animate bool) error {
 // playInto goes to a stop. With animate it plays the step that leads there.
 func (n *Navigator) playInto(stop int, animate bool) error {
 	if !animate {
-		return n.seek(intent.StopPosition(stop), false)
+		return n.goToStop(stop)
 	}
-	if err := n.seek(intent.StopPosition(stop-1), false); err != nil {
+	if err := n.goToStop(stop - 1); err != nil {
 		return err
 	}
 	return n.step(stepButton, "stop", true)
 }
 
-// leave closes the screen and returns to the lesson's run, at a stop if one is given. A drill's stops are its checks.
-func (n *Navigator) leave(stop *int, animate bool) error {
-	if stops := n.lessonStops(); stop != nil && (*stop < 0 || *stop > stops) {
-		return fmt.Errorf("leave: there is no stop %d; valid: 0 to %d", *stop, stops)
+// leave closes the screen and returns to the lesson's run, at a place if one is given. A drill's stops are its checks.
+func (n *Navigator) leave(to intent.Place, animate bool) error {
+	last := len(n.lessonRun().Path())
+	if n.scene().IsDrill() {
+		last = n.scene().Steps()
+	}
+	if stop, isStop := to.(intent.Stop); isStop && (stop < 0 || int(stop) > last) {
+		return fmt.Errorf("leave: there is no stop %d; valid: 0 to %d", stop, last)
 	}
 	n.returnToLesson()
-	if stop == nil {
+	if to == nil {
 		n.showRunAlone()
 		return nil
 	}
 	if err := n.stageDrill(n.scene().DefaultVariant); err != nil {
 		return err
 	}
-	return n.seek(intent.StopPosition(*stop), animate)
+	return n.seek(to, animate)
 }
 
 // watch plays the incident with the given number. With nil it returns to the summary.
@@ -245,7 +249,7 @@ func (n *Navigator) stageLesson(to screen.Kind) error {
 			return err
 		}
 	case to == screen.Stop && n.shown.Kind.EndsLesson() && n.session.Status().Stop != n.pathEnd():
-		// Back from the ending must go to the end of the learner's path, which may not be the last numbered stop.
+		// Back from the ending must go to the last stop that a talk has chosen, which may not be the lesson's last.
 	default:
 		return n.stop(false)
 	}
@@ -254,22 +258,11 @@ func (n *Navigator) stageLesson(to screen.Kind) error {
 	case to == screen.Check || to.AsksDrill():
 		stop = n.lastCheck()
 	case to.EndsLesson():
-		stop = n.lastNumberedStop()
+		stop = n.session.Run().PathEnd()
 	case to == screen.Solution && !n.shown.Kind.EndsLesson():
 		stop = 1
 	}
-	return n.session.Apply(false, func() error { return n.session.Seek(intent.StopPosition(stop)) })
-}
-
-// lastNumberedStop returns the position at which a run rests during the lesson's ending. It does not change when the lesson
-// gains a named stop, so that a link to the ending keeps its meaning.
-func (n *Navigator) lastNumberedStop() int {
-	for i, stop := range slices.Backward(n.session.Run().Stops) {
-		if stop.Name == "" {
-			return i + 1
-		}
-	}
-	return n.session.Status().Stops
+	return n.session.Apply(false, func() error { return n.session.SeekPosition(stop) })
 }
 
 func (n *Navigator) stageIncident(to screen.Screen) error {

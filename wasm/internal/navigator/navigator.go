@@ -125,6 +125,11 @@ func (n *Navigator) seek(to intent.Place, animate bool) error {
 	return n.changeRun(animate, func() error { return n.session.Seek(to) })
 }
 
+// goToStop jumps to the stop at a position.
+func (n *Navigator) goToStop(position int) error {
+	return n.changeRun(false, func() error { return n.session.SeekPosition(position) })
+}
+
 func (n *Navigator) setVariant(variant string) error {
 	return n.changeRun(false, func() error { return n.session.SetVariant(variant) })
 }
@@ -154,7 +159,7 @@ func (n *Navigator) identity() runIdentity {
 func (n *Navigator) guess(stop, option int) error {
 	stops := n.session.Run().Stops
 	if stop < 1 || stop > len(stops) || stops[stop-1].Question == nil {
-		return fmt.Errorf("guess: stop %d has no question", n.session.NumberOf(stop))
+		return fmt.Errorf("guess: stop %d has no question", n.session.Run().Reached(stop))
 	}
 	if options := len(stops[stop-1].Question.Options); option < 0 || option >= options {
 		return fmt.Errorf("guess: there is no option %d; valid: 0 to %d", option, options-1)

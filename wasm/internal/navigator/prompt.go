@@ -16,7 +16,7 @@ func (n *Navigator) showsOnlyChosen() bool {
 
 // mayAsk reports whether the question or the decision of a stop is shown.
 func (n *Navigator) mayAsk(stop int) bool {
-	return !n.showsOnlyChosen() || slices.Contains(n.part().Asks, int(n.numberInTalk(stop)))
+	return !n.showsOnlyChosen() || slices.Contains(n.part().Asks, n.lessonRun().LineOf(stop))
 }
 
 // unaskedStops returns the stops whose questions a talk leaves out, or in whose place Learn asks for a decision.

@@ -41,16 +41,12 @@ func (n *Navigator) part() course.Part {
 // chosenStops returns the positions of the stops that the link or the course's part selects. It returns nil for the
 // whole lesson.
 func (n *Navigator) chosenStops() (positions []int) {
-	run, numbers := n.lessonRun(), n.choice.Stops
-	if numbers == nil {
-		numbers = n.part().Stops
+	run, lines := n.lessonRun(), n.chosenLines()
+	if lines != nil && n.takesOtherWay() {
+		return stopsOfWay(run, lines)
 	}
-	if numbers != nil && n.takesOtherWay() {
-		numbers = stopsOfWay(run.WithoutNamedStops(), numbers)
-	}
-	for _, number := range numbers {
-		position := int(intent.Stop(number).Position(run))
-		if position <= len(run.Stops) { // Another variant may have fewer stops.
+	for _, line := range lines {
+		if position := run.PositionOfLine(line); position > 0 || line == 0 { // Another variant may lack the stop.
 			positions = append(positions, position)
 		}
 	}
@@ -61,7 +57,7 @@ func (n *Navigator) chosenStops() (positions []int) {
 // selects stops that end earlier than the course's own selection.
 func (n *Navigator) chosenCures() []string {
 	p := n.part()
-	if n.choice.Stops != nil && p.Stops != nil && slices.Max(n.choice.Stops) < slices.Max(p.Stops) {
+	if p.Stops != nil && slices.Max(slices.Concat(n.chosenLines(), []int{0})) < slices.Max(p.Stops) {
 		return nil
 	}
 	return p.Cures
@@ -121,12 +117,15 @@ func (n *Navigator) enter(number int, atEnd bool) error {
 	}
 	n.keepSandbox()
 	p := n.packed.Parts[number-1]
-	open := intent.Opening{Scene: p.Lesson}
+	open := intent.Opening{Scene: p.Lesson, Settings: map[string]string{}}
+	for _, set := range p.Settings {
+		open.Settings[set.Key] = set.Value
+	}
 	// Entering a part at its start asks the lesson's decision again. Stepping back into it keeps the earlier choice.
 	if !atEnd {
 		delete(n.takenWays, number)
 	}
-	open.Variant = n.takenWays[number]
+	open.Variant = cmp.Or(n.takenWays[number], p.Variant)
 	switch {
 	case p.Card != "":
 		n.returnToLesson()
@@ -193,7 +192,7 @@ func (n *Navigator) takeChoice(a *address.Address) error {
 		n.choice.Part = 1 + slices.IndexFunc(parts, n.isOfOpenScene)
 	}
 	n.takeCounts()
-	last := len(n.session.Run().WithoutNamedStops().Stops)
+	last := len(n.session.Run().Path())
 	if n.choice.Stops != nil && slices.Max(n.choice.Stops) > last && n.shown.Kind == screen.Stop {
 		n.reply.Notice = fmt.Sprintf("stops: the last stop of this lesson is %d", last)
 	}

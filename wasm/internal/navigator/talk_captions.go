@@ -2,13 +2,11 @@ package navigator
 
 import (
 	"cmp"
-	"path"
 	"slices"
 	"strconv"
 
 	"tabletop/internal/teaching/compare"
 	"tabletop/scenes"
-	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 )
@@ -17,8 +15,8 @@ import (
 // default variant, so it is not used where it might be false: at a missed stop, or in another variant. The exception is
 // a variant chosen at the lesson's decision, for the stops that it shares with the default one.
 func (n *Navigator) talkCaption(stop int) string {
-	caption, run := n.part().Captions[strconv.Itoa(int(n.numberInTalk(stop)))], n.session.Run()
-	if caption == "" || stop > len(run.Stops) || n.session.Attempt() != nil {
+	caption, run := n.part().Captions[strconv.Itoa(n.lessonRun().LineOf(stop))], n.session.Run()
+	if caption == "" || stop > len(run.Stops) || stop > 0 && n.lessonRun().LineOf(stop) == 0 || n.session.Attempt() != nil {
 		return ""
 	}
 	isOther := n.part().Logs == "" && run.Variant.ID != run.Scene.DefaultVariant && !n.takesOtherWay()
@@ -50,10 +48,20 @@ func (n *Navigator) withTalkCaptions(out *protocol.State) {
 	if n.showsOnlyChosen() {
 		out.Turn = nil
 	}
-	result := intent.StopPosition(stop).Number(run) + 1
-	if stops := n.chosenStops(); stops != nil && !slices.Contains(stops, int(result.Position(run))) {
+	if stops := n.chosenStops(); stops != nil && !showsResult(run, stops, stop) {
 		out.Turn = nil // The talk leaves out the stop that would show the task's result.
 	}
+}
+
+// showsResult reports whether the chosen stops show what follows from a task. That is told at the latest by the next stop
+// that the script waits for.
+func showsResult(run *scenes.Run, chosen []int, task int) bool {
+	for position := task + 1; position <= len(run.Stops); position++ {
+		if isChosen := slices.Contains(chosen, position); isChosen || run.Stops[position-1].Name == "" {
+			return isChosen
+		}
+	}
+	return false
 }
 
 // withTalkCureCaptions gives a cure the talk's own title. It also uses the talk's caption, unless the viewer has picked or
@@ -75,11 +83,7 @@ func (n *Navigator) describeTalk(step screen.Move) *protocol.Talk {
 	out := &protocol.Talk{Title: n.packed.Title, Part: n.partNumber(), NotesLeftOut: n.packed.NotesLeftOut}
 	out.Crosses = step.Action == screen.CrossToPart || n.isEndless() && n.outlineOfPart().HasNext
 	for _, part := range n.packed.Parts {
-		title := cmp.Or(part.Card, path.Base(part.Logs))
-		if part.Lesson != "" {
-			title = n.course.Title(part.Lesson)
-		}
-		out.Outline = append(out.Outline, cmp.Or(part.Titles[""], title))
+		out.Outline, out.Chapters = append(out.Outline, part.Heading()), append(out.Chapters, part.Chapter)
 		out.IsCard = append(out.IsCard, part.Card != "")
 	}
 	for _, v := range n.scene().Variants {
@@ -100,11 +104,12 @@ func (n *Navigator) describeTalk(step screen.Move) *protocol.Talk {
 	case screen.Cure:
 		out.Note = p.Notes[n.shown.Variant]
 	case screen.Stop, screen.Live:
-		stop := int(n.numberInTalk(n.session.Status().Stop))
+		line := n.lessonRun().LineOf(n.session.Status().Stop)
 		if n.scene().Sandbox { // Its one note stays, however far the run has come.
-			stop = 0
+			out.Note = p.Notes["0"]
+		} else if line > 0 || n.session.Status().Stop == 0 { // A stop of an improvised run has no line.
+			out.Note = p.Notes[strconv.Itoa(line)]
 		}
-		out.Note = p.Notes[strconv.Itoa(stop)]
 	}
 	return out
 }

@@ -1,14 +1,14 @@
 package navigator
 
 import (
+	"math"
 	"slices"
 
 	"tabletop/scenes"
-	"tabletop/wasm/internal/intent"
 )
 
-// A talk names stops by their numbers in the default variant. Another variant of the lesson's decision numbers its
-// stops differently, so stops are matched by their lines in the scene file.
+// A talk chooses stops of the default variant, by their lines in the scene's file. Another variant of the lesson's
+// decision shares some of those lines, and has stops of its own.
 
 // takesOtherWay reports whether a course shows a lesson in a variant that the lesson's decision offers instead of the
 // default variant.
@@ -21,51 +21,65 @@ func (n *Navigator) takesOtherWay() bool {
 	return d != nil && run.Variant.ID != run.Scene.DefaultVariant && d.Has(run.Variant.ID)
 }
 
-// numberInTalk returns the number by which the talk names a stop of the lesson's run. It returns -1 for a named stop,
-// and for a stop that the default variant lacks.
-func (n *Navigator) numberInTalk(stop int) intent.Stop {
+// chosenLines returns the lines of the stops that the link or the course's part selects, or nil for the whole lesson.
+func (n *Navigator) chosenLines() (lines []int) {
+	if n.choice.Stops == nil {
+		return n.part().Stops
+	}
 	run := n.lessonRun()
-	switch {
-	case stop < 1 || stop > len(run.Stops):
-		return intent.Stop(stop)
-	case run.Stops[stop-1].Name != "":
-		return -1
-	case !n.takesOtherWay():
-		return intent.StopPosition(stop).Number(run)
+	numbered := []int{0}
+	if n.takesOtherWay() { // The link was made before the viewer chose.
+		for _, stop := range run.Scene.ListStops() {
+			if stop.Number > 0 {
+				numbered = append(numbered, stop.Line)
+			}
+		}
+	} else {
+		for _, position := range run.Path() {
+			numbered = append(numbered, run.LineOf(position))
+		}
 	}
-	if i := slices.Index(run.Scene.StopLines(), run.Stops[stop-1].Line); i >= 0 {
-		return intent.Stop(i + 1)
+	for _, number := range n.choice.Stops {
+		if number < len(numbered) {
+			lines = append(lines, numbered[number])
+		}
 	}
-	return -1
+	return lines
 }
 
-// stopsOfWay returns the stops of another variant's run that correspond to the stops that a talk has chosen.
-func stopsOfWay(run *scenes.Run, chosen []int) (stops []int) {
-	usual := run.Scene.StopLines()
-	numberOf := func(stop scenes.Stop) int { return 1 + slices.Index(usual, stop.Line) }
-	if slices.Contains(chosen, 0) {
-		stops = append(stops, 0)
+// stopsOfWay returns the positions of the stops in another variant's run that correspond to the lines that a talk has
+// chosen.
+func stopsOfWay(run *scenes.Run, chosen []int) (positions []int) {
+	var usual []int
+	for _, stop := range run.Scene.ListStops() {
+		usual = append(usual, stop.Line)
 	}
-	before := 0 // the last stop that both variants have
+	isShared := func(stop scenes.Stop) bool { return slices.Contains(usual, stop.Line) }
+	if slices.Contains(chosen, 0) {
+		positions = append(positions, 0)
+	}
+	before := 0 // the line of the last stop that both variants have
 	for i, stop := range run.Stops {
-		if number := numberOf(stop); number > 0 {
-			before = number
-			if slices.Contains(chosen, number) {
-				stops = append(stops, i+1)
+		if isShared(stop) {
+			if slices.Contains(chosen, stop.Line) {
+				positions = append(positions, i+1)
+			}
+			if !stop.Skipped || slices.Contains(chosen, stop.Line) {
+				before = stop.Line
 			}
 			continue
 		}
-		after := len(usual) + 1
-		if next := slices.IndexFunc(run.Stops[i:], func(s scenes.Stop) bool { return numberOf(s) > 0 }); next >= 0 {
-			after = numberOf(run.Stops[i+next])
+		after := math.MaxInt
+		if next := slices.IndexFunc(run.Stops[i:], isShared); next >= 0 {
+			after = run.Stops[i+next].Line
 		}
 		// The default variant lacks this stop, so the talk cannot have selected it. Show it if the selected stops cover
 		// the place where the two variants differ.
-		goesThrough := slices.ContainsFunc(chosen, func(number int) bool { return before < number && number < after }) ||
+		goesThrough := slices.ContainsFunc(chosen, func(line int) bool { return before < line && line < after }) ||
 			slices.Contains(chosen, before) && slices.Max(chosen) > before
 		if goesThrough && !stop.Skipped {
-			stops = append(stops, i+1)
+			positions = append(positions, i+1)
 		}
 	}
-	return stops
+	return positions
 }

@@ -34,7 +34,7 @@ func (n *Navigator) newTrial(kind screen.Kind) (*trial, error) {
 	t := &trial{lesson: n.session.Bookmark(), opening: n.session.Opening()}
 	t.roles = t.lesson.Run().Roles
 	isOtherVariant := t.lesson.Run().Variant.ID != n.scene().DefaultVariant
-	if d, stop := t.lesson.Run().WithoutNamedStops().Decision(); d != nil && isOtherVariant {
+	if d, stop := t.lesson.Run().Decision(); d != nil && isOtherVariant {
 		// The learner chose another variant at the lesson's decision, but the knob and cure screens are based on the
 		// default one. So ignore the roles that nodes were given after the decision.
 		t.roles = slices.DeleteFunc(slices.Clone(t.roles), func(r scenes.Role) bool { return r.Stops >= stop })

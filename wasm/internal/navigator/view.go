@@ -3,6 +3,7 @@ package navigator
 import (
 	"cmp"
 	"maps"
+	"slices"
 
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
@@ -78,6 +79,7 @@ func (n *Navigator) View() protocol.View {
 		Checks:     n.describeChecks(),
 		Logs:       n.session.Display.Logs(),
 	}
+	out.PathStops, out.Numbered = n.describePath(out.Path)
 	if n.shown.Outcomes { // The cards cover the picture that the words refer to.
 		out.References = []protocol.Reference{}
 	}
@@ -121,13 +123,6 @@ func (n *Navigator) lessonRun() *scenes.Run {
 	return n.session.Run()
 }
 
-func (n *Navigator) lessonStops() int {
-	if n.scene().IsDrill() {
-		return n.scene().Steps()
-	}
-	return len(n.lessonRun().Stops)
-}
-
 // lessonPath returns the stops of the progress bar. A drill's stops are its checks.
 func (n *Navigator) lessonPath() []int {
 	if stops := n.chosenStops(); stops != nil {
@@ -136,9 +131,27 @@ func (n *Navigator) lessonPath() []int {
 	if !n.scene().IsDrill() {
 		return n.lessonRun().Path()
 	}
-	checks := make([]int, n.lessonStops())
+	checks := make([]int, n.scene().Steps())
 	for i := range checks {
 		checks[i] = i + 1
 	}
 	return checks
+}
+
+// describePath returns the stops at some positions of the lesson's own run, and how many of its stops have a number.
+func (n *Navigator) describePath(positions []int) (stops []protocol.PathStop, numbered int) {
+	run := n.lessonRun()
+	path, events := run.Path(), run.StopEvents()
+	if n.scene().IsDrill() {
+		path = positions
+	}
+	stops = make([]protocol.PathStop, len(positions))
+	for i, position := range positions {
+		if before, isNumbered := slices.BinarySearch(path, position); isNumbered {
+			stops[i].Number = before + 1
+		} else if position > 0 {
+			stops[i].Event = protocol.EventNumber(events[position-1])
+		}
+	}
+	return stops, len(path)
 }

@@ -10,11 +10,13 @@ import "tabletop/engine/trace"
 //
 //   - {type: "next"}, {type: "previous"}: does what Step and Back do, but goes on even while the picture is still
 //     moving.
-//   - {type: "step"}, {type: "back"}: moves only within the run, and passes over named stops.
+//   - {type: "step"}, {type: "back"}: moves only within the run, and passes over skipped stops.
 //   - {type: "screen", screen}: opens a screen by its name.
 //   - {type: "act", text}: gives a command and stops the lesson's script.
 //   - {type: "lesson"}: returns to the lesson.
 //   - {type: "command", text}: gives a command and keeps the script running.
+//   - {type: "seek", step}, {type: "seek", event}: goes to the stop that has that number on the page, or to an event.
+//   - {type: "guess", step, option}: answers the question at a stop; "id" can name the question instead of "step".
 //   - {type: "seek", at_us}: goes to a time; in a run that you control, a later time runs the cluster until then.
 //   - {type: "attempt", text}: at a “Your turn”, plays a fault in place of the lesson's own, or with "on: true" in
 //     addition to the earlier ones; the state's "attempt" says whether it reached the goal.
@@ -32,7 +34,8 @@ import "tabletop/engine/trace"
 //   - {type: "what-if", key, value}: compares a sandbox's run with a changed setting; without "key" it ends that.
 //     With "on" it plays the changed run instead.
 //   - {type: "new-cluster"}: replaces a sandbox's run. With "on", the intent "open" goes on with the run that was left.
-//   - {type: "edit-stop", step, text, value}: gives a stop the sentence "text" and the note "value".
+//   - {type: "edit-stop", step, text, value}: gives a stop the sentence "text" and the note "value". Without
+//     "step", it is the stop that is shown.
 //   - {type: "drop-stop", step}, {type: "restore-stops"}: drops a stop, or brings all dropped stops back.
 //   - {type: "check", step}: makes one of the drill's diagnostic checks.
 //   - {type: "answer", cause, node, change}, {type: "reveal"}: answers the drill and shows its solution; the results
@@ -77,10 +80,7 @@ type Intent struct {
 	// Dragged asks for the run at the value of the knob's slider, on the knob screen or the cure screen.
 	Dragged bool `json:"dragged"`
 	On      bool `json:"on"`
-	// ByPosition says that Step is a position, which counts the named stops too. The page's controls send positions,
-	// and scripts send stop numbers.
-	ByPosition bool `json:"by_position"`
-	Animate    bool `json:"animate"` // show the movement instead of completing it
+	Animate bool `json:"animate"` // show the movement instead of completing it
 }
 
 // File is a file that the page has read.

@@ -98,9 +98,10 @@ type Setting struct {
 }
 
 type Stop struct {
-	Number   int        `json:"number"` // the number that links use; a named stop repeats the previous stop's number
+	Number   int        `json:"number"` // 0 for a skipped stop
 	Name     string     `json:"name,omitempty"`
-	Subject  int        `json:"subject"` // in a live run, the event that the caption describes; 0 for a scripted stop
+	Question string     `json:"question,omitempty"` // the id of the question that the stop asks
+	Subject  int        `json:"subject"`            // in a live run, the event that the caption describes; 0 for a scripted stop
 	Event    int        `json:"event"`
 	AtUs     trace.Time `json:"at_us"`
 	Caption  string     `json:"caption"`
@@ -201,8 +202,6 @@ type CatalogueEntry struct {
 	Idea string `json:"idea"` // the first point of the lesson's closing card
 	// Opens is the variant in which the built-in course opens the lesson. It is empty for the default variant.
 	Opens string `json:"opens"`
-	// Replaces is the id of the unlisted lesson whose place this one has taken, empty for none.
-	Replaces string `json:"replaces"`
 	// Challenge says that the scene is an exercise, and not a lesson.
 	Challenge bool `json:"challenge"`
 	// Recording is the id of the scene that has the same fault in real logs, empty for none.

@@ -19,8 +19,8 @@ type State struct {
 	SeedText  string            `json:"seed_text"`
 	Settings  map[string]string `json:"settings"`
 	Unit      string            `json:"unit"`
-	Step      int               `json:"step"`
-	Steps     int               `json:"steps"`
+	Step      int               `json:"step"`  // the number of the last stop reached that has one
+	Steps     int               `json:"steps"` // how many stops have a number
 	Event     int               `json:"event"` // the number of the last event that has happened
 	Events    int               `json:"events"`
 	AtUs      trace.Time        `json:"at_us"`
@@ -73,7 +73,11 @@ type State struct {
 	Rehearsal bool       `json:"rehearsal"`
 	Challenge *Challenge `json:"challenge"` // nil unless the scene is a challenge
 	Lens      bool       `json:"lens"`      // whether the stage shows what the selected node believes
-	InSight   int        `json:"in_sight"`  // the current stop, or the stop that the player is moving to
+	InSight   int        `json:"in_sight"`  // like Step, but it includes the stop that the player is moving to
+	// Position and PositionInSight say where those two stops are in the list of a Lesson, counted from 1. They can also be
+	// those of a skipped stop, which has no number.
+	Position        int `json:"position"`
+	PositionInSight int `json:"position_in_sight"`
 	// Attempt is set while the stage shows what happens after the learner gave another command than a stop asked for.
 	Attempt *Attempt `json:"attempt"`
 	Turn    *Turn    `json:"turn"`   // nil unless the learner is asked to give the next command

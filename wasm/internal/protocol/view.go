@@ -13,7 +13,7 @@ type View struct {
 	// Replays says that the viewer put two racing events in the harmless order, and is now shown the order that fails.
 	Replays bool    `json:"replays"`
 	Prompt  *Prompt `json:"prompt"`
-	Unasked []int   `json:"unasked"` // the stops whose questions are left out
+	Unasked []int   `json:"unasked"` // the positions of the stops whose questions are left out
 
 	Learn      bool            `json:"learn"`
 	Switchable bool            `json:"switchable"` // whether the viewer can switch between Learn and Details
@@ -21,12 +21,14 @@ type View struct {
 	Back       bool            `json:"back"`
 	Coming     *Coming         `json:"coming"` // nil unless Step leads to another screen
 	Progress   screen.Progress `json:"progress"`
-	Path       []int           `json:"path"` // the stops that the progress bar shows
+	Path       []int           `json:"path"`       // the positions of the stops that the progress bar shows
+	PathStops  []PathStop      `json:"path_stops"` // one for each element of Path
+	Numbered   int             `json:"numbered"`   // how many stops of the lesson have a number, also if a talk shows only some
 	Decision   *Decision       `json:"decision"`
 	Talk       *Talk           `json:"talk"`
 	Closing    *Closing        `json:"closing"`
 	Tour       *Tour           `json:"tour"`     // nil unless the learner is on the tour
-	Guesses    map[int]int     `json:"guesses"`  // the index of the guessed option, by the stop that asks
+	Guesses    map[int]int     `json:"guesses"`  // the index of the guessed option, by the position of the stop that asks
 	Incident   int             `json:"incident"` // the incident's number in the report; 0 for none
 	Onward     Onward          `json:"onward"`
 	// Trying says that the learner is playing a proposed fix's run by itself, and not beside the original run.
@@ -107,7 +109,7 @@ type DeeperLesson struct {
 
 // Closing holds the picture and the links of a lesson's closing card.
 type Closing struct {
-	Stop int `json:"stop"` // the stop whose picture the card shows; 0 for none
+	Stop int `json:"stop"` // the position of the stop whose picture the card shows; 0 for none
 	// WhatIf is the lesson's only proposed fix if Step has not shown it, so that the card can offer it. Otherwise it is
 	// empty.
 	WhatIf string `json:"what_if"`
@@ -127,12 +129,16 @@ type Coming struct {
 	Outcomes bool `json:"outcomes"`
 }
 
+// PathStop says how to reach a stop of the lesson's own run, which may not be the run on the stage.
+type PathStop struct {
+	Number int `json:"number"` // 0 for a skipped stop, and for the opening
+	Event  int `json:"event"`
+}
+
 // Onward is what follows the open lesson.
 type Onward struct {
 	Next   *CatalogueEntry `json:"next"`
 	Lesson *CatalogueEntry `json:"lesson"` // the lesson after Next, if Next is a challenge
-	// Successor is the lesson that has replaced the open one. It is nil if none has, or if a trainer chose the old one.
-	Successor *CatalogueEntry `json:"successor"`
 	// Number is the open lesson's number in the course, from 1. It is 0 for a challenge, and outside the course.
 	Number     int  `json:"number"`
 	Lessons    int  `json:"lessons"` // how many lessons the course has
@@ -220,7 +226,7 @@ type Score struct {
 type Graded struct {
 	Scene    string `json:"scene"`
 	Title    string `json:"title"`
-	Stop     int    `json:"stop"` // 0 for a drill
+	Stop     int    `json:"stop"` // the number of the stop that asks it; 0 if there is none
 	Question string `json:"question"`
 	Answer   string `json:"answer"`  // the right answer
 	Mistake  string `json:"mistake"` // the learner's wrong guess, empty for none
@@ -237,6 +243,8 @@ type Talk struct {
 	IsCard   []bool   `json:"is_card"`  // for each part, whether it is a title card
 	// NotesLeftOut is true if the talk was exported without the notes that its course file has.
 	NotesLeftOut bool `json:"notes_left_out"`
+	// Chapters has the title of the chapter that begins at each part, or "".
+	Chapters []string `json:"chapters"`
 	// Cures lists the fixes that the viewer can pick for the lesson that is shown.
 	Cures []Offer      `json:"cures"`
 	Card  *course.Card `json:"card"` // what a card has below its heading, if anything
@@ -245,7 +253,7 @@ type Talk struct {
 // Prompt is the question or the decision that the viewer is asked at a stop.
 type Prompt struct {
 	Text    string  `json:"text"`
-	Stop    int     `json:"stop"` // the stop that asks the question; 0 for a decision
+	Stop    int     `json:"stop"` // the position of the stop that asks the question; 0 for a decision
 	Choices []Offer `json:"choices"`
 }
 

@@ -133,7 +133,7 @@ func (r *Imported) DescribePlace(out *protocol.State, p *player.Player) {
 		r.Content.DescribePlace(out, p)
 		return
 	}
-	out.Step, out.Steps, out.Caption = out.Event, out.Events, r.Opening
+	out.Position, out.Step, out.Steps, out.Caption = out.Event, out.Event, out.Events, r.Opening
 	if out.Event > 0 {
 		out.Caption = cmp.Or(r.foundAt(p), view.Sentence(r.Trace, protocol.EventID(out.Event)))
 	}

@@ -118,13 +118,14 @@ func (r *Content) DescribeLesson(out *protocol.Lesson) { out.Axis = axis(*out) }
 // describeStop writes the last stop that the player has reached, and its caption, into out. If between is true, the
 // player rests between two stops, and the caption describes the current event instead.
 func (r *Content) describeStop(out *protocol.State, p *player.Player, between bool) {
-	out.Step, out.Steps, out.Between, out.Caption = p.StopNumber(), len(r.Stops), between, r.Opening
+	out.Position, out.Between, out.Caption = p.StopNumber(), between, r.Opening
+	out.Step, out.Steps, out.InSight = r.Reached(out.Position), r.Reached(len(r.Stops)), r.Reached(out.PositionInSight)
 	if between {
 		out.Caption = view.Sentence(r.Trace, protocol.EventID(out.Event))
-	} else if out.Step > 0 {
-		out.Caption, out.Lines = CaptionOf(r.Stops[out.Step-1]), r.linesOf(out.Step)
+	} else if out.Position > 0 {
+		out.Caption, out.Lines = CaptionOf(r.Stops[out.Position-1]), r.linesOf(out.Position)
 	}
-	for _, stop := range slices.Backward(r.Stops[:out.Step]) {
+	for _, stop := range slices.Backward(r.Stops[:out.Position]) {
 		if stop.Node != 0 { // A stop that names no node keeps the node of an earlier stop.
 			out.About = r.Trace.Node(stop.Node).ID
 			break
@@ -139,7 +140,7 @@ func (r *Content) betweenStops(st *protocol.State) bool {
 		return false // The run that is shown beside this one may have a stop at this time.
 	}
 	atEvent := st.Event > 0 && st.AtUs == st.EventAtUs
-	isInStep := st.InSight > 0 && protocol.EventID(st.Event) < r.StopEvents()[st.InSight-1]
+	isInStep := st.PositionInSight > 0 && protocol.EventID(st.Event) < r.StopEvents()[st.PositionInSight-1]
 	restsAtEvent := atEvent && !st.Playing && !st.AtEnd && !isInStep
 	return restsAtEvent && !slices.Contains(r.StopEvents(), protocol.EventID(st.Event))
 }

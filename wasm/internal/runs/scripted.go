@@ -64,7 +64,7 @@ func RunAttempt(lesson *scenes.Run, o scenes.Options, task *scenes.Turn, moves [
 }
 
 func newScripted(run *scenes.Run) *Scripted {
-	r := &Scripted{Content: newContent(run.WithNamedStops())}
+	r := &Scripted{Content: newContent(run)}
 	r.HidesEnd = true
 	for _, stop := range r.Stops {
 		r.Grounds = append(r.Grounds, slide.Grounds{Lines: stop.Quotes()})

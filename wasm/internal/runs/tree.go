@@ -147,7 +147,7 @@ func (t *Tree) RunVariant(variant string, own *trace.Trace) (*scenes.Run, error)
 	if err != nil {
 		return nil, err
 	}
-	return run.WithNamedStops(), nil
+	return run, nil
 }
 
 // Describe lists the branches for the page.

@@ -26,7 +26,7 @@ func (s *Session) edited(action string, position int) (*runs.Imported, trace.Les
 	}
 	lesson := *r.Trace.Header.Lesson
 	if position < 1 || position > len(lesson.Stops) {
-		return nil, lesson, fmt.Errorf("%s: a step from 1 to %d is expected", action, len(lesson.Stops))
+		return nil, lesson, fmt.Errorf("%s: a step from 1 to %d is expected", action, len(r.Path()))
 	}
 	lesson.Stops = slices.Clone(lesson.Stops)
 	return r, lesson, nil

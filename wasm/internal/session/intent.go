@@ -34,8 +34,8 @@ var decoders = map[string]decoder{
 	"drop-stop":     func(s *Session, x protocol.Intent) error { return s.dropStop(s.stopOf(x)) },
 	"restore-stops": func(s *Session, x protocol.Intent) error { return s.restoreStops(s.stopOf(x)) },
 
-	"step":      decodeStep,
-	"back":      decodeBack,
+	"step":      func(s *Session, x protocol.Intent) error { return s.stepToNumbered(x.Unit, x.Animate) },
+	"back":      func(s *Session, x protocol.Intent) error { return s.backToNumbered(x.Unit) },
 	"next-send": infallible(func(s *Session, _ protocol.Intent) { s.nextSend() }),
 	"seek":      decodeSeek,
 	"again":     func(s *Session, x protocol.Intent) error { return s.again(x.Animate) },
@@ -120,9 +120,14 @@ func (s *Session) decode(x protocol.Intent) error {
 	return decode(s, x)
 }
 
-// stopOf returns the position of the stop that an intent names, 0 for none.
+// stopOf returns the position of the stop that an intent names, or of the one that is shown if it names none. It returns
+// 0 if no stop has that number.
 func (s *Session) stopOf(x protocol.Intent) int {
-	return int(intent.PositionOf(x, s.run.Data().Run))
+	if x.Step == nil {
+		return max(1, s.player.StopNumber())
+	}
+	position, _ := s.run.Data().Position(*x.Step)
+	return position
 }
 
 func decodeOpen(s *Session, x protocol.Intent) error {

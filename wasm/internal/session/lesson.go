@@ -76,18 +76,18 @@ func (s *Session) Lesson() protocol.Lesson {
 			Value: values[set.Key], Values: append([]string{}, set.Values...), Help: set.Help,
 		})
 	}
-	events, number := r.StopEvents(), 0
+	events, questions := r.StopEvents(), r.QuestionIDs()
 	for i, stop := range r.Stops {
 		subject := s.run.Subject(i)
-		if stop.Name == "" {
-			number++
-		}
-		out.Stops = append(out.Stops, protocol.Stop{Number: number, Name: stop.Name,
+		out.Stops = append(out.Stops, protocol.Stop{Name: stop.Name, Question: questions[i],
 			Subject: protocol.EventNumber(subject), Event: protocol.EventNumber(events[i]),
 			AtUs:    r.Trace.TimeOf(events[i]),
 			Caption: stop.Caption, Note: stop.Note, Watch: r.WatchOf(i + 1),
 			Occurred: stop.Occurred, Instead: stop.Instead, Decides: stop.Decision != nil && !stop.Decision.Race})
 		r.DescribeGrounds(&out.Stops[i], i+1)
+	}
+	for i, position := range r.Path() {
+		out.Stops[position-1].Number = i + 1
 	}
 	s.run.DescribeLesson(&out)
 	return out

@@ -15,8 +15,7 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// State returns the whole state for scripts, including the lists that are too long to build for every frame. It
-// identifies stops by their numbers. Place uses positions instead, which also count the stops that have only a name.
+// State returns the whole state for scripts, including the lists that are too long to build for every frame.
 func (s *Session) State() protocol.State {
 	out := s.Place()
 	if s.isOpen() {
@@ -28,7 +27,6 @@ func (s *Session) State() protocol.State {
 		for i := range out.Nodes {
 			out.Nodes[i].Log = s.Display.LogOf(trace.NodeID(i + 1))
 		}
-		out = s.withStopNumbers(out)
 	}
 	return out
 }

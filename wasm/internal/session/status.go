@@ -116,3 +116,8 @@ func (s *Session) Position() intent.Place {
 	}
 	return intent.Event(protocol.EventNumber(event))
 }
+
+// LinkToStop returns how a link names the stop at a position.
+func (s *Session) LinkToStop(position int) intent.Place {
+	return intent.ParsePlace(s.run.Data().StopLink(position))
+}

@@ -1,14 +1,13 @@
 package session
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/stopcount"
 	"tabletop/render/player"
 	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
@@ -33,6 +32,30 @@ func (s *Session) Back(unit string) error {
 		return nil
 	}
 	return s.moveBy(unit, s.player.Back)
+}
+
+// stepsByStop reports whether a unit, which may be empty, moves through a finished run from stop to stop.
+func (s *Session) stepsByStop(unit string) bool {
+	return !s.run.Data().Growing() && cmp.Or(unit, s.player.Unit().String()) == player.UnitStop.String()
+}
+
+// stepToNumbered is like Step, but passes over the stops that have no number.
+func (s *Session) stepToNumbered(unit string, animate bool) error {
+	r, here := s.run.Data(), s.player.StopInSight()
+	if next, err := r.Position(r.Reached(here) + 1); err == nil && next > here+1 && s.stepsByStop(unit) {
+		s.player.SeekStop(next - 1)
+	}
+	return s.Step(unit, animate)
+}
+
+// backToNumbered is like Back, but passes over the stops that have no number.
+func (s *Session) backToNumbered(unit string) error {
+	err := s.Back(unit)
+	r, here := s.run.Data(), s.player.StopNumber()
+	if before, _ := r.Position(r.Reached(here)); err == nil && before < here && s.stepsByStop(unit) {
+		s.player.SeekStop(before)
+	}
+	return err
 }
 
 // moveBy calls move with the player's unit temporarily set to unit.
@@ -112,18 +135,20 @@ func (s *Session) reset() {
 func (s *Session) Seek(to intent.Place) error {
 	switch to := to.(type) {
 	case intent.Stop:
-		if last := s.NumberOf(s.stopCount()); to < 0 || to > last {
-			return errors.New(stopcount.NoSuchNumber(strconv.Itoa(int(to)), int(last)))
+		if s.countsEvents() {
+			return s.SeekPosition(int(to))
 		}
-		return s.Seek(to.Position(s.run.Data().Run))
+		position, err := s.run.Data().Position(int(to))
+		if err != nil {
+			return err
+		}
+		return s.SeekPosition(position)
 	case intent.StopName:
 		position, err := s.run.Data().FindStop(string(to))
 		if err != nil {
 			return fmt.Errorf("at=%.80s: %w", string(to), err)
 		}
-		return s.seekStop(position)
-	case intent.StopPosition:
-		return s.seekStop(int(to))
+		return s.SeekPosition(position)
 	case intent.Event:
 		n := int(to)
 		grew := n > len(s.Trace().Events) && s.grow(func(r *runs.Live) bool { return r.RunToEvent(n) })
@@ -157,7 +182,8 @@ func (s *Session) stopCount() int {
 	return len(s.run.Data().Stops)
 }
 
-func (s *Session) seekStop(position int) error {
+// SeekPosition jumps to the stop at a position in the run's list of stops, which also has the skipped ones.
+func (s *Session) SeekPosition(position int) error {
 	if position < 0 || position > s.stopCount() {
 		return fmt.Errorf("seek: there is no stop %d; valid: 0 to %d", position, s.stopCount())
 	}

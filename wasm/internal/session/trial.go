@@ -3,7 +3,6 @@ package session
 import (
 	"tabletop/render/player"
 	"tabletop/scenes"
-	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/runs"
 )
 
@@ -25,7 +24,7 @@ func (s *Session) ShowKnob(o scenes.Options, prepared *runs.Pending) error {
 	if err != nil {
 		return err
 	}
-	s.ShowTrial(run, o, int(intent.Stop(run.WithoutNamedStops().KnobStop()).Position(run.Run)), false)
+	s.ShowTrial(run, o, run.KnobStop(), false)
 	return nil
 }
 

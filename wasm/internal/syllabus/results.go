@@ -6,8 +6,8 @@ import (
 	"maps"
 	"slices"
 
-	"tabletop/internal/chapter"
 	"tabletop/internal/drill"
+	"tabletop/internal/teaching/archive"
 	"tabletop/internal/teaching/class"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
@@ -28,7 +28,7 @@ const mostFurther = 3
 
 // Results grades a learner's stored progress.
 func (c Course) Results(r Stored, find Finder) protocol.CourseResults {
-	r.Done = chapter.WithSuccessors(r.Done)
+	r.Done = archive.WithSuccessors(r.Done)
 	out := protocol.CourseResults{
 		Right:   []protocol.Graded{},
 		Revisit: []protocol.Graded{},
@@ -37,7 +37,7 @@ func (c Course) Results(r Stored, find Finder) protocol.CourseResults {
 		Further: c.further(r.Done),
 		Ideas:   entries{},
 	}
-	path := chapter.PathOf(r.Done)
+	path := archive.PathOf(r.Done)
 	for _, e := range c.lessons {
 		addedSince := !c.chosen && e.Core > 0 && !slices.Contains(path, e.ID)
 		// Skip sandboxes, which cannot be completed and so are not InCourse. Also skip lessons that were added after
@@ -105,14 +105,23 @@ func (c Course) addGuesses(out *protocol.CourseResults, guesses []class.Choice, 
 	}
 	inCourseOrder := func(a, b string) int { return cmp.Or(rank(a)-rank(b), cmp.Compare(a, b)) }
 	for _, id := range slices.SortedFunc(maps.Keys(byLesson), inCourseOrder) {
-		sc, err := find(id)
+		opened, err := find(id) // For a retired lesson, this is the one that a learner can revisit.
 		if err != nil {
 			continue
 		}
-		grades := class.NewGrader(sc).Grade(byLesson[id])
+		current := opened
+		if opened.ID != id {
+			current = nil
+		}
+		grader := class.NewGrader(id, current)
+		if grader == nil {
+			continue
+		}
+		sc, grades := grader.Lesson, grader.Grade(byLesson[id])
 		for _, grade := range grades.Graded {
 			q := grade.Question
-			graded := protocol.Graded{Scene: id, Title: sc.Title, Stop: grade.Stop, Question: q.Text, Answer: q.Options[q.Answer]}
+			graded := protocol.Graded{Scene: opened.ID, Title: opened.Title, Stop: grade.Stop, Question: q.Text,
+				Answer: q.Options[q.Answer]}
 			if !grade.Right() {
 				graded.Mistake = q.Options[grade.Option]
 			}

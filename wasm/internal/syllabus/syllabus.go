@@ -13,7 +13,6 @@ type entries = []protocol.CatalogueEntry
 // Course divides the catalogue into the lessons and challenges that a learner is meant to take, and the others.
 type Course struct {
 	lessons entries
-	all     entries
 	chosen  bool    // whether a trainer has chosen the lessons
 	usual   entries // the default course: the user's own scenes and the core path
 	others  entries // the listed lessons outside the course, in catalogue order
@@ -22,7 +21,7 @@ type Course struct {
 // New returns the course of the scenes that a trainer has chosen by id. If none of them is in the catalogue, it returns
 // the default course.
 func New(catalogue entries, chosen []string) Course {
-	c := Course{all: catalogue}
+	var c Course
 	for _, e := range catalogue {
 		if e.InCourse && e.File == "" && (e.Own || e.Core > 0) {
 			c.usual = append(c.usual, e)
@@ -49,26 +48,15 @@ func New(catalogue entries, chosen []string) Course {
 	return c
 }
 
-// Title returns a scene's title, or its id if the catalogue lacks the scene.
-func (c Course) Title(id string) string {
-	if i := indexOf(c.all, id); i >= 0 {
-		return c.all[i].Title
-	}
-	return id
-}
-
 // After returns what follows a scene.
 func (c Course) After(id string) protocol.Onward {
 	var out protocol.Onward
-	if standIn := c.standIn(id); standIn != id {
-		id, out.Successor = standIn, &c.all[indexOf(c.all, standIn)]
-	}
 	rest := after(c.others, id)
 	if i := indexOf(c.lessons, id); i >= 0 {
 		rest = c.lessons[i+1:]
 		out.EndsCourse = len(rest) == 0
 		out.Lessons = countLessons(c.lessons)
-		if !c.lessons[i].Challenge && out.Successor == nil {
+		if !c.lessons[i].Challenge {
 			out.Number = countLessons(c.lessons[:i+1])
 		}
 	}
@@ -80,20 +68,10 @@ func (c Course) After(id string) protocol.Onward {
 	}
 	// The closing text of a lesson on the core path announces the next lesson on that path. Announced is false if the
 	// trainer's course goes on with another lesson, so that the page can leave that text out.
-	i := slices.IndexFunc(c.usual, func(e protocol.CatalogueEntry) bool { return isOrReplaces(e, id) })
+	i := indexOf(c.usual, id)
 	announced := firstLesson(c.usual[i+1:])
-	out.Announced = i < 0 || c.usual[i].Own || isOrReplaces(announced, firstLesson(rest).ID)
+	out.Announced = i < 0 || c.usual[i].Own || announced.ID == firstLesson(rest).ID
 	return out
-}
-
-// standIn returns the id of the lesson that has replaced an old lesson, so that an old link still leads on through the
-// course. It returns the id unchanged if nothing replaces that lesson, or if a trainer has chosen it.
-func (c Course) standIn(id string) string {
-	i := slices.IndexFunc(c.all, func(e protocol.CatalogueEntry) bool { return e.Replaces == id })
-	if i < 0 || id == "" || indexOf(c.lessons, id) >= 0 {
-		return id
-	}
-	return c.all[i].ID
 }
 
 // countLessons counts the entries that are not challenges. A learner may skip challenges.
@@ -115,10 +93,6 @@ func after(list entries, id string) entries {
 		return list[i+1:]
 	}
 	return nil
-}
-
-func isOrReplaces(e protocol.CatalogueEntry, id string) bool {
-	return e.ID == id || id != "" && e.Replaces == id
 }
 
 // firstLesson returns the first entry that is not a challenge, or the zero entry if there is none.

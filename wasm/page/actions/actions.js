@@ -240,7 +240,7 @@ export class Actions {
     if (!this.wentBack(state)) this.seen = { branch: `${state.scene} ${state.branch}`, until: state.at_us };
     element("tools").hidden = false;
     element("actions").hidden = this.simulator.finished;
-    element("why").hidden = lesson.recorded || (!state.step && !state.between);
+    element("why").hidden = lesson.recorded || (!state.position && !state.between);
     element("undo").hidden = !state.undoable;
     element("to-lesson").hidden = !state.live || state.live.sandbox;
     document.body.classList.toggle("commands", !this.simulator.finished);

@@ -153,7 +153,8 @@ export class Drafts {
     const { simulator } = this, title = outline[part - 1], now = simulator.query("view").talk?.outline ?? [];
     const moved = now[part - 1] === title ? part : now.indexOf(title) + 1;
     simulator.call({ type: "part", step: moved || Math.min(part, now.length) });
-    const hasStop = simulator.query("place").screen === "stop" && simulator.query("view").path.includes(state.step);
+    const hasStop = simulator.query("place").screen === "stop" &&
+      simulator.query("view").path_stops.some((stop) => stop.number === state.step);
     if (hasStop) simulator.call({ type: "seek", step: state.step });
   }
 

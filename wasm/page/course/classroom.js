@@ -75,7 +75,7 @@ export class Classroom {
   async read() {
     this.desk?.end();
     const desk = (this.desk = new Desk());
-    const path = [...this.front.page.querySelector(".path")?.querySelectorAll("a") ?? []].map((card) => card.dataset.scene);
+    const path = this.front.cards(".path a[data-course]").map((card) => card.dataset.scene);
     fill(this.tables);
     setText(this.status, "Running the solutions again…");
     try {

@@ -3,7 +3,6 @@
 
 import { element } from "../lib/controls.js";
 import { currentLayout } from "../lib/look.js";
-import { stopNumber } from "../lib/stops.js";
 import { showInList } from "./list.js";
 import { Progress } from "./progress.js";
 import { Results } from "./results.js";
@@ -55,7 +54,7 @@ export class Front {
 
   /** Returns the ids of a trainer's course, which the site has written into the list of lessons. */
   chosenLessons() {
-    return this.cards("#chosen-course a").map(idOf);
+    return this.cards("#chosen-course a[data-course]").map(idOf);
   }
 
   /** @param {string} selector */
@@ -88,61 +87,56 @@ export class Front {
    * edition of the course stays finished: for them, unfinished lessons of the core path are left out.
    */
   course() {
-    const isDone = (/** @type {string} */ id) => this.progress.lessons.get(id)?.done;
-    const finished = this.cards("[data-earlier-course]")
-      .some((list) => list.dataset.earlierCourse?.trim().split(" ").every(isDone));
+    const finished = this.progress.finishedEarlierCourse();
     return this.cards("a[data-course]").filter((card) => !finished || !card.closest(".path") || this.reached(card).done);
   }
 
   /**
-   * Returns how far the learner has come in a lesson. A lesson also counts as done if the lesson that it replaces was
-   * done.
+   * Returns how far the learner has come in a lesson.
    * @param {HTMLElement} card
    */
   reached(card) {
-    const { done, stop } = this.progress.lessons.get(idOf(card)) ?? { done: false, stop: 0 };
-    return { stop, done: done || !!this.progress.lessons.get(card.dataset.replaces ?? "")?.done };
+    return this.progress.lessons.get(idOf(card)) ?? { done: false, stop: 0 };
   }
 
   /**
-   * Returns the link to where the learner left a lesson. If they only began the older lesson that it replaces, the link
-   * leads to that lesson, because the two have different stops.
+   * Returns the link to where the learner left a lesson.
    * @param {HTMLAnchorElement} card
    */
   linkToContinue(card) {
-    const { lessons } = this.progress, old = card.dataset.replaces ?? "";
-    const isInOld = lessons.has(old) && !lessons.has(idOf(card));
-    const id = isInOld ? old : idOf(card);
-    const stop = lessons.get(id)?.stop;
-    const guesses = Object.entries(this.guesses.get(id) ?? {}).map((pair) => pair.join(":")).join(",");
-    return [isInOld ? `#scene=${old}` : card.hash, guesses && `guess=${guesses}`, stop && `at=${stop}`].filter(Boolean).join("&");
+    const { stop } = this.reached(card);
+    const guesses = Object.entries(this.guesses.get(idOf(card)) ?? {}).map((pair) => pair.join(":")).join(",");
+    return [card.hash, guesses && `guess=${guesses}`, stop && `at=${stop}`].filter(Boolean).join("&");
   }
 
   showProgress() {
     element("start-at-kudu").hidden = !this.cards('a[data-course][data-scene="kudu-tablets"]').length;
-    const all = this.cards("a.card"), course = this.course();
+    const all = this.cards("a.card[data-scene]"), course = this.course();
     const reached = (/** @type {HTMLElement} */ card) => this.reached(card);
-    const idsOf = (/** @type {HTMLElement} */ card) => [idOf(card), card.dataset.replaces ?? idOf(card)];
     for (const card of all) {
       const { done, stop } = reached(card);
       card.classList.toggle("done", done);
       card.querySelector("b")?.replaceChildren(done ? " ✓ Done" : stop ? " Begun" : "");
     }
-    const begun = all.flatMap(idsOf).some((id) => this.progress.lessons.has(id));
-    const done = course.filter((card) => reached(card).done).length;
-    element("done").textContent = begun ? `${done} of ${course.length} done.` : "";
+    const begun = all.some((card) => this.progress.lessons.has(idOf(card)));
+    // A learner may skip the challenges, so only lessons are counted, as in a lesson's header.
+    const lessons = course.filter((card) => !card.closest(".exercise"));
+    const done = lessons.filter((card) => reached(card).done).length;
+    element("done").textContent = begun && lessons.length ? `${done} of ${lessons.length} done.` : "";
     element("forget").hidden = !begun && !this.progress.lessons.has(tourID);
 
     // Continue prefers the last lesson opened, even outside the course, then the lessons after it, and then skipped
     // ones.
-    const last = all.filter((card) => idsOf(card).includes(this.progress.last));
+    const last = all.filter((card) => idOf(card) === this.progress.last);
     const next = [...last, ...course.slice(course.indexOf(last[0]) + 1), ...course].find((card) => !reached(card).done);
     const toured = this.progress.lessons.get(tourID);
     const isNew = !begun && next?.dataset.scene === "keeping-copies";
     const offersTour = !element("lesson-list").dataset.own && !toured?.done && (isNew || this.progress.last === tourID);
     element("to-tour").hidden = offersTour;
     const start = /** @type {HTMLAnchorElement} */ (element("start"));
-    if (element("lesson-list").dataset.own === "talk") {
+    // A talk is given from its beginning every time, but a course with chapters is taken in several sittings.
+    const resumes = begun && this.cards("#chosen-course .chapter").length > 0;
+    if (element("lesson-list").dataset.own === "talk" && !resumes) {
       start.href = "#part=1";
       start.textContent = "Start";
     } else if (offersTour) {
@@ -180,11 +174,12 @@ export class Front {
     const isDetour = state.leaving || state.attempt || (state.live && !state.challenge);
     const hasProgress = !lesson.trace && !state.drill && !isDetour;
     if (covered || !hasProgress || currentLayout() === "embed") return;
-    const guesses = Object.entries(view.guesses).map(([position, option]) => [stopNumber(lesson, Number(position)), option]);
+    const guesses = Object.entries(view.guesses).map(([position, option]) => [lesson.stops[Number(position) - 1]?.number, option])
+      .filter(([number]) => number);
     const id = view.tour ? tourID : state.scene;
     if (lesson.original && !view.tour) this.guesses.set(state.scene, Object.fromEntries(guesses));
-    const stop = state.challenge ? 0 : stopNumber(lesson, state.step);
-    const done = state.challenge ? state.challenge.solved : state.step >= (view.path.at(-1) ?? 0);
+    const stop = state.challenge ? 0 : state.step;
+    const done = state.challenge ? state.challenge.solved : state.position >= (view.path.at(-1) ?? 0);
     const noted = `${id} ${stop} ${done}`;
     // Record a challenge as solved only if this page showed it unsolved just before. A link may open somebody else's
     // solution.

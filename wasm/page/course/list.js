@@ -10,6 +10,14 @@ import { element } from "../lib/controls.js";
 export const entryOf = (id) => element("lesson-list").querySelector(`[data-scene="${CSS.escape(id)}" i]`);
 
 /**
+ * Returns the hidden link of a ticket's name or of a retired id, which leads to the lesson that the name opens. There is
+ * none if a scene of this site has that id.
+ * @param {string} name
+ * @returns {HTMLAnchorElement | null}
+ */
+export const otherName = (name) => element("lesson-list").querySelector(`[data-name="${CSS.escape(name)}" i]`);
+
+/**
  * Returns the URL of the folder of a scene's article, if the site has one.
  * @param {string} id
  */

@@ -2,7 +2,6 @@
 // progress, so that older releases can still read that. If storage is blocked or written by a later release, the
 // results last only for this visit.
 
-import { stopNumber } from "../lib/stops.js";
 
 /** @import { Lesson, State } from "../protocol.js" */
 /** @import { Progress } from "./progress.js" */
@@ -65,17 +64,18 @@ export class Results {
    * answers.
    * @param {State} state
    * @param {Lesson} lesson
-   * @param {number} position the position of the stop with the question
+   * @param {State["questions"][number]} question
    * @param {number} [option]
    */
-  guessed({ scene, file, leaving, questions }, lesson, position, option = -1) {
-    const question = questions.find((q) => q.stop === position);
-    const stop = stopNumber(lesson, position);
-    if (!question || !lesson.original || file || leaving) return;
+  guessed({ scene, file, leaving }, lesson, question, option = -1) {
+    if (!lesson.original || file || leaving) return;
+
+    // A guess without ids has the number from release 4c574812, which counted the skipped stops and not the named ones.
+    const earlier = 1 + lesson.stops.filter((s) => !s.name).findIndex((s) => s.question === question.id);
     /** @param {Guess} g */
-    const isSame = (g) => g.scene === scene && (g.question_id ? g.question_id === question.id : g.stop === stop);
+    const isSame = (g) => g.scene === scene && (g.question_id ? g.question_id === question.id : g.stop === earlier);
     if (this.guesses.some(isSame)) return;
-    const guess = { scene, stop, option, question_id: question.id, option_id: question.option_ids[option] };
+    const guess = { scene, stop: question.stop, option, question_id: question.id, option_id: question.option_ids[option] };
     this.update(() => {
       if (!this.guesses.some(isSame)) this.guesses.push(guess); // Another tab may have stored a guess meanwhile.
     });

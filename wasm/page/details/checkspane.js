@@ -47,13 +47,13 @@ export class ChecksPane {
           String(bad))] : []));
     }
     const shown = state.playing
-      ? `${lesson.version} ${lesson.stops.length} ${lesson.operations} ${state.step} ${findings.length} ${now === Infinity}`
-      : `${lesson.revision} ${now} ${state.step} ${findings.length}`;
+      ? `${lesson.version} ${lesson.stops.length} ${lesson.operations} ${state.position} ${findings.length} ${now === Infinity}`
+      : `${lesson.revision} ${now} ${state.position} ${findings.length}`;
     if (shown === this.version || this.pane.hidden) return; // The pane can be long, so it is rebuilt only when needed.
     this.version = shown;
     fill(this.pane, ...(now === Infinity ? this.verdict(state, lesson) : this.interim(state, lesson, bad)),
       ...this.findings(lesson, findings),
-      ...this.expectations(lesson, now, lesson.stops[state.step]?.at_us ?? Infinity), ...this.operations(lesson, now));
+      ...this.expectations(lesson, now, lesson.stops[state.position]?.at_us ?? Infinity), ...this.operations(lesson, now));
   }
 
   /**

@@ -10,7 +10,7 @@
  */
 export function complete(state, lesson) {
   if (state.live) return state.at_us >= state.live.present_us;
-  return lesson.trace || state.at_end || state.step >= lesson.stops.length;
+  return lesson.trace || state.at_end || state.position >= lesson.stops.length;
 }
 
 /**

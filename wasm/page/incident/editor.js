@@ -60,9 +60,9 @@ export class StopEditor {
   edit() {
     if (this.simulator.query("place").moving) this.act({ type: "stop" });
     const { stops, editing } = this.simulator.lesson;
-    const step = Math.max(1, this.simulator.query("place").step);
+    const { position, steps } = this.simulator.query("place");
     if (!editing) return;
-    const stop = stops[step - 1];
+    const stop = stops[Math.max(1, position) - 1];
     const caption = el("textarea", { rows: 2 }, stop.caption);
     const remark = el("textarea", { rows: 4 }, stop.remark ?? "");
 
@@ -70,18 +70,17 @@ export class StopEditor {
     const change = (type) => {
       const fitting = () => fits(caption, editing.longest_caption) && fits(remark, editing.longest_remark);
       if (type === "edit-stop" && !fitting()) return;
-      if (!this.act({ type, step, text: caption.value, value: remark.value })) return;
+      if (!this.act({ type, text: caption.value, value: remark.value })) return;
       this.unsaved.add(this.shown);
       this.dialog.close();
     };
     const restore = `Bring back ${editing.dropped === 1 ? "the dropped stop" : `${editing.dropped} dropped stops`}`;
-    const { path } = this.simulator.query("view");
-    this.open(path.includes(step) ? `Stop ${path.indexOf(step) + 1} of ${path.length}` : "This stop",
+    this.open(stop.number ? `Stop ${stop.number} of ${steps}` : "This stop",
       el("label", {}, "Sentence. Empty it to get back the one that was opened.", caption),
       el("label", {}, "Your note. It is marked as the author's, like a sentence that you change.", remark),
       el("div", { class: "foot" },
         el("span", {},
-          path.length > 1 && button("Drop this stop", () => change("drop-stop")),
+          steps > 1 && button("Drop this stop", () => change("drop-stop")),
           editing.dropped > 0 && button(restore, () => change("restore-stops"))),
         button("Keep", () => change("edit-stop"), { class: "small-btn main" })));
     caption.focus();

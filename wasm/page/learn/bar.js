@@ -1,9 +1,8 @@
 // The top bar of the Learn layout, including the switch between Learn and Details.
 
 import { element } from "../lib/controls.js";
-import { el, fill, setText } from "../lib/dom.js";
+import { setText } from "../lib/dom.js";
 import { variantName } from "../lib/format.js";
-import { sceneLink } from "../lesson/ending.js";
 import { chooseDetails, learning, renderLearn, wantsLearn } from "../lib/learning.js";
 import { currentLayout } from "../lib/look.js";
 import { inSandbox } from "../live/whatif.js";
@@ -106,17 +105,6 @@ export class LearnBar {
     const { number, lessons } = view.onward;
     const isInCourse = number > 0 && !view.talk?.part && !view.tour && !["results", "course-end", "card"].includes(state.screen);
     setText(element("in-course"), isInCourse ? `Lesson ${number} of ${lessons}` : "");
-    this.offerSuccessor(currentLayout() || view.talk?.part ? null : view.onward.successor);
-  }
-
-  /** @param {View["onward"]["successor"]} successor the lesson that has replaced the open one */
-  offerSuccessor(successor) {
-    const link = element("successor");
-    link.hidden = !successor;
-    if (!successor || link.getAttribute("href") === sceneLink(successor.id)) return;
-    link.setAttribute("href", sceneLink(successor.id));
-    link.title = `This lesson was replaced by “${successor.title}”.`;
-    fill(link, "Replaced", el("span", {}, ": open the new lesson"));
   }
 
   /**

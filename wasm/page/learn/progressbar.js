@@ -5,7 +5,7 @@ import { element } from "../lib/controls.js";
 import { el, fill, setText } from "../lib/dom.js";
 import { screens } from "../screens/table.js";
 import { sameCure } from "../trial/cure.js";
-import { stopLabel } from "../lib/stops.js";
+import { placeOf } from "../lib/stopnumber.js";
 
 /** @import { Lesson, Pair, State, View } from "../protocol.js" */
 /** @import { Dispatch } from "../runtime/simulator.js" */
@@ -24,13 +24,14 @@ export class ProgressBar {
 
   /**
    * @param {State} state
-   * @param {Lesson} _lesson
+   * @param {Lesson} lesson
    * @param {View} view
    */
-  render(state, _lesson, { progress, checks, path }) {
+  render(state, lesson, { progress, checks, path, path_stops: pathStops, numbered }) {
     const { cure } = state;
     const isAtStop = state.screen === "stop" && !state.drill && !state.attempt;
-    const reached = isAtStop ? stopLabel(path, state.in_sight) : progress.at;
+    const inSight = isAtStop ? lesson.stops[state.position_in_sight - 1] : pathStops[progress.at - 1];
+    const reached = state.drill ? progress.at : inSight?.number;
     const shown = JSON.stringify(
       cure ? [cure.changed.title, cure.step, cure.steps, sameCure(state)] : [progress, checks, path, reached]);
     if (shown === this.shown) return;
@@ -43,15 +44,19 @@ export class ProgressBar {
     const { act } = this;
     const { stops, after, at } = progress;
     const name = state.drill ? "Check" : "Stop";
-    const goToStop = (/** @type {number} */ step) =>
-      act(state.drill ? { type: "check", step: checks[step - 1].stop } : { type: "leave", step });
+    const segment = (/** @type {number} */ position, /** @type {number} */ i) => {
+      const { number } = pathStops[i], title = number ? `${name} ${number}` : position ? "Extra stop" : "The opening";
+      const onclick = () => act(state.drill ? { type: "check", step: checks[i].stop } : { type: "leave", ...placeOf(pathStops[i]) });
+      return { "data-stop": position, title, onclick };
+    };
     const parts = [
-      ...path.slice(0, stops).map((stop, i) => ({ "data-stop": stop, title: `${name} ${i + 1}`, onclick: () => goToStop(stop) })),
+      ...path.slice(0, stops).map(segment),
       // In a drill these segments cannot be clicked, so that a stray click does not reveal the solution.
       ...after.map((screen) => (state.drill ? { title: screens[screen].title } :
         { "data-screen": screen, title: screens[screen].title, onclick: () => act({ type: "screen", screen, dragged: true }) })),
     ];
-    this.show(parts, at, at > stops ? `Review ${at - stops} of ${after.length}` : `${name} ${reached} of ${stops}`);
+    const place = reached === 0 ? "Extra stop" : reached ? `${name} ${reached} of ${numbered}` : "";
+    this.show(parts, at, at > stops ? `Review ${at - stops} of ${after.length}` : place);
   }
 
   /**

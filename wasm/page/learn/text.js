@@ -92,10 +92,10 @@ export class LearnText {
     // For logs, space for quoted lines is reserved at every stop. Simulations rarely quote lines, so they get that
     // space only at such stops.
     const nearStops = lesson.recorded || lesson.trace ? lesson.stops
-      : lesson.stops.slice(Math.max(0, state.in_sight - 1), state.in_sight);
+      : lesson.stops.slice(Math.max(0, state.position_in_sight - 1), state.position_in_sight);
     document.body.classList.toggle("quotes", showsStop(state) && nearStops.some((stop) => stop.lines.length));
-    const underWay = (state.moving || state.in_sight > state.step) && !state.live && !state.leaving;
-    this.heading = underWay ? state.in_sight : 0;
+    const underWay = (state.moving || state.position_in_sight > state.position) && !state.live && !state.leaving;
+    this.heading = underWay ? state.position_in_sight : 0;
     element("text").classList.toggle("under-way", !!this.heading);
     const words = screens[state.screen].words?.({ ...this.services, state, lesson, view }) ??
       wakingWords(state, view) ?? this.ofRun(state, lesson, view);
@@ -105,7 +105,7 @@ export class LearnText {
     if (fresh) this.write(words, state, lesson, view.references);
     this.shown = shown;
     this.ask(state, lesson, view);
-    const showsTempo = state.moving && (state.playing || state.in_sight !== state.step || state.live);
+    const showsTempo = state.moving && (state.playing || state.position_in_sight !== state.position || state.live);
     const timelineHasClock = !element("timeline").hidden;
     const atRest = timelineHasClock && !state.at_end ? "stopped: press ▶" : "";
     // A lesson's step has no one speed, since its clock stands still while a value travels.
@@ -126,9 +126,9 @@ export class LearnText {
     if (this.heading) return { ...watchWords(lesson, this.heading), ...order };
     if (logs?.between) return { caption: logs.between, note: [] };
     if (state.attempt) return attemptWords(lesson, state.attempt, returns);
-    if (returns) return { ...stopWords(lesson, state.step), below: whyOwnRunEnds };
-    if (tour && !state.step && !state.between) return { caption: lesson.question, note: [lesson.story] };
-    return { ...(state.between ? { caption: state.caption, note: [] } : stopWords(lesson, state.step)), ...order };
+    if (returns) return { ...stopWords(lesson, state.position), below: whyOwnRunEnds };
+    if (tour && !state.position && !state.between) return { caption: lesson.question, note: [lesson.story] };
+    return { ...(state.between ? { caption: state.caption, note: [] } : stopWords(lesson, state.position)), ...order };
   }
 
   /**
@@ -162,7 +162,7 @@ export class LearnText {
     else delete element("caption").dataset.clock;
     fill(element("lines"), ...this.lines.of(stop, lesson));
     fill(element("note"), ...this.glossary.explain(note.filter(Boolean).map((text) => el("p", {}, ...linked(text)))));
-    const link = !watch && showsRun(state) && lessonLink(lesson.stops[(this.heading || state.step) - 1], this.simulator.catalogue);
+    const link = !watch && showsRun(state) && lessonLink(lesson.stops[(this.heading || state.position) - 1], this.simulator.catalogue);
     if (link) (element("note").lastElementChild ?? element("note")).append(" ", link);
     element("note").scrollTop = element("ask").scrollTop = 0;
     // A live run's text changes often, and must not jump while the user scrolls.

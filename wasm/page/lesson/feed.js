@@ -26,7 +26,7 @@ export function feed({ act, inspect }, state, lesson) {
   const why = (event, about, key) =>
     button("Why?", () => inspect(event), { class: "link", "data-key": key, "aria-label": `Why? ${about}` });
   const alarm = lesson.findings.findLast((f) => f.alarm && f.event <= state.event);
-  const stops = lesson.stops.slice(Math.max(0, state.step - mostRows), state.step).reverse();
+  const stops = lesson.stops.slice(Math.max(0, state.position - mostRows), state.position).reverse();
   return [
     !state.challenge &&
       el("div", { class: "verdict", id: "verdict" },

@@ -68,7 +68,7 @@ export class LessonPane {
    * @param {View} view
    */
   render(state, lesson, view) {
-    const shown = `${lesson.version} ${lesson.trace || state.step} ${Math.min(state.step, lesson.stops.length)} ` +
+    const shown = `${lesson.version} ${lesson.trace || state.position} ${Math.min(state.position, lesson.stops.length)} ` +
       `${lesson.findings.length} ${state.challenge?.solved}`;
     const fresh = shown !== this.shown;
     if (fresh) {
@@ -106,7 +106,7 @@ export class LessonPane {
    * @param {View} view
    */
   showNote(state, lesson, view) {
-    const stop = lesson.stops[state.step - 1];
+    const stop = lesson.stops[state.position - 1];
     const missed = "This did not happen in this run, so the lesson's note does not apply. " +
       "What happened instead is told below the stage.";
     if (state.live) {
@@ -123,7 +123,7 @@ export class LessonPane {
       fill(this.note, ...this.glossary.mark(paragraphs(stop.occurred ? stop.note : missed)));
     }
     if (!learning()) this.note.prepend(...this.lines.of(stop, lesson));
-    const ended = stop && !state.live && state.step === lesson.stops.length;
+    const ended = stop && !state.live && state.position === lesson.stops.length;
     fill(this.next, (ended || state.challenge?.solved) && nextLesson(view.onward));
     fill(this.ending, ...(ended ? this.end(state, lesson) : []));
   }

@@ -4,12 +4,11 @@ import { el, fill, paragraphs, unbroken } from "../lib/dom.js";
 import { withNames } from "../learn/names.js";
 import { learning } from "../lib/learning.js";
 import { currentLayout } from "../lib/look.js";
-import { stopLabel } from "../lib/stops.js";
 import { showsRun } from "../screens/table.js";
 
 export class Quiz {
   constructor({ act, toast, pane }) {
-    this.onAnswer = (..._seen) => {}; // is told the state, the lesson, the stop and the guess when an answer is shown
+    this.onAnswer = (..._seen) => {}; // is told the state, the lesson, the question and the guess when an answer is shown
     this.act = act;
     this.toast = toast;
     this.pane = pane;
@@ -31,33 +30,33 @@ export class Quiz {
     this.guesses = view.guesses;
     this.hasTask = !!state.turn;
     this.set = (text) => (learning() ? withNames(text, state, lesson.names) : unbroken(text));
-    this.counted = view.path;
     this.path = view.learn ? view.path : [];
     // Learn tells no answer to a question that it has not asked.
-    const isAsked = ({ stop }) => !view.learn || stop in view.guesses ||
-      (!lesson.stops[stop - 1].decides && (stop === state.step || view.path.includes(stop)));
-    const isCurrent = (q) => q.stop <= state.step && state.step <= Math.max(q.stop, this.answerStop(q, lesson));
-    const answerIsLeftOut = (q) => q.stop !== view.prompt?.stop && this.path.includes(q.stop) && this.answerStop(q, lesson) > this.path.at(-1);
+    const isAsked = ({ position: stop }) => !view.learn || stop in view.guesses ||
+      (!lesson.stops[stop - 1].decides && (stop === state.position || view.path.includes(stop)));
+    const isCurrent = (q) => q.position <= state.position && state.position <= Math.max(q.position, this.answerStop(q, lesson));
+    const answerIsLeftOut = (q) => q.position !== view.prompt?.stop && this.path.includes(q.position) && this.answerStop(q, lesson) > this.path.at(-1);
     const raceTakesRoom = view.learn && (view.race || (view.decision?.race && view.decision.open));
-    const asked = lesson.trace || raceTakesRoom ? [] : state.questions.filter((q) => isCurrent(q) && isAsked(q) && !answerIsLeftOut(q) && !view.unasked.includes(q.stop));
+    const questions = state.questions.map((q) => ({ ...q, position: 1 + lesson.stops.findIndex((s) => s.question === q.id) }));
+    const asked = lesson.trace || raceTakesRoom ? [] : questions.filter((q) => isCurrent(q) && isAsked(q) && !answerIsLeftOut(q) && !view.unasked.includes(q.position));
     // which counts from 0, as traces do
     const decided = (q) => state.event > q.event;
-    const shown = JSON.stringify([lesson.version, learning(), state.step, asked.map((q) => [q.stop, decided(q)])]);
+    const shown = JSON.stringify([lesson.version, learning(), state.position, asked.map((q) => [q.position, decided(q)])]);
     if (shown === this.shown) return this.markGuesses(asked);
     this.shown = shown;
-    for (const q of asked) this.announce(q, decided(q), state.in_sight);
+    for (const q of asked) this.announce(q, decided(q), state.position_in_sight);
     for (const q of asked) {
-      if (decided(q)) this.onAnswer(state, lesson, q.stop, this.posed.has(q.stop) ? this.guesses[q.stop] : undefined);
-      else this.posed.add(q.stop);
+      if (decided(q)) this.onAnswer(state, lesson, q, this.posed.has(q.position) ? this.guesses[q.position] : undefined);
+      else this.posed.add(q.position);
     }
     const held = this.box.contains(document.activeElement);
-    fill(this.box, ...asked.flatMap((q) => (decided(q) ? this.answer(q, lesson) : q.stop < state.step ? this.waiting(q, lesson, state.step) : this.question(q))));
+    fill(this.box, ...asked.flatMap((q) => (decided(q) ? this.answer(q, lesson) : q.position < state.position ? this.waiting(q, lesson, state.position) : this.question(q))));
     if (held && !this.box.contains(document.activeElement)) (learning() ? document.getElementById("stage") : this.pane).focus();
   }
 
   // markGuesses shows those that a script has made.
   markGuesses(asked) {
-    for (const { stop } of asked) {
+    for (const { position: stop } of asked) {
       const input = this.box.querySelector(`[data-key="ask-${stop}-${this.guesses[stop]}"]`);
       if (input) input.checked = true;
       for (const answer of this.box.querySelectorAll(`.answer[data-key^="ask-${stop}-"]`)) {
@@ -68,11 +67,11 @@ export class Quiz {
 
   // announce tells a room, which sees no side panel but while it is asked, what the answer was.
   announce(q, decided, step) {
-    const news = decided && !this.told.has(q.stop) && q.answer !== null;
-    if (!decided && this.told.has(q.stop)) this.toast.hide(); // it is asked again
-    this.told[decided ? "add" : "delete"](q.stop);
+    const news = decided && !this.told.has(q.position) && q.answer !== null;
+    if (!decided && this.told.has(q.position)) this.toast.hide(); // it is asked again
+    this.told[decided ? "add" : "delete"](q.position);
     const { version } = this;
-    if (news && currentLayout() === "present" && !learning()) this.toast.sayWhile((state) => state.version === version && state.step <= step, `${q.text} ${q.options[q.answer].text} ${verdict(q, this.guesses[q.stop])}`);
+    if (news && currentLayout() === "present" && !learning()) this.toast.sayWhile((state) => state.version === version && state.position <= step, `${q.text} ${q.options[q.answer].text} ${verdict(q, this.guesses[q.position])}`);
   }
 
   // reveal brings what is asked into view, where the lesson's text leaves it no room. A page that scrolls stays where it is,
@@ -86,14 +85,14 @@ export class Quiz {
 
   // question offers the options, as a group of radio buttons. Enter goes on; up and down choose.
   question(q) {
-    const id = `ask-${q.stop}`;
+    const id = `ask-${q.position}`;
     if (learning()) return this.questionWithButtons(q, id);
     return [
       el("p", { class: "lead", id }, el("span", { class: "k" }, "What do you expect?"), ...this.set(q.text)),
       el("fieldset", { role: "radiogroup", "aria-labelledby": id, "aria-live": "off", onkeydown: (e) => this.enter(e) },
         ...q.options.map((o, i) => el("label", {},
-          el("input", { type: "radio", name: id, value: i, "data-key": `${id}-${i}`, checked: this.guesses[q.stop] === i,
-            onchange: () => this.act({ type: "guess", step: q.stop, option: i }) }),
+          el("input", { type: "radio", name: id, value: i, "data-key": `${id}-${i}`, checked: this.guesses[q.position] === i,
+            onchange: () => this.act({ type: "guess", id: q.id, option: i }) }),
           el("span", {}, ...this.set(o.text))))),
     ];
   }
@@ -101,14 +100,14 @@ export class Quiz {
   // questionWithButtons is the question of the Learn layout. An answer plays on, unless that would skip a task.
   questionWithButtons(q, id) {
     const choose = (option) => {
-      this.act({ type: "guess", step: q.stop, option });
+      this.act({ type: "guess", id: q.id, option });
       if (!this.hasTask) this.act({ type: "next" });
     };
     return [
       el("p", { class: "lead", id }, ...this.set(q.text), " ", !this.hasTask && this.skipLink()),
       el("fieldset", { "aria-label": q.text, "aria-live": "off" },
         ...q.options.map((o, i) => el("button", { type: "button", class: "answer", "data-key": `${id}-${i}`,
-          "aria-pressed": String(this.guesses[q.stop] === i), onclick: () => choose(i) }, ...this.set(o.text)))),
+          "aria-pressed": String(this.guesses[q.position] === i), onclick: () => choose(i) }, ...this.set(o.text)))),
     ];
   }
 
@@ -125,22 +124,23 @@ export class Quiz {
 
   // waiting keeps a guess as it is: what the next stops tell may hint at the answer.
   waiting(q, lesson, step) {
-    if (learning() && !(q.stop in this.guesses)) return [];
+    if (learning() && !(q.position in this.guesses)) return [];
     const stop = this.answerStop(q, lesson), ahead = this.path.filter((n) => step < n && n <= stop).length;
-    const when = !learning() ? `at stop ${stopLabel(this.counted, stop)}` : ahead > 1 ? `in ${ahead} steps` : "with the next step";
+    const { number } = lesson.stops[stop - 1];
+    const when = !learning() ? (number ? `at stop ${number}` : "at an extra stop") : ahead > 1 ? `in ${ahead} steps` : "with the next step";
     return [el("p", { class: "lead" }, el("span", { class: "k" }, ...this.set(q.text)), `The answer comes ${when}.`),
       this.expected(q)];
   }
 
   // expected repeats a guess.
   expected(q) {
-    const guess = this.guesses[q.stop];
+    const guess = this.guesses[q.position];
     return guess !== undefined && el("p", { class: "muted" }, "You expected: ", ...this.set(q.options[guess].text));
   }
 
   // answer tells what the run has done, beside what the viewer expected; why, it tells who asks or has guessed wrong.
   answer(q, lesson) {
-    const guess = this.guesses[q.stop], missed = learning() && q.answer !== null && guess !== undefined && guess !== q.answer;
+    const guess = this.guesses[q.position], missed = learning() && q.answer !== null && guess !== undefined && guess !== q.answer;
     const came = missed ? `✗ You expected: ${q.options[guess].text}` : verdict(q, guess);
     return [el("details", { open: missed, class: missed && "missed" },
       el("summary", { class: "lead" }, el("span", { class: "k" }, ...this.set(q.text)),
@@ -154,7 +154,7 @@ export class Quiz {
   // answerStop is the stop at which the answer is told, the last one if it is known only later.
   answerStop(q, lesson) {
     const known = lesson.stops.findIndex((s) => s.event > q.event) + 1 || lesson.stops.length;
-    return (this.path.includes(q.stop) && this.path.find((n) => n >= known)) || known;
+    return (this.path.includes(q.position) && this.path.find((n) => n >= known)) || known;
   }
 }
 

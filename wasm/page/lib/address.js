@@ -1,7 +1,7 @@
 // Writes the page's address. Browsers limit the changes in ten seconds: Safari throws after 100, and Chromium ignores
 // those after 200. So a drag writes only once, at its end, and a refused change is retried.
 
-import { entryOf } from "../course/list.js";
+import { entryOf, otherName } from "../course/list.js";
 
 const retryMs = 1000;
 const ownAnchors = ["#course", "#results", "#log", "#text"];
@@ -10,6 +10,7 @@ const ownAnchors = ["#course", "#results", "#log", "#text"];
 let pending;
 let pointerDown = false;
 let timer = 0;
+let notice = "";
 mendAddress();
 /** The hash that the page last wrote or was told of. The event for a followed link comes later than its new hash. */
 let knownHash = location.hash;
@@ -50,11 +51,34 @@ function mended(hash) {
   return /\(|%28/.test(freeText) ? link : link.replace(/\)[.,;:!?]*$/, "");
 }
 
+/**
+ * Returns the link to the lesson that a ticket's name or a retired id opens, and any other link unchanged. The rest of
+ * such a link was meant for another run, so it is dropped.
+ * @param {string} hash
+ */
+function withCurrentLesson(hash) {
+  const fields = new URLSearchParams(hash.slice(1)), name = fields.get("scene") ?? "", lesson = otherName(name);
+  if (!lesson || fields.has("file")) return hash;
+  const isKept = (/** @type {string[]} */ [field]) => field === "theme" || field === "part";
+  const kept = new URLSearchParams([...fields].filter(isKept));
+  const drops = fields.size > kept.size + 1;
+  if (drops) notice = `The lesson ${name} was retired. This is “${lesson.text}”, without the link's stop, variant and actions.`;
+  else if (!("ticket" in lesson.dataset)) notice = `The lesson ${name} was retired. This is its successor, “${lesson.text}”.`;
+  return [lesson.hash, kept.toString()].filter(Boolean).join("&");
+}
+
+/** Returns, once, what the user should know of how the last link was changed. */
+export function takeNotice() {
+  const text = notice;
+  notice = "";
+  return text;
+}
+
 function mendAddress() {
   const url = new URL(location.href);
   const usesQuery = !url.hash && url.search.startsWith("?scene=");
   if (usesQuery) [url.hash, url.search] = [url.search.slice(1), ""];
-  const hash = mended(url.hash);
+  const hash = withCurrentLesson(mended(url.hash));
   if (hash !== location.hash) write({ url: new URL(hash, url), push: false });
 }
 

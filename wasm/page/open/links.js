@@ -1,6 +1,8 @@
 // Opens what the page's address names: at the start, and when a link or the browser's Back changes it.
 
-import { writeAddress } from "../lib/address.js";
+import { sceneLink } from "../lesson/ending.js";
+import { takeNotice, writeAddress } from "../lib/address.js";
+import { el } from "../lib/dom.js";
 import { currentLayout, lowWindow } from "../lib/look.js";
 
 /** @import { Front } from "../course/front.js" */
@@ -117,7 +119,19 @@ export class Links {
     if (done === open && !placed && !hasCommands) this.onFresh();
     simulator.readCatalogue();
     simulator.problem = problems.join(" · ");
-    if (simulator.problem) this.toast.alert(simulator.problem);
+    if (simulator.problem) this.toast.alert(fellBack ? this.withLinks(simulator.problem) : simulator.problem);
+    const notice = takeNotice();
+    if (notice) this.toast.say(notice, undefined);
+  }
+
+  /**
+   * Turns the ids of lessons in a message into links.
+   * @param {string} message
+   */
+  withLinks(message) {
+    const isLesson = (/** @type {string} */ word) => this.simulator.catalogue.some((entry) => entry.id === word);
+    const link = (/** @type {string} */ id) => el("a", { href: sceneLink(id), onclick: () => this.toast.clear() }, id);
+    return el("span", {}, ...message.split(/([\s,]+)/).map((word) => (isLesson(word) ? link(word) : word)));
   }
 
   /**

@@ -1,5 +1,6 @@
 // Links an incident, or a stop of a trace, to the lesson about the same failure.
 
+import { otherName } from "../course/list.js";
 import { el } from "../lib/dom.js";
 
 /** @import { CatalogueEntry } from "../protocol.js" */
@@ -16,10 +17,11 @@ export function lessonLink(stop, catalogue, attributes = { id: "taught" }) {
 }
 
 /**
- * Returns the lesson to recommend for an id. Reports and stored traces may name one that has since been replaced.
+ * Returns the lesson to recommend for an id. Reports and stored traces may name one that has since been retired.
  * @param {CatalogueEntry[]} catalogue
  * @param {string | undefined} id
  */
 export function currentLesson(catalogue, id) {
-  return catalogue.find((entry) => id && entry.replaces === id) ?? catalogue.find((entry) => entry.id === id);
+  const current = otherName(id ?? "")?.dataset.successor ?? id;
+  return catalogue.find((entry) => entry.id === current);
 }

@@ -1,14 +1,13 @@
 // Remembers the last stop that a speaker stepped to, so that they can return to it after improvising.
 
 import { writeAddress } from "../lib/address.js";
-import { stopLabel } from "../lib/stops.js";
 import { inSandbox } from "../live/whatif.js";
 import { showsRun } from "../screens/table.js";
 
 /** @import { Tabs } from "../details/tabs.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Toast } from "../shell/toast.js" */
-/** @import { Intent, Lesson, State, View } from "../protocol.js" */
+/** @import { Intent, Lesson, State } from "../protocol.js" */
 
 /** The intents with which a speaker leaves the lesson's stops. */
 const improvising = [
@@ -17,7 +16,7 @@ const improvising = [
 ];
 
 export class LastStop {
-  /** @type {{hash: string, step: number, label: string, title: string} | undefined} */
+  /** @type {{hash: string, step: number, title: string} | undefined} */
   place;
   following = false;
   opened = false; // Whether a lesson was opened since place was recorded.
@@ -53,9 +52,8 @@ export class LastStop {
   /**
    * @param {State} state
    * @param {Lesson} lesson
-   * @param {View} view
    */
-  render(state, lesson, view) {
+  render(state, lesson) {
     if (!this.following || state.live || state.branch !== "main" || !lesson.stops.length) return;
     if (!showsRun(state) || state.screen === "front") return;
     const hash = this.simulator.query("stopAddress");
@@ -64,7 +62,7 @@ export class LastStop {
     const inOtherVariant = place?.step && !opened && part(hash) === part(place.hash) && run(hash) !== run(place.hash);
     if (inOtherVariant) return; // Stepping through another variant is still improvising.
     this.opened = false;
-    this.place = { hash, step: state.step, label: stopLabel(view.path, state.step), title: lesson.title };
+    this.place = { hash, step: state.step, title: lesson.title };
   }
 
   // A sandbox that is a slide of a talk has no stop to return to, so it gets a new cluster instead.

@@ -9,7 +9,7 @@ import { announce, notesOf } from "../screens/table.js";
 import { cardBody } from "../screens/titlecard.js";
 import { liveWords } from "../learn/livewords.js";
 import { Remote, control, paint } from "./remote.js";
-import { stopCounter } from "../lib/stops.js";
+import { placeOf, stopCounter } from "../lib/stopnumber.js";
 
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Services } from "../screens/table.js" */
@@ -186,7 +186,7 @@ export class Presenter {
     const screenNotes = notesOf({ ...this.services(), state, lesson, view });
     const caption = state.live ? liveWords(state, lesson, 0).caption : (!state.event && lesson.question) || state.caption;
     const aside = [state.news?.outlook, state.news?.aside?.text].filter(Boolean).join(" ");
-    const shown = JSON.stringify([state.version, state.step, state.moving, caption, aside, screenNotes, view.coming,
+    const shown = JSON.stringify([state.version, state.position, state.moving, caption, aside, screenNotes, view.coming,
       view.talk, view.prompt]);
     if (shown === this.shown) return;
     this.shown = shown;
@@ -195,11 +195,12 @@ export class Presenter {
     const leftOut = !!view.talk?.notes_left_out
       && el("p", { class: "left-out" }, "This copy has none of the presenter’s own notes. To include them, export it with --notes.");
     const title = state.screen === "card" ? view.talk?.title : lesson.title;
-    const place = screenNotes || improvised ? title : `${title} · stop ${stopCounter(view.path, state.step)}`;
+    const counter = !screenNotes && !improvised && stopCounter(state, lesson);
+    const place = counter ? `${title} · stop ${counter}` : title;
     const notes = screenNotes ? screenNotes.notes.flatMap(paragraphs)
       : improvised ? paragraphs(aside) : notesOfStop(state, lesson);
     fill(this.now, el("small", {}, place), el("h1", {}, screenNotes?.title ?? caption),
-      !!view.prompt && this.prompt(view.prompt, state),
+      !!view.prompt && this.prompt(view.prompt, state, lesson),
       !!view.talk?.card && cardBody(view.talk.card), own, ...notes, leftOut);
 
     const ahead = improvised || screenNotes ? 0 : nextStop(state, lesson, view);
@@ -233,12 +234,13 @@ export class Presenter {
    * Shows the question for the audience, with a button for each answer.
    * @param {Prompt} prompt
    * @param {State} state
+   * @param {Lesson} lesson
    */
-  prompt({ text, stop, choices }, state) {
-    const question = state.questions.find((q) => q.stop === stop);
+  prompt({ text, stop, choices }, state, lesson) {
+    const question = state.questions.find((q) => q.id === lesson.stops[stop - 1]?.question);
     const buttons = choices.map((choice, option) => {
       const answer = () =>
-        this.act(stop ? { type: "guess", step: stop, option } : { type: "decide", variant: choice.variant, on: true });
+        this.act(question ? { type: "guess", id: question.id, option } : { type: "decide", variant: choice.variant, on: true });
       return control(choice.text + (option === question?.answer ? " ✓" : ""), answer, { "aria-pressed": String(choice.chosen) });
     });
     return el("aside", { id: "prompt" }, el("b", {}, `Ask: ${text}`), el("div", {}, ...buttons),
@@ -252,7 +254,7 @@ export class Presenter {
     if (talk?.crosses) return [el("small", {}, "Next"), el("h2", {}, talk.outline[talk.part]), renewal && el("p", {}, renewal)];
     if (renewal) return [el("small", {}, "Improvising"), el("h2", {}, renewal)];
     return [el("small", {}, "Improvising"),
-      place && el("h2", {}, `Page Up or Backspace returns to stop ${place.label} of “${place.title}”.`)];
+      place && el("h2", {}, `Page Up or Backspace returns to stop ${place.step} of “${place.title}”.`)];
   }
 
   /**
@@ -282,13 +284,16 @@ export class Presenter {
    */
   renderOutline(state, lesson, { talk, path }) {
     const stops = el("ol", {},
-      ...(["stop", "watch"].includes(state.screen) ? path : []).map((step) => el("li", {},
-        control(lesson.stops[step - 1]?.caption ?? lesson.question, () => this.act({ type: "seek", step }),
-          { "aria-current": String(step === state.step) }))));
+      ...(["stop", "watch"].includes(state.screen) ? path : []).map((position) => {
+        const stop = lesson.stops[position - 1], seek = () => this.act({ type: "seek", ...placeOf(stop) });
+        return el("li", stop?.number ? { value: stop.number } : { class: "unnumbered" },
+          control(stop?.caption ?? lesson.question, seek, { "aria-current": String(position === state.position) }));
+      }));
     const cures = el("ul", {}, ...(talk?.cures ?? []).map(({ text, variant, chosen }) => el("li", {},
       control(text, () => this.act({ type: "cure", variant, dragged: true }), { "aria-current": String(chosen) }))));
     const isBelowCard = (/** @type {number} */ i) => !talk?.is_card[i] && talk?.is_card.slice(0, i).includes(true);
     const parts = talk?.outline.map((title, i) => el("li", { class: isBelowCard(i) && "below-card" },
+      !!talk.chapters[i] && el("b", {}, talk.chapters[i]),
       control(title, () => this.act({ type: "part", step: i + 1 }),
         { "aria-current": String(i + 1 === talk.part), "data-part": i + 1 }),
       i + 1 === talk.part && stops, i + 1 === talk.part && cures));
@@ -304,8 +309,8 @@ export class Presenter {
  * @param {View} view
  */
 function nextStop(state, lesson, view) {
-  const onPath = view.learn && (!lesson.stops[state.step - 1] || view.path.includes(state.step));
-  return onPath ? view.path.find((n) => n > state.step) ?? 0 : state.step + 1;
+  const onPath = view.learn && (!lesson.stops[state.position - 1] || view.path.includes(state.position));
+  return onPath ? view.path.find((n) => n > state.position) ?? 0 : state.position + 1;
 }
 
 /**
@@ -313,7 +318,7 @@ function nextStop(state, lesson, view) {
  * @param {Lesson} lesson
  */
 function notesOfStop(state, lesson) {
-  const stop = lesson.stops[state.step - 1];
+  const stop = lesson.stops[state.position - 1];
   return paragraphs(stop ? (stop.occurred && stop.note) || "" : lesson.story);
 }
 

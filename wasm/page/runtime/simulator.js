@@ -51,16 +51,6 @@ export class Simulator {
    * @returns {Reply}
    */
   call(intent) {
-    return this.callAsScript(intent && { ...intent, by_position: true });
-  }
-
-  /**
-   * Works like call, but the intent identifies stops by number. The page's own intents use positions, which count the
-   * named stops too.
-   * @param {Partial<Intent> | null} intent
-   * @returns {Reply}
-   */
-  callAsScript(intent) {
     const answer = JSON.parse(this.go.call(JSON.stringify(intent)));
     if (answer.error) throw new Error(answer.error);
     if (intent) this.onIntent(intent, answer);

@@ -30,7 +30,7 @@ export class DrillChecks {
       return;
     }
     if (!box.isConnected) element("text").after(box);
-    const shown = JSON.stringify([view.checks, state.step]);
+    const shown = JSON.stringify([view.checks, state.position]);
     if (shown === this.shown) return;
     this.shown = shown;
 
@@ -42,7 +42,7 @@ export class DrillChecks {
       ...checks.map(({ stop, title, made }) => button(title, () => act({ type: "check", step: stop }), {
         class: made ? "made" : "",
         "data-key": `check-${stop}`,
-        "aria-current": stop === state.step && "true",
+        "aria-current": stop === state.position && "true",
       })),
       button("Name the cause", answer, { class: "answer", "data-key": "answer" }));
   }

@@ -81,10 +81,10 @@ export const drillSolution = {
 
   words({ state, lesson }) {
     const revealed = state.drill?.revealed;
-    const stop = lesson.stops[state.step - 1];
-    if (!stop || state.in_sight !== state.step || state.moving || state.between) return undefined;
+    const stop = lesson.stops[state.position - 1];
+    if (!stop || state.position_in_sight !== state.position || state.moving || state.between) return undefined;
     // The Present layout hides notes, so pass the stop's note as the caption's second line.
-    if (state.step > 1) return { caption: stop.caption, below: stop.note, note: [] };
+    if (state.position > 1) return { caption: stop.caption, below: stop.note, note: [] };
     if (!revealed?.graded) return undefined;
     const tone = revealed.right ? "good" : undefined;
     return { caption: revealed.truth, below: revealed.graded, note: [stop.note], tone };

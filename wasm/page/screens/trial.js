@@ -69,9 +69,9 @@ function raceWords({ original, shown, sentence, other_roles }, { handle }) {
  * @param {Lesson} lesson the run with the change
  * @returns {Words}
  */
-function playedWords({ moving, step, in_sight }, cure, lesson) {
-  const stop = lesson.stops[in_sight - 1], isUnderWay = moving || in_sight > step;
-  let words = isUnderWay ? watchWords(lesson, in_sight) : stopWords(lesson, in_sight);
+function playedWords({ moving, position, position_in_sight: inSight }, cure, lesson) {
+  const stop = lesson.stops[inSight - 1], isUnderWay = moving || inSight > position;
+  let words = isUnderWay ? watchWords(lesson, inSight) : stopWords(lesson, inSight);
   if (!stop?.occurred) words = { struck: stop?.caption, caption: cure.caption, note: [] };
   // The header fades in a presentation, and an embedded page has none.
   if (currentLayout()) return { ...words, below: cure.changed.title, note: [] };
@@ -93,9 +93,9 @@ export const cure = {
     return { caption: sentence, note: [[price, ...conditions].filter(Boolean).join(" ")] };
   },
 
-  notes({ state: { cure, variant, in_sight }, lesson }) {
+  notes({ state: { cure, variant, position_in_sight: inSight }, lesson }) {
     if (!cure) return undefined;
-    const change = `The change: ${variantOf(lesson, variant).text}`, stop = lesson.stops[in_sight - 1];
+    const change = `The change: ${variantOf(lesson, variant).text}`, stop = lesson.stops[inSight - 1];
     if (cure.caption) return { title: cure.caption, notes: [change, stop?.occurred ? stop.note : ""] };
     return { title: cure.sentence, notes: [
       change,

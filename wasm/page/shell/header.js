@@ -63,9 +63,9 @@ export class Header {
   }
 
   render(state, lesson) {
-    const { catalogue } = this.simulator, replaced = new Set(catalogue.map((s) => s.replaces));
+    const { catalogue } = this.simulator;
     const scenes = catalogue.filter((s) => s.in_course || !s.unlisted || s.id === state.scene)
-      .map((s) => [s.id, replaced.has(s.id) ? `${s.heading} (replaced)` : s.heading, null, s.chapter]);
+      .map((s) => [s.id, s.heading, null, s.chapter]);
     options($("scene"), lesson.trace ? [["", lesson.heading], ...scenes] : scenes, lesson.trace ? "" : state.scene);
     // its variants are clusters, which have no names but what is in them
     const own = lesson.trace && lesson.recorded;

@@ -5,7 +5,6 @@ import { verdictLines } from "../details/checkspane.js";
 import { articleOfRun } from "../learn/article.js";
 import { el } from "../lib/dom.js";
 import { since, when } from "../lib/format.js";
-import { stopLabel } from "../lib/stops.js";
 import { answerText, warningCount } from "../logs/answer.js";
 import { whose } from "../logs/summary.js";
 
@@ -103,7 +102,7 @@ export class Share {
 
   place() {
     const { step, at_us } = this.simulator.state();
-    return this.simulator.lesson.stops.length ? `stop-${stopLabel(this.simulator.query("view").path, step)}` : when(this.simulator.lesson, at_us).replace(/\D+/g, "-");
+    return this.simulator.lesson.stops.length ? `stop-${step}` : when(this.simulator.lesson, at_us).replace(/\D+/g, "-");
   }
 
   save(blob, name) {

@@ -51,7 +51,7 @@ export class Toast {
 
   alert(text) {
     $("alert").hidden = false;
-    $("alert").textContent = text;
+    $("alert").replaceChildren(text);
     clearTimeout(this.alarm);
     this.alarm = setTimeout(() => this.clear(), 2 * shown);
   }

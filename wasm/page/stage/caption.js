@@ -4,9 +4,9 @@
 import { element } from "../lib/controls.js";
 import { el, fill, setText, unbroken } from "../lib/dom.js";
 import { learning, valuesOnly } from "../lib/learning.js";
-import { stopCounter } from "../lib/stops.js";
+import { stopCounter } from "../lib/stopnumber.js";
 
-/** @import { Lesson, State, View } from "../protocol.js" */
+/** @import { Lesson, State } from "../protocol.js" */
 
 export class Caption {
   /** @type {string | undefined} The caption that was written last. */
@@ -15,12 +15,12 @@ export class Caption {
   /**
    * @param {State} state
    * @param {Lesson} lesson
-   * @param {View} view
    */
-  render(state, lesson, view) {
+  render(state, lesson) {
     const liveWord = state.live && (state.at_us < state.live.present_us ? "past" : "live");
-    setText(element("stop-number"), state.between ? `event ${state.event}` : liveWord || stopCounter(view.path, state.step, "/"));
-    const stop = !state.between && lesson.stops[state.step - 1];
+    const counter = !state.between && (liveWord || stopCounter(state, lesson, "/"));
+    setText(element("stop-number"), counter || `event ${state.event}`);
+    const stop = !state.between && lesson.stops[state.position - 1];
     const missed = stop && !stop.occurred;
     const other = state.beside && state.at_us >= state.beside.parted_us ? state.beside.caption : "";
     const words = (missed ? `${stop.caption}\n${stop.instead}` : state.caption) + other;

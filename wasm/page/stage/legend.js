@@ -41,7 +41,7 @@ export class Legend {
    * @param {Lesson} lesson
    */
   render(state, lesson) {
-    const opens = !state.live && (lesson.trace || !state.step);
+    const opens = !state.live && (lesson.trace || !state.position);
     if (opens !== this.opensItself) this.box.open = this.opensItself = opens;
     if (!this.box.open || state.playing || state.moving) return;
     const shown = JSON.stringify([lesson.version, state.event, state.at_us, state.show, state.diagram, state.selected,

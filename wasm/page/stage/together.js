@@ -30,8 +30,8 @@ export class CaptionAndPicture {
     for (const writer of this.writers) writer.render(state, lesson, view);
 
     // Compare the run as well as the caption, because two different pictures may have the same caption.
-    const { screen, scene, variant, seed, settings, step, cure } = state;
-    const run = [screen, scene, variant, seed, settings, step, cure?.changed.variant, cure?.shown];
+    const { screen, scene, variant, seed, settings, position, cure } = state;
+    const run = [screen, scene, variant, seed, settings, position, cure?.changed.variant, cure?.shown];
     const subject = JSON.stringify([element("caption").textContent, run]);
     if (subject !== this.subject) this.frames.catchUp();
     this.subject = subject;

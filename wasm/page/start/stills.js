@@ -12,13 +12,13 @@ import { unpacked } from "../runtime/program.js";
 
 /**
  * The Go package material writes these types, and explains their fields.
- * @typedef {{at: string, caption: string, marked: string, note: string, picture: string, skipped: boolean,
- *   preview: boolean}} Still
+ * @typedef {{at: string, name: string, caption: string, marked: string, note: string, picture: string,
+ *   skipped: boolean, preview: boolean}} Still
  * @typedef {{variant: string, seed: string, stops: Still[]}} Lesson
  */
 
 /** Any other field of an address asks for something that the pictures do not show. */
-const plainFields = ["scene", "variant", "seed", "at", "theme", "guess", "path"];
+const plainFields = ["scene", "variant", "seed", "at", "theme", "guess"];
 
 /** @type {Record<string, string | undefined>} */
 const buttonOfKey = { ArrowRight: "step", PageDown: "step", ArrowLeft: "back", PageUp: "back" };
@@ -102,7 +102,7 @@ export class Stills {
   render() {
     const fields = fieldsOf(), lesson = this.lessons.get(stillsAddress(fields));
     const all = lesson && namesRunOf(fields, lesson) ? lesson.stops : [];
-    const position = all.findIndex((still) => still.at === (fields.get("at") ?? "0"));
+    const position = all.findIndex((still) => [still.at, still.name].includes(fields.get("at") || "0"));
     const stops = position < 0 ? [] : all;
     showStill(stops[position]);
     showPosition(stops, position);
@@ -144,6 +144,6 @@ function showStill(still) {
 function showPosition(stops, position) {
   const path = stops.slice(1).filter((still) => !still.skipped);
   const reached = path.filter((still) => stops.indexOf(still) <= position).length;
-  element("position").textContent = reached ? `Stop ${reached} of ${path.length}` : "";
+  element("position").textContent = stops[position]?.skipped ? "Extra stop" : reached ? `Stop ${reached} of ${path.length}` : "";
   fill(element("stops"), ...path.map((_, i) => el("i", { class: i < reached && "reached" })));
 }

@@ -7,7 +7,7 @@ import { learning } from "../lib/learning.js";
 import { currentLayout } from "../lib/look.js";
 import { preventFling } from "../lib/touch.js";
 import { showsStop } from "../screens/table.js";
-import { stopLabel } from "../lib/stops.js";
+import { placeOf } from "../lib/stopnumber.js";
 
 /** @import { Lesson, State, View } from "../protocol.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
@@ -37,6 +37,8 @@ export class Scrubber {
   draggable = false;
   /** The stop that the current step leads to. */
   inSight = 0;
+  /** @type {View["path_stops"]} The stop of each segment of the bar. */
+  pathStops = [];
   /** @type {number | undefined} where the pointer went down, until it is lifted */
   pressedAt;
 
@@ -97,7 +99,7 @@ export class Scrubber {
     const stop = segment ? Number(segment.dataset.stop) : this.inSight;
     // The segments of a cure name no stops, so a drag stays within its step.
     const share = segment || !this.bar.childElementCount ? shareOf(segment ?? this.bar, x) : within;
-    if (stop !== this.inSight) this.act({ type: "leave", step: stop });
+    if (stop !== this.inSight) this.act({ type: "leave", ...placeOf(this.pathStops[segments.indexOf(segment)]) });
     this.inSight = stop;
     if (this.simulator.query("scrubbed") !== null) this.go(share);
   }
@@ -112,12 +114,13 @@ export class Scrubber {
    * @param {Lesson} _lesson
    * @param {View} view
    */
-  render(state, _lesson, { progress, path }) {
+  render(state, _lesson, { progress, path, path_stops: pathStops }) {
+    this.pathStops = pathStops;
     const isLearner = learning() && !currentLayout();
     const isScripted = !state.live && (!state.trace || state.screen === "watch") && state.screen !== "drill-check";
     const atStop = isLearner && isScripted && showsStop(state);
     this.draggable = atStop && !state.drill;
-    this.inSight = state.in_sight;
+    this.inSight = state.position_in_sight;
     const share = atStop ? this.simulator.query("scrubbed") : null, { box } = this;
     if (share === null) {
       if (document.activeElement === box || document.activeElement === this.again) element("step").focus();
@@ -131,7 +134,7 @@ export class Scrubber {
     }
     // A bar with very many stops has no segments, and then stands for this one step.
     const segments = this.bar.childElementCount;
-    const inLesson = path.includes(state.in_sight) ? path.indexOf(state.in_sight) : Math.max(0, progress.at - 1);
+    const inLesson = path.includes(state.position_in_sight) ? path.indexOf(state.position_in_sight) : Math.max(0, progress.at - 1);
     const segment = state.cure ? state.cure.step - 1 : inLesson;
     box.style.setProperty("--segments", String(segments || 1));
     box.style.setProperty("--segment", String(segments ? segment : 0));
@@ -139,7 +142,7 @@ export class Scrubber {
     box.style.setProperty("--share", String(share));
     if (state.moving) return; // A screen reader would speak every frame.
     box.setAttribute("aria-valuenow", String(Math.round(100 * share)));
-    const stop = state.cure?.step ?? stopLabel(path, state.in_sight);
+    const stop = state.cure?.step ?? state.in_sight;
     box.setAttribute("aria-valuetext",
       share < 1 ? `${Math.round(100 * share)} % of the way to stop ${stop}, ${instant(state.at_us)}` : `Stop ${stop}`);
     if (share < 1) setText(element("tempo-now"), instant(state.at_us));

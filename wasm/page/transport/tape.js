@@ -6,7 +6,7 @@
 
 import { $, svg } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
-import { stopCounter, stopLabel } from "../lib/stops.js";
+import { placeOf, stopCounter } from "../lib/stopnumber.js";
 import { preventFling } from "../lib/touch.js";
 
 const bar = 24; // top of the bar
@@ -31,7 +31,7 @@ export class Tape {
     this.held = this.scale; // that of a live run grows under the pointer
     this.box.setPointerCapture(event.pointerId);
     const stop = event.target.closest?.("[data-stop]");
-    if (stop) this.act({ type: "seek", step: Number(stop.dataset.stop) });
+    if (stop) this.act({ type: "seek", ...placeOf(this.lesson.stops[stop.dataset.stop - 1]) });
     else this.seek(event);
   }
 
@@ -44,20 +44,19 @@ export class Tape {
   resized() {
     if (!this.state) return;
     this.version = undefined;
-    this.render(this.state, this.lesson, { path: this.path });
+    this.render(this.state, this.lesson);
   }
 
-  render(state, lesson, { path }) {
-    this.path = path;
+  render(state, lesson) {
     if (this.lesson?.version !== lesson.version) this.seen = 0;
     this.seen = Math.max(this.seen, state.at_us);
     this.state = state;
     this.lesson = lesson;
-    if (`${lesson.revision} ${path}` !== this.version) {
-      this.version = `${lesson.revision} ${path}`;
+    if (lesson.revision !== this.version) {
+      this.version = lesson.revision;
       this.scale = makeScale(lesson, Math.max(60, this.box.clientWidth));
       const future = state.live ? [svg("rect", { class: "none", x: 8, y: bar + 3, width: this.scale.width - 8, height: 2 })] : [];
-      this.root.replaceChildren(...future, ...this.bars(), ...(state.live ? [] : this.numbers(path)), ...this.marks());
+      this.root.replaceChildren(...future, ...this.bars(), ...(state.live ? [] : this.numbers()), ...this.marks());
       this.cursor = svg("circle", { class: "knob", r: 8, cy: bar + 4 });
       this.cover = svg("g", {}, svg("rect", { class: "cover", y: bar - 2, height: 32 }), svg("rect", { class: "none", y: bar, height: 8 }));
       this.root.append(this.cover, this.cursor);
@@ -72,10 +71,11 @@ export class Tape {
       rect.setAttribute("width", state.asked ? Math.max(0, this.scale.width + 2 - this.scale.x(state.at_us)) : 0);
     }
     this.cursor.setAttribute("transform", `translate(${this.scale.x(state.at_us).toFixed(1)} 0)`);
-    this.number(state.step);
+    this.number(state.position);
     this.box.setAttribute("aria-valuemax", lesson.end_us);
     this.box.setAttribute("aria-valuenow", state.at_us);
-    this.box.setAttribute("aria-valuetext", `stop ${stopCounter(path, state.step)}, ${instant(state.at_us)}`);
+    const counter = stopCounter(state, lesson);
+    this.box.setAttribute("aria-valuetext", `${counter ? `stop ${counter}` : "an extra stop"}, ${instant(state.at_us)}`);
   }
 
   bars() {
@@ -91,7 +91,7 @@ export class Tape {
   }
 
   // numbers stand above their stops, those of one instant side by side.
-  numbers(path) {
+  numbers() {
     let taken = 0;
     return this.lesson.stops.map((s, i) => {
       const at = this.scale.x(s.at_us), half = 4 * String(i + 1).length + 2;
@@ -99,7 +99,7 @@ export class Tape {
       const x = Math.max(at, Math.min(taken + half, at + 4 * half));
       taken = x + half;
       const label = svg("text", { class: s.occurred ? "num" : "num missed", x, y: 16, "data-stop": i + 1 });
-      label.append(path.includes(i + 1) ? stopLabel(path, i + 1) : "+", svg("title", {}, s.caption));
+      label.append(s.number || "•", svg("title", {}, s.caption));
       return label;
     });
   }

@@ -1,7 +1,7 @@
 // Buttons, step unit, speed and branch.
 
 import { $, options, setText } from "../lib/dom.js";
-import { stopCounter } from "../lib/stops.js";
+import { stopCounter } from "../lib/stopnumber.js";
 
 export class Transport {
   constructor({ act }) {
@@ -25,7 +25,7 @@ export class Transport {
     $("back").disabled = !view.back;
     $("reset").disabled = !state.event && !state.at_us;
     $("play").disabled = state.playing;
-    $("play").title = !state.live && state.step < lesson.stops.length ? "Play to the next stop (Space)" : "Play (Space)";
+    $("play").title = !state.live && state.position < lesson.stops.length ? "Play to the next stop (Space)" : "Play (Space)";
     $("stop").disabled = !state.playing;
     this.keepFocus();
     options($("unit"), lesson.units.map((u) => [u, u]), state.unit);
@@ -34,8 +34,9 @@ export class Transport {
     $("speed").setAttribute("aria-valuetext", state.speed_words);
     for (const id of ["speed-words", "pace-speed"]) setText($(id), state.speed_words);
     // a trace has thousands of events, and a phone no room
-    setText($("pace-unit"), lesson.trace ? "" : "Stop");
-    setText($("pace-stop"), stopCounter(view.path, state.step, lesson.trace ? "/" : " of "));
+    const counter = stopCounter(state, lesson, lesson.trace ? "/" : " of ");
+    setText($("pace-unit"), lesson.trace || !counter ? "" : "Stop");
+    setText($("pace-stop"), counter || "Extra stop");
     // in which nothing can be commanded
     $("branch").parentElement.hidden = lesson.trace || lesson.recorded;
     options($("branch"), state.branches.map((b) => [b.id, b.name]), state.branch);

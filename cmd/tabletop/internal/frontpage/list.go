@@ -1,7 +1,6 @@
 package frontpage
 
 import (
-	"cmp"
 	_ "embed"
 	"fmt"
 	"html/template"
@@ -12,6 +11,7 @@ import (
 	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/engine"
 	"tabletop/internal/chapter"
+	"tabletop/internal/teaching/archive"
 	"tabletop/internal/teaching/course"
 	"tabletop/scenes"
 )
@@ -23,6 +23,11 @@ var listTemplate string
 type Entry struct {
 	*scenes.Scene
 	inCourse bool
+}
+
+// EarlierStops returns the table with which the page converts the lesson's stop in version 1 of a learner's progress.
+func (e Entry) EarlierStops() string {
+	return strings.Trim(fmt.Sprint(archive.ProgressNumbers(e.Scene)), "[]")
 }
 
 // Counts reports whether the scene counts towards the learner's progress on the front page.
@@ -79,93 +84,127 @@ func (e Entry) Sentence() string {
 	return strings.TrimSpace(text)
 }
 
-// group is a titled list of scenes on the front page.
-type group struct {
-	Title   string
-	Entries []Entry
+// Part is a part of a trainer's course on the front page. The Entry has a scene only if the part is a lesson.
+type Part struct {
+	Entry
+	Heading, Link string
+	Minutes       int
 }
 
-// listedChapter is one chapter of the core path, as the front page lists it.
-type listedChapter struct {
+// group is a titled list of scenes on the front page.
+type group struct {
 	Title, Intro     string
 	Entries, Further []Entry
 }
 
-func chaptersOf(catalogue []*scenes.Scene) (all []listedChapter, ids []string) {
-	for _, c := range chapter.CoreChapters() {
-		entries := inOrder(catalogue, c.Scenes, true)
-		all = append(all,
-			listedChapter{Title: c.Title, Intro: c.Intro, Entries: entries, Further: inOrder(catalogue, c.Further, false)})
-		ids = slices.Concat(ids, c.Scenes, c.Further)
-	}
-	return all, ids
+// chosenChapter is a chapter of a trainer's course.
+type chosenChapter struct {
+	Title   string
+	Minutes int
+	Parts   []Part
+}
+
+// otherName is a ticket's name or the id of a retired lesson.
+type otherName struct {
+	Name      string
+	Opens     Entry
+	Successor string // the lesson that takes over a learner's progress
+	IsTicket  bool
 }
 
 // List is the list of all scenes that a site offers.
 type List struct {
 	Own, Unlisted []Entry
-	Chapters      []listedChapter
+	Chapters      []group
 	Earlier       [][]string
 	Course        *course.Course
-	Chosen        group
+	Chosen        []chosenChapter
 	Others        []group
 	Tickets       []group
+	OtherNames    []otherName
 }
 
-// NewList puts the user's own scenes first, then the chapters of the built-in course, then the rest of the catalogue
-// grouped by kind. The learner's progress is counted over the user's scenes and those chapters. If chosen is not nil,
-// that course replaces the chapters, and only its lessons count.
+// NewList puts the user's own scenes first, and then the chapters of the catalogue. The learner's progress is counted
+// over the user's scenes and the core path. If chosen is not nil, that course comes first instead, and only its lessons
+// count.
 func NewList(own, catalogue []*scenes.Scene, chosen *course.Course) List {
-	var page List
-	var listed []string
+	page := List{Course: chosen}
+	all := slices.Concat(own, catalogue)
 	if chosen != nil {
-		listed = chosen.Lessons
-		page.Course = chosen
-		page.Chosen = group{cmp.Or(chosen.Title, "The course"), inOrder(slices.Concat(own, catalogue), listed, true)}
+		all = slices.Concat(chosen.Archived, all)
+		page.Chosen = chaptersOf(chosen, all)
 	} else {
-		page.Chapters, listed = chaptersOf(catalogue)
-		page.Earlier, page.Tickets = chapter.EarlierCorePaths(), ticketsOf(catalogue)
+		page.Earlier, page.Tickets = archive.CorePaths(), ticketsOf(catalogue)
 	}
 	// None of the chosen course's lessons can be read yet, so list the default course.
-	if len(page.Chosen.Entries) == 0 && chosen != nil && !chosen.Talk {
+	if len(page.Chosen) == 0 && chosen != nil {
 		return NewList(own, catalogue, nil)
 	}
+	isChosen := func(e Entry) bool {
+		return chosen != nil && slices.ContainsFunc(chosen.Parts, func(p course.Part) bool { return p.Lesson == e.ID })
+	}
 	for _, sc := range own {
-		if !slices.Contains(listed, sc.ID) {
-			page.Own = append(page.Own, Entry{Scene: sc, inCourse: chosen == nil})
+		if e := (Entry{Scene: sc, inCourse: chosen == nil}); !isChosen(e) {
+			page.Own = append(page.Own, e)
 		}
 	}
-	for _, sc := range catalogue {
-		if sc.Unlisted {
-			page.Unlisted = append(page.Unlisted, Entry{Scene: sc})
+	for _, c := range chapter.Chapters() {
+		core, further := inOrder(catalogue, c.Core, chosen == nil), inOrder(catalogue, c.Further, false)
+		page.Unlisted = append(page.Unlisted, slices.DeleteFunc(inOrder(catalogue, c.Unlisted, false), isChosen)...)
+		if chosen == nil && core != nil {
+			page.Chapters = append(page.Chapters, group{Title: c.Title, Intro: c.Intro, Entries: core, Further: further})
+		} else if rest := slices.DeleteFunc(append(core, further...), isChosen); len(rest) > 0 {
+			page.Others = append(page.Others, group{Title: c.Title, Entries: rest})
 		}
-		if sc.Unlisted || slices.Contains(listed, sc.ID) {
-			continue
+	}
+	for _, name := range chapter.OtherNames() {
+		if opens := inOrder(all, []string{name, chapter.Opens(name)}, false); len(opens) > 0 && opens[0].ID != name {
+			page.OtherNames = append(page.OtherNames,
+				otherName{Name: name, Opens: opens[0], Successor: chapter.Successor(name), IsTicket: chapter.IsTicket(name)})
 		}
-		page.Others = withEntry(page.Others, groupTitle(sc), Entry{Scene: sc})
 	}
 	return page
 }
 
-// ticketsOf groups the lessons and challenges by ticket, for each ticket that has several. It includes the unlisted lessons, which
-// nothing else on the page leads to, but not the replaced ones.
+// chaptersOf returns the parts of a course, without the lessons that are not among the given scenes.
+func chaptersOf(c *course.Course, among []*scenes.Scene) (all []chosenChapter) {
+	var counted []string
+	for _, planned := range c.Chapters() {
+		listed := chosenChapter{Title: planned.Title, Minutes: planned.Minutes()}
+		for i, p := range planned.Parts {
+			part := Part{Heading: p.Heading(), Link: fmt.Sprint("#part=", planned.First+i), Minutes: p.Minutes}
+			if p.Lesson != "" {
+				found := inOrder(among, []string{p.Lesson}, !slices.Contains(counted, p.Lesson))
+				if found == nil {
+					continue
+				}
+				part.Entry = found[0]
+				// A link that names the lesson shows its pictures while the simulator loads.
+				if isPlain := p.Stops == nil && p.Settings == nil && part.inCourse && part.InCourse(); isPlain {
+					part.Link = part.Entry.Link()
+				}
+				counted = append(counted, p.Lesson)
+			}
+			listed.Parts = append(listed.Parts, part)
+		}
+		if listed.Parts != nil {
+			all = append(all, listed)
+		}
+	}
+	return all
+}
+
+// ticketsOf groups the lessons and challenges by ticket, for each ticket that has several. It includes the
+// unlisted ones.
 func ticketsOf(catalogue []*scenes.Scene) (tickets []group) {
 	for _, sc := range catalogue {
 		e := Entry{Scene: sc}
-		if e.Ticket() == "" || SuccessorOf(sc.ID, catalogue) != nil {
+		if e.Ticket() == "" {
 			continue
 		}
 		tickets = withEntry(tickets, e.Ticket(), e)
 	}
 	return slices.DeleteFunc(tickets, func(g group) bool { return len(g.Entries) < 2 })
-}
-
-// SuccessorOf returns the lesson that has replaced the one with an id, or nil.
-func SuccessorOf(id string, catalogue []*scenes.Scene) *scenes.Scene {
-	if i := slices.IndexFunc(catalogue, func(sc *scenes.Scene) bool { return sc.Replaces() == id }); i >= 0 {
-		return catalogue[i]
-	}
-	return nil
 }
 
 // withEntry adds an entry to the group with a title, which it appends if there is none.
@@ -178,24 +217,19 @@ func withEntry(groups []group, title string, e Entry) []group {
 	return groups
 }
 
-func groupTitle(sc *scenes.Scene) string {
-	switch {
-	case sc.Challenge != nil || sc.IsDrill():
-		return "Challenges and drills"
-	case sc.Sandbox:
-		return "Sandboxes"
-	}
-	return "More cases"
-}
-
 // Scenes returns the scenes that the list shows.
 func (l List) Scenes() (all []*scenes.Scene) {
-	entries := slices.Concat(l.Chosen.Entries, l.Own)
-	for _, c := range l.Chapters {
-		entries = slices.Concat(entries, c.Entries, c.Further)
+	var entries []Entry
+	for _, c := range l.Chosen {
+		for _, p := range c.Parts {
+			if p.inCourse {
+				entries = append(entries, p.Entry)
+			}
+		}
 	}
-	for _, g := range l.Others {
-		entries = append(entries, g.Entries...)
+	entries = append(entries, l.Own...)
+	for _, g := range slices.Concat(l.Chapters, l.Others) {
+		entries = slices.Concat(entries, g.Entries, g.Further)
 	}
 	for _, e := range entries {
 		all = append(all, e.Scene)

@@ -34,7 +34,7 @@ func NewArticle(sc *scenes.Scene) *Article {
 	if err != nil {
 		return &Article{scene: sc, failure: err}
 	}
-	return &Article{scene: sc, lesson: lesson.WithNamedStops()}
+	return &Article{scene: sc, lesson: lesson}
 }
 
 // PlayerLink returns the fragment of the address that opens a scene as the course does.
@@ -115,7 +115,7 @@ func (a *Article) stopPicture(position int, description string) string {
 	if position == 0 {
 		return a.linked(picture)
 	}
-	return a.linked(picture, "at="+url.QueryEscape(a.lesson.Run.StopLabel(position)))
+	return a.linked(picture, "at="+url.QueryEscape(a.lesson.Run.StopLink(position)))
 }
 
 func (f figure) inline(id string) string {

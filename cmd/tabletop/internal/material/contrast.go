@@ -41,7 +41,7 @@ func (c Cure) stopSlides() (all []Slide) {
 	story := storyboard.StoryOf(run, check.Illegal(run.Trace, run.Findings))
 	story.Title = run.Scene.Heading() + " · " + c.Title
 	for _, position := range c.story.Stops {
-		s := Slide{Title: c.story.Caption(position), name: "cure-stop-" + run.StopLabel(position), story: &story, stop: position}
+		s := Slide{Title: c.story.Caption(position), name: "cure-stop-" + run.StopLink(position), story: &story, stop: position}
 		if stop := run.Stops[position-1]; stop.Occurred {
 			s.Text, s.Lines = stop.Note, stop.Quotes()
 		} else {

@@ -18,7 +18,7 @@ type figure struct {
 }
 
 func (l *Lesson) figures() (all []figure, err error) {
-	diagrams, err := races(l.Run.WithoutNamedStops())
+	diagrams, err := races(l.Run)
 	if err != nil {
 		return nil, err
 	}

@@ -14,7 +14,3 @@ func Play(sc *scenes.Scene, o scenes.Options) (*Lesson, error) {
 	l, err := storyboard.Play(sc, o)
 	return (*Lesson)(l), err
 }
-
-// WithNamedStops returns the lesson with all the stops that a learner sees. Besides the numbered stops, those include
-// the extra ones that the scene file identifies by a name.
-func (l *Lesson) WithNamedStops() *Lesson { return (*Lesson)((*storyboard.Lesson)(l).WithNamedStops()) }

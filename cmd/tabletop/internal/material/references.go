@@ -12,8 +12,7 @@ import (
 
 // ReferenceWarnings returns a warning for each reference of a lesson that its reader cannot follow: the stop's text
 // lacks the words, or the picture lacks the thing.
-func ReferenceWarnings(played *storyboard.Lesson) (all []scenes.Warning) {
-	lesson := played.WithNamedStops()
+func ReferenceWarnings(lesson *storyboard.Lesson) (all []scenes.Warning) {
 	for i, stop := range lesson.Run.Stops {
 		if !stop.Occurred {
 			continue

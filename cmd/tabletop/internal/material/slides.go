@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	_ "embed"
-	"fmt"
 	"html/template"
 	"image/png"
 	"io"
@@ -25,6 +24,7 @@ import (
 // Slide is one screen of a talk. It shows a stop of a lesson or an incident, the diagram of a race, or the outcomes of a
 // proposed fix. A slide with none of these is a card, which holds the author's own text or image.
 type Slide struct {
+	Chapter string // set on the first slide of a chapter
 	// Heading is set on the first slide of a part of the talk, if that part has a title or comes from logs, and on the
 	// first slide of a cure.
 	Heading     string
@@ -55,7 +55,7 @@ func SlidesOf(c *course.Packed, own []*scenes.Scene) (all []Slide, err error) {
 			}
 			all = append(all, StopSlides(slide.OfLesson(cmp.Or(p.Titles[""], path.Base(p.Logs)), t), nil, p)...)
 		default:
-			some, err := lessonSlides(p, own, c.NamesPrompts)
+			some, err := lessonSlides(&c.Course, p, own)
 			if err != nil {
 				return nil, err
 			}
@@ -66,35 +66,29 @@ func SlidesOf(c *course.Packed, own []*scenes.Scene) (all []Slide, err error) {
 		} else if p.Lesson != "" && first < len(all) {
 			all[first].Heading = p.Titles[""]
 		}
-	}
-	for i := range all {
-		if s := &all[i]; s.story != nil {
-			s.story = new(*s.story)
-			s.story.Number = fmt.Sprintf("%d/%d", i+1, len(all))
+		if first < len(all) {
+			all[first].Chapter = p.Chapter
 		}
 	}
 	return all, nil
 }
 
-func lessonSlides(p course.Part, own []*scenes.Scene, namesPrompts bool) ([]Slide, error) {
-	sc, err := find(own, p.Lesson)
+func lessonSlides(c *course.Course, p course.Part, own []*scenes.Scene) ([]Slide, error) {
+	sc, err := c.Scene(p, own)
 	if err != nil {
 		return nil, err
 	}
 	if sc.Sandbox || sc.IsDrill() {
 		return []Slide{{Title: cmp.Or(p.Titles[""], sc.Title), Text: sc.Story, name: "card", note: p.Notes["0"]}}, nil
 	}
-	lesson, err := Play(sc, scenes.Options{})
+	lesson, err := Play(sc, scenes.Options{Settings: p.Settings})
 	if err != nil {
 		return nil, err
-	}
-	if p.Stops == nil {
-		lesson = lesson.WithNamedStops()
 	}
 	lesson.Story.Title = cmp.Or(p.Titles[""], sc.Heading())
 	all := StopSlides(lesson.Story, lesson.Run, p)
 	for i := range all {
-		if namesPrompts && !slices.Contains(p.Asks, lesson.Run.StopNumber(all[i].stop)) {
+		if c.NamesPrompts && !slices.Contains(p.Asks, lesson.Run.LineOf(all[i].stop)) {
 			all[i].prompt = ""
 		}
 	}
@@ -104,7 +98,7 @@ func lessonSlides(p course.Part, own []*scenes.Scene, namesPrompts bool) ([]Slid
 	}
 	all = append(all, race...)
 	if changes := curesOf(p, sc); len(changes) > 0 {
-		cures, err := Cures(sc, scenes.Options{}, changes...)
+		cures, err := Cures(sc, scenes.Options{Settings: p.Settings}, changes...)
 		if err != nil {
 			return nil, err
 		}
@@ -129,7 +123,7 @@ func RaceSlides(lesson *scenes.Run, p course.Part) (all []Slide, err error) {
 	if lesson == nil || !showsRace(p, lesson) {
 		return nil, nil
 	}
-	diagrams, err := races(lesson.WithoutNamedStops())
+	diagrams, err := races(lesson)
 	for _, race := range diagrams {
 		all = append(all, Slide{Title: race.Sentence, Text: race.Note, name: "race", race: race})
 	}
@@ -144,19 +138,20 @@ func showsRace(p course.Part, lesson *scenes.Run) bool {
 		return lesson.Scene.Knob == nil || lesson.Scene.KnobIsOnPath()
 	}
 	d, stop := lesson.Decision()
-	return d != nil && d.Race && slices.Contains(p.Asks, stop)
+	return d != nil && d.Race && slices.Contains(p.Asks, lesson.LineOf(stop))
 }
 
 // StopSlides returns a slide for each stop of a story that this part of the course shows. Run is nil for an incident
 // from logs.
 func StopSlides(story slide.Story, run *scenes.Run, p course.Part) (all []Slide) {
 	for stop := range len(story.Stops) + 1 {
-		key := strconv.Itoa(stop)
+		line, link := stop, strconv.Itoa(stop)
 		if run != nil {
-			key = run.StopLabel(stop)
+			line, link = run.LineOf(stop), run.StopLink(stop)
 		}
+		key := strconv.Itoa(line)
 		onPath := run == nil || stop == 0 || !run.Stops[stop-1].Skipped
-		if !slices.Contains(p.Stops, stop) && (p.Stops != nil || !onPath) {
+		if !slices.Contains(p.Stops, line) && (p.Stops != nil || !onPath) {
 			continue
 		}
 		s := Slide{Title: cmp.Or(p.Captions[key], story.Summary, story.Opening), name: "card", note: p.Notes[key]}
@@ -167,7 +162,7 @@ func StopSlides(story slide.Story, run *scenes.Run, p course.Part) (all []Slide)
 			current := &story.Stops[stop-1]
 			current.Caption = cmp.Or(p.Captions[key], current.Caption)
 			s.Title, s.Text = cmp.Or(current.Instead, current.Caption), ""
-			s.name, s.story, s.stop = "stop-"+key, &story, stop
+			s.name, s.story, s.stop = "stop-"+link, &story, stop
 			s.addNoteAndQuotes(run)
 			// The course has replaced the caption. Drop the lesson's note, which continues the original caption.
 			if run != nil && p.Captions[key] != "" {
@@ -239,7 +234,7 @@ func WriteTalkHandout(w io.Writer, c *course.Packed, all []Slide) error {
 		err := s.WritePicture(&out, assets.Light(), false)
 		return dataURL(out.Bytes()), err
 	}
-	page := map[string]any{"Title": cmp.Or(c.Title, "The course"), "Intro": c.Intro, "Slides": all}
+	page := map[string]any{"Title": cmp.Or(c.Title, "The course"), "Intro": c.Intro, "Plan": Plan(&c.Course), "Slides": all}
 	if len(all) > 0 && all[0].IsCard() && all[0].Title == c.Title {
 		page["CardHasTitle"] = true
 	}

@@ -22,7 +22,8 @@ type Stills struct {
 
 // Still is one stop of Stills.
 type Still struct {
-	At      string `json:"at"` // How an address names the stop.
+	At      string `json:"at"`   // How an address names the stop.
+	Name    string `json:"name"` // An address can also use this, unless it is empty.
 	Caption string `json:"caption"`
 	Marked  string `json:"marked"` // Marked is the caption as HTML, with its references.
 	Note    string `json:"note"`
@@ -39,12 +40,12 @@ func (a *Article) Stills() Stills {
 	run := a.lesson.Run
 	stops := []Still{a.openingStill()}
 	for i, stop := range run.Stops {
-		still := Still{At: run.StopLabel(i + 1), Caption: stop.Caption, Note: stop.Note}
+		still := Still{At: run.StopLink(i + 1), Name: stop.Name, Caption: stop.Caption, Note: stop.Note}
 		if !stop.Occurred {
 			still.Caption, still.Note = stop.Instead, "This run did not go as the lesson tells."
 		}
 		still.Marked = reference.HTML(still.Caption, a.lesson.Story.References(i+1))
-		still.Skipped = !slices.Contains(run.Path(), i+1)
+		still.Skipped = run.Number(i+1) == 0
 		still.Picture = inlinepicture.Stop(&a.lesson.Story, i+1, still.Caption)
 		stops = append(stops, still)
 	}
@@ -57,7 +58,7 @@ func TourStills(sc *scenes.Scene) (Stills, error) {
 	if err != nil {
 		return Stills{}, err
 	}
-	return (&Article{scene: sc, lesson: lesson.WithNamedStops()}).Stills(), nil
+	return (&Article{scene: sc, lesson: lesson}).Stills(), nil
 }
 
 // openingStill has the picture that the player shows beside the story: the stop that the scene chooses as its preview,

@@ -64,7 +64,11 @@ func Pack(dir, name, text string, among []*scenes.Scene) (*course.Packed, error)
 	if err != nil {
 		return nil, err
 	}
-	return &course.Packed{Course: *c, Incidents: incidents, Cards: cards}, nil
+	packed := &course.Packed{Course: *c, Incidents: incidents, Cards: cards}
+	for _, sc := range c.Archived {
+		packed.ArchivedTexts = append(packed.ArchivedTexts, sc.Text)
+	}
+	return packed, nil
 }
 
 // shownBy returns as much of an incident's trace as a part of a course shows, as NDJSON. It changes the trace's captions
@@ -162,16 +166,6 @@ func filesBelow(dir, name string) ([]source.File, error) {
 	return files, nil
 }
 
-// find returns the scene with this id. The user's own scenes take precedence over built-in ones.
-func find(own []*scenes.Scene, id string) (*scenes.Scene, error) {
-	for _, sc := range own {
-		if sc.ID == id {
-			return sc, nil
-		}
-	}
-	return scenes.Find(id)
-}
-
 // CountVariant runs a variant with as many seeds as a comparison needs.
 func CountVariant(sc *scenes.Scene, variant string) (compare.Counts, error) {
 	o, _ := compare.Setup(sc, scenes.Options{Variant: variant})
@@ -183,10 +177,10 @@ func CountVariant(sc *scenes.Scene, variant string) (compare.Counts, error) {
 func CountCures(c *course.Packed, own []*scenes.Scene, count func(*scenes.Scene, string) (compare.Counts, error)) error {
 	c.Counts = map[string]map[string][]scenes.Result{}
 	for _, p := range c.Parts {
-		if p.Lesson == "" || !c.Talk {
+		if p.Lesson == "" || !c.Talk || p.Settings != nil { // The counts are kept for a lesson's own settings.
 			continue
 		}
-		sc, err := find(own, p.Lesson)
+		sc, err := c.Scene(p, own)
 		if err != nil {
 			return err
 		}

@@ -1,11 +1,11 @@
 package runprint
 
 import (
+	"cmp"
 	"io"
 	"slices"
 
 	"tabletop/cmd/tabletop/internal/escape"
-	"tabletop/internal/stopcount"
 	"tabletop/scenes"
 )
 
@@ -26,6 +26,6 @@ func writeQuestions(w io.Writer, run *scenes.Run) {
 		if q.Answer >= 0 {
 			answer = q.Options[q.Answer]
 		}
-		escape.Fprintf(w, "  stop %2s  %s\n   answer  %s\n", stopcount.Label(run.Path(), i+1), q.Text, answer)
+		escape.Fprintf(w, "  stop %2s  %s\n   answer  %s\n", cmp.Or(StopNumber(run, i+1), "–"), q.Text, answer)
 	}
 }

@@ -5,12 +5,13 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strconv"
+	"strings"
 	"text/tabwriter"
 
 	"tabletop/cmd/tabletop/internal/escape"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/internal/stopcount"
 	"tabletop/scenes"
 )
 
@@ -27,19 +28,15 @@ func Run(w io.Writer, run *scenes.Run) {
 		escape.Fprintf(w, "  %s\n", why)
 	}
 	escape.Fprintf(w, "\nStops\n")
-	whole := run.WithNamedStops()
-	for i, stop := range whole.Stops {
-		at, number, link := seconds(run.Trace.TimeOf(stop.Event)), stopcount.Label(whole.Path(), i+1), ""
-		if label := whole.StopLabel(i + 1); label != number {
-			link = " (at=" + label + ")"
-		}
+	for i, stop := range run.Stops {
+		at, number, link := seconds(run.Trace.TimeOf(stop.Event)), StopNumber(run, i+1), StopAside(run, i+1)
 		if stop.Occurred {
 			escape.Fprintf(w, "  ✓ %2s %s  %s%s\n", number, at, stop.Caption, link)
 		} else {
 			escape.Fprintf(w, "  ✗ %2s %s  did not occur: %s Instead: %s%s\n", number, at, stop.Caption, stop.Instead, link)
 		}
 	}
-	writeQuestions(w, whole)
+	writeQuestions(w, run)
 	writeExpectations(w, run.Expectations)
 	if len(run.Refused) > 0 {
 		escape.Fprintf(w, "\nRefused commands\n")
@@ -66,6 +63,29 @@ func Run(w io.Writer, run *scenes.Run) {
 		lasted += " of simulated time"
 	}
 	escape.Fprintf(w, "\n%d events in %s, trace %s\n", len(run.Trace.Events), lasted, run.Hash)
+}
+
+// StopNumber returns the number of the stop at a position, or "" if it has none.
+func StopNumber(run *scenes.Run, position int) string {
+	if run.Number(position) == 0 {
+		return ""
+	}
+	return strconv.Itoa(run.Number(position))
+}
+
+// StopAside returns what follows a stop's caption in a list: its name, and whether it is skipped.
+func StopAside(run *scenes.Run, position int) string {
+	var words []string
+	if run.Number(position) == 0 {
+		words = append(words, "skipped")
+	}
+	if name := run.Stops[position-1].Name; name != "" {
+		words = append(words, "named "+name)
+	}
+	if words == nil {
+		return ""
+	}
+	return " (" + strings.Join(words, ", ") + ")"
 }
 
 // writeExpectations lists a scene's expectations. It omits those about stops, which the list of stops already shows.

@@ -3,6 +3,7 @@ package site
 import (
 	"encoding/json"
 	"fmt"
+	"html"
 	"maps"
 	"regexp"
 	"slices"
@@ -25,9 +26,9 @@ type articles map[string]func() ([]byte, error)
 
 // newArticles returns the files of the listed lessons. They are drawn again only if their scene has changed. A server
 // sets readerWaits, because a lesson's first picture waits for its stills.
-func newArticles(listed []*scenes.Scene, site Address, readerWaits bool) articles {
+func newArticles(list frontpage.List, site Address, readerWaits bool) articles {
 	files := articles{material.PreviewFile: sync.OnceValues(frontpage.Preview)}
-	for _, sc := range listed {
+	for _, sc := range list.Scenes() {
 		folder := articleFolder(sc.ID)
 		// Each file has a run of its own, which is cheap, so that files can be made at the same time.
 		cached := func(name string, content func(*material.Article) ([]byte, error)) ([]byte, error) {
@@ -50,7 +51,19 @@ func newArticles(listed []*scenes.Scene, site Address, readerWaits bool) article
 			files[folder+tourStillsFile] = sync.OnceValues(func() ([]byte, error) { return packedTourStills(sc) })
 		}
 	}
+	for _, other := range list.OtherNames {
+		files[articleFolder(other.Name)+"index.html"] = func() ([]byte, error) { return redirection(other.Opens.Scene), nil }
+	}
 	return files
+}
+
+// redirection returns the page of a ticket's name or a retired id, which leads to the article of its lesson.
+func redirection(to *scenes.Scene) []byte {
+	const page = `<!doctype html>
+<html lang="en"><meta charset="utf-8"><title>%[2]s</title><meta http-equiv="refresh" content="0; url=../../%[1]s">
+<p>This lesson is <a href="../../%[1]s">%[2]s</a>.</p></html>
+`
+	return fmt.Appendf(nil, page, html.EscapeString(articleFolder(to.ID)), html.EscapeString(to.Title))
 }
 
 func packedStills(a *material.Article) ([]byte, error) {

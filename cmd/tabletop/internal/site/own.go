@@ -20,6 +20,7 @@ type Own struct {
 	Unnamed  []string // The scene files that are left out, because the course does not name them.
 	Inputs   []string // The paths of all files that were read.
 	Problems []string // One line for each mistake.
+	Warnings []string // What the author should know of how the course is read.
 
 	offered offered
 }
@@ -30,6 +31,7 @@ func newOwn(read []ownFile, o offered) Own {
 		own.Inputs = append(own.Inputs, filepath.Join(f.dir, f.name))
 	}
 	if o.course != nil {
+		own.Warnings = o.course.Warnings
 		own.Inputs = append(own.Inputs, material.NamedFiles(read[0].dir, o.course)...)
 	}
 	return own

@@ -44,7 +44,7 @@ func (p *Page) Handler(scenesDir string) (h http.Handler, problems []string, err
 func (p *Page) server() (*server, error) {
 	list := p.lessonList()
 	files, err := p.withFrontPage(list, "", articleFolder)
-	articles := newArticles(list.Scenes(), "", true)
+	articles := newArticles(list, "", true)
 	return &server{files: files, articles: articles, viewed: map[string]source.File{}, job: p.job}, err
 }
 
@@ -90,6 +90,9 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // serveArticle serves a file of an article, or answers 404.
 func (s *server) serveArticle(w http.ResponseWriter, r *http.Request, name string) {
+	if s.articles[name] == nil && s.articles[name+"/index.html"] == nil {
+		name = strings.ToLower(name) // People type the name of a ticket in capitals.
+	}
 	if s.articles[name+"/index.html"] != nil {
 		// An article's links need the slash. The location is relative, because "view" serves below a prefix.
 		w.Header().Set("Location", url.PathEscape(path.Base(name))+"/")

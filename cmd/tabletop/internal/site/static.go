@@ -25,7 +25,7 @@ func (p *Page) Site(address Address) (map[string][]byte, error) {
 		return nil, err
 	}
 	// The offline copy leaves out the articles, because its simulator can show every lesson.
-	made, err := newArticles(p.lessonList().Scenes(), address, false).all()
+	made, err := newArticles(p.lessonList(), address, false).all()
 	if err != nil {
 		return nil, err
 	}

@@ -72,7 +72,8 @@ type watcher struct {
 	current *server
 }
 
-// update rereads the directory. If a file has changed, it rebuilds the site and returns the files' mistakes.
+// update rereads the directory. If a file has changed, it rebuilds the site and returns the files' mistakes and
+// warnings.
 func (w *watcher) update() (s *server, problems []string, err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -94,7 +95,13 @@ func (w *watcher) update() (s *server, problems []string, err error) {
 	s.files["index.html"] = []byte(strings.NewReplacer("<html ", `<html data-drafts="`+draftList+`" `,
 		"</head>", `<link rel="stylesheet" href="`+authorStyle+`"></head>`).Replace(string(s.files["index.html"])))
 	w.files, w.current = files, s
-	return s, page.own.problems, nil
+	problems = slices.Clone(page.own.problems)
+	if c := page.own.chosen(); c != nil {
+		for _, warning := range c.Warnings {
+			problems = append(problems, "warning: "+warning)
+		}
+	}
+	return s, problems, nil
 }
 
 // ServeHTTP serves the last site that could be built. It ignores errors, because the directory may briefly vanish, as

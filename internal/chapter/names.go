@@ -1,0 +1,53 @@
+package chapter
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// successors maps the id of each retired lesson to the lesson that teaches its subject now.
+var successors = map[string]string{
+	"why-replicate":         "keeping-copies",
+	"raft-election":         "raft-leader-election",
+	"raft-figure-8":         "raft-commit-rule",
+	"kudu-basics":           "kudu-tablets",
+	"kudu-422":              "kudu-422-masters",
+	"kudu-1353":             "kudu-1353-stuck-alter",
+	"paxos-basics":          "paxos-promises",
+	"cassandra-both-writes": "cassandra-two-rings",
+	"cassandra-17461":       "cassandra-echo-race",
+	"hard-soft":             "soft-state",
+	"sandbox-kudu":          "kudu-live",
+	"sandbox-cassandra":     "cassandra-live",
+}
+
+// tickets maps the name of a ticket, in lower case, to its first lesson. The other tickets' lessons have that name as
+// their id.
+var tickets = map[string]string{
+	"kudu-422":        "kudu-422-masters",
+	"kudu-1353":       "kudu-1353-stuck-alter",
+	"cassandra-17461": "cassandra-two-rings",
+}
+
+// Successor returns the id of the lesson that takes the place of a retired one in stored courses, progress and results.
+// It returns "" for any other id.
+func Successor(id string) string { return successors[id] }
+
+// Opens returns the id of the lesson that a ticket's name or a retired id opens, in any letter case. It returns "" for
+// any other name.
+func Opens(name string) string {
+	name = strings.ToLower(name)
+	return cmp.Or(tickets[name], successors[name])
+}
+
+// IsTicket reports whether Opens takes a name as that of a ticket.
+func IsTicket(name string) bool { return tickets[strings.ToLower(name)] != "" }
+
+// OtherNames returns all names that Opens knows, in lower case and sorted.
+func OtherNames() []string {
+	names := slices.AppendSeq(slices.Collect(maps.Keys(successors)), maps.Keys(tickets))
+	slices.Sort(names)
+	return slices.Compact(names)
+}
