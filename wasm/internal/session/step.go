@@ -42,7 +42,11 @@ func (s *Session) stepsByStop(unit string) bool {
 // stepToNumbered is like Step, but passes over the stops that have no number.
 func (s *Session) stepToNumbered(unit string, animate bool) error {
 	r, here := s.run.Data(), s.player.StopInSight()
-	if next, err := r.Position(r.Reached(here) + 1); err == nil && next > here+1 && s.stepsByStop(unit) {
+	next, err := r.Position(r.Reached(here) + 1)
+	if err != nil { // After the last stop that has a number, a step leads to the end of the run.
+		next = len(r.Stops) + 1
+	}
+	if next > here+1 && s.stepsByStop(unit) {
 		s.player.SeekStop(next - 1)
 	}
 	return s.Step(unit, animate)
