@@ -113,7 +113,6 @@ export interface CatalogueEntry {
   core: number;
   idea: string;
   opens: string;
-  replaces: string;
   challenge: boolean;
   recording: string;
 }
@@ -489,7 +488,6 @@ export interface Intent {
   reduced: boolean;
   dragged: boolean;
   on: boolean;
-  by_position: boolean;
   animate: boolean;
 }
 
@@ -750,7 +748,6 @@ export interface Offer {
 export interface Onward {
   next: CatalogueEntry | null;
   lesson: CatalogueEntry | null;
-  successor: CatalogueEntry | null;
   number: number;
   lessons: number;
   ends_course: boolean;
@@ -810,6 +807,11 @@ export interface Pair {
 export interface PassedMark {
   at_us: number;
   missed: number;
+}
+
+export interface PathStop {
+  number: number;
+  event: number;
 }
 
 export interface Phrase {
@@ -1057,6 +1059,8 @@ export interface State {
   challenge: Challenge | null;
   lens: boolean;
   in_sight: number;
+  position: number;
+  position_in_sight: number;
   attempt: Attempt | null;
   turn: Turn | null;
   latest: Latest | null;
@@ -1077,6 +1081,7 @@ export interface Step {
 export interface Stop {
   number: number;
   name?: string;
+  question?: string;
   subject: number;
   event: number;
   at_us: number;
@@ -1102,6 +1107,7 @@ export interface Talk {
   note: string;
   is_card: boolean[];
   notes_left_out: boolean;
+  chapters: string[];
   cures: Offer[];
   card: Card | null;
 }
@@ -1183,6 +1189,8 @@ export interface View {
   coming: Coming | null;
   progress: Progress;
   path: number[];
+  path_stops: PathStop[];
+  numbered: number;
   decision: Decision | null;
   talk: Talk | null;
   closing: Closing | null;

@@ -9,10 +9,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/internal/chapter"
+	"tabletop/internal/teaching/archive"
 	"tabletop/internal/teaching/class"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/syllabus"
 )
 
 func TestEachLessonLeadsToTheNextAndTheLastToTheResults(t *testing.T) {
@@ -38,12 +40,49 @@ func TestEachLessonLeadsToTheNextAndTheLastToTheResults(t *testing.T) {
 	assert.Equal(t, protocol.Score{Got: 1, Of: 2}, n.Results(`{"done": ["soft-state", "drill"]}`).Lessons)
 }
 
-func TestAReplacedLessonLeadsOnAndCountsForItsSuccessor(t *testing.T) {
-	n := visit(t, desktop, "#results")
-	assert.Equal(t, chapter.CorePath()[1], n.course.After("why-replicate").Next.ID)
-	assert.True(t, n.course.After("why-replicate").Announced)
-	assert.True(t, n.course.After("cassandra-17461").EndsCourse)
+func TestARetiredLessonOpensAndCountsForItsSuccessor(t *testing.T) {
+	n := learning(t, "why-replicate")
+	assert.Equal(t, "keeping-copies", n.Place().Scene)
+	assert.Contains(t, n.Address().String(), "scene=keeping-copies")
+	assert.Equal(t, chapter.CorePath()[1], n.View().Onward.Next.ID)
+	assert.True(t, n.View().Onward.Announced)
 	assert.Equal(t, protocol.Score{Got: 1, Of: 16}, n.Results(`{"done": ["why-replicate"]}`).Lessons)
+	assert.Equal(t, "cassandra-two-rings", learning(t, "CASSANDRA-17461").Place().Scene, "a ticket opens its first lesson")
+}
+
+func TestTheHeaderKnowsALessonsPlaceInTheCourse(t *testing.T) {
+	first, stale := learning(t, "keeping-copies").View().Onward, learning(t, "kudu-3266").View().Onward
+	assert.Equal(t, 1, first.Number)
+	assert.Equal(t, stale.Number+1, learning(t, "soft-state").View().Onward.Number, "the challenge between them does not count")
+	assert.Equal(t, first.Lessons, learning(t, "cassandra-echo-race").View().Onward.Number)
+	assert.Zero(t, learning(t, "etcd-slow-disk").View().Onward.Number)
+}
+
+func TestGuessesInARetiredLessonKeepTheirGradesAndLeadToItsSuccessor(t *testing.T) {
+	run, err := archive.Lesson("why-replicate", archive.LastVersion).Run(scenes.Options{})
+	require.NoError(t, err)
+	const stop, right, wrong = 4, 0, 1
+	question := run.Stops[stop-1].Question
+	n := visit(t, desktop, "#results")
+	for _, hasIDs := range []bool{true, false} { // Early releases stored no ids.
+		results := func(option int) protocol.CourseResults {
+			guess := class.Choice{Guess: class.Guess{Scene: "why-replicate", Stop: stop, Option: option}}
+			if hasIDs {
+				guess.QuestionID, guess.OptionID = run.QuestionIDs()[stop-1], question.OptionID(option)
+			}
+			stored, err := json.Marshal(syllabus.Stored{Guesses: []class.Choice{guess}})
+			require.NoError(t, err)
+			return n.Results(string(stored))
+		}
+		want := protocol.Graded{Scene: "keeping-copies", Title: learning(t, "keeping-copies").scene().Title,
+			Question: "What must B and C agree on, so that their copies stay alike?", Answer: "Which write comes last."}
+		assert.Equal(t, protocol.Score{Got: 1, Of: 1}, results(right).Guesses)
+		assert.Equal(t, []protocol.Graded{want}, results(right).Right)
+		want.Mistake = "Nothing: each just makes both writes."
+		assert.Equal(t, protocol.Score{Got: 0, Of: 1}, results(wrong).Guesses)
+		assert.Equal(t, []protocol.Graded{want}, results(wrong).Revisit)
+		assert.Empty(t, results(wrong).Changed)
+	}
 }
 
 func TestResultsCountTheCourseAndNameWhatToRevisit(t *testing.T) {
@@ -72,7 +111,7 @@ func TestResultsCountTheCourseAndNameWhatToRevisit(t *testing.T) {
 
 	assert.Len(t, finished.Ideas, 16)
 
-	for _, path := range chapter.EarlierCorePaths() {
+	for _, path := range archive.CorePaths() {
 		earlier, err := json.Marshal(class.Result{Done: path})
 		require.NoError(t, err)
 		assert.Empty(t, n.Results(string(earlier)).Left, "a finished course stays finished")

@@ -122,18 +122,18 @@ func checkOriginalLacks(t *testing.T, n *Navigator, caused string, c *cure) {
 	}
 	for i, stop := range n.session.Run().Stops {
 		if stop.Line > left {
-			do(t, n, protocol.Intent{Type: "leave", Step: new(i + 1), ByPosition: true})
+			do(t, n, protocol.Intent{Type: "leave", Event: &n.Lesson().Stops[i].Event})
 			assert.NotRegexp(t, caused, drawnWords(n), "without the change, at stop %d", i+1)
 		}
 	}
 }
 
 func TestACureIsPlayedFromTheStopBeforeItsFirst(t *testing.T) {
-	n := learning(t, "kudu-1374&at=6")
+	n := learning(t, "kudu-1374&at=7")
 	do(t, n, protocol.Intent{Type: "next", Animate: true})
 	first := n.trial.cure.Stops[0]
 	state := n.Place()
-	assert.Equal(t, []any{true, first - 1, first}, []any{state.Moving, state.Step, state.InSight})
+	assert.Equal(t, []any{true, first - 1, first}, []any{state.Moving, state.Position, state.PositionInSight})
 	assert.Equal(t, n.lessonRun().Stops[first-2].Caption, n.session.Run().Stops[first-2].Caption)
 
 	do(t, n, protocol.Intent{Type: "next", Animate: true})
@@ -143,7 +143,7 @@ func TestACureIsPlayedFromTheStopBeforeItsFirst(t *testing.T) {
 	do(t, n, protocol.Intent{Type: "scrub", Slider: new(0.5)})
 	require.Equal(t, screen.Cure, n.Place().Screen)
 	do(t, n, next)
-	assert.Equal(t, []int{first, 1}, []int{n.Place().Step, n.Place().Cure.Step}, "and one that was rewound")
+	assert.Equal(t, []int{first, 1}, []int{n.Place().Position, n.Place().Cure.Step}, "and one that was rewound")
 
 	assert.Equal(t, []string{"cure after 2", "cure after 3", "cure after outcomes", "remember"}, pressAll(t, n, "next"))
 	do(t, n, previous)
@@ -153,7 +153,7 @@ func TestACureIsPlayedFromTheStopBeforeItsFirst(t *testing.T) {
 
 func TestTheCureThatStepOpensIsRunWhileTheLearnerReads(t *testing.T) {
 	assert.False(t, learning(t, "kudu-1374&at=3").LookAhead(noTime))
-	n := learning(t, "kudu-1374&at=6")
+	n := learning(t, "kudu-1374&at=7")
 	for n.LookAhead(noTime) {
 		continue
 	}
@@ -252,12 +252,12 @@ func TestACureOfARaceOpensWhereTheRunFails(t *testing.T) {
 func TestTheOtherOrderLeadsBackToTheFailingRun(t *testing.T) {
 	for _, seen := range []int{8, 10} {
 		n := learning(t, fmt.Sprint("kudu-3266&at=", seen))
-		failing, left := n.session.Run(), n.Place().Step
+		failing, left := n.session.Run(), n.Place().Position
 		do(t, n, protocol.Intent{Type: "decide", Variant: "news-first", On: true})
 		var stops []int
 		for ; n.Place().Screen == screen.Stop; do(t, n, next) {
 			if n.session.Run().Bad {
-				stops = append(stops, n.Place().Step)
+				stops = append(stops, n.Place().Position)
 			}
 		}
 		isSeen := func(stop int) bool { return stop <= left }

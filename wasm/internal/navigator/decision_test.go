@@ -24,7 +24,7 @@ func TestEachWayOfADecisionIsToldToTheClosingCardAndReopens(t *testing.T) {
 			t.Parallel()
 			n, reloaded := learning(t, id), newReloader(t, desktop)
 			decision, stop := n.session.Run().Decision()
-			for n.Place().Step < stop {
+			for n.Place().Position < stop {
 				require.True(t, goOn(t, n))
 			}
 			at, ways := n.Place(), decision.Ways
@@ -47,7 +47,7 @@ func TestEachWayOfADecisionIsToldToTheClosingCardAndReopens(t *testing.T) {
 					shown.Replays = false // Nor does it keep how the learner came to a run.
 					require.Equal(t, shown, reloaded.View())
 				}
-				assert.Greater(t, n.View().Closing.Stop, at.Step, "the card shows what came of it")
+				assert.Greater(t, n.View().Closing.Stop, at.Position, "the card shows what came of it")
 			}
 		})
 	}
@@ -63,28 +63,12 @@ func TestTheOtherWayIsOneIntentAwayAndKeepsEarlierGuesses(t *testing.T) {
 	assert.Contains(t, learning(t, "keeping-copies").Do(protocol.Intent{Type: "decide"}).Error, "nothing to decide")
 }
 
-func TestALearnerSkipsStopsThatLinksAndScriptsStillReach(t *testing.T) {
-	for _, c := range []struct {
-		from, intent string
-		want         int
-	}{
-		{"0", "next", 3}, {"3", "previous", 0}, {"1", "next", 2}, {"2", "previous", 1}, {"0", "step", 1}, {"3", "back", 2},
-	} {
-		n := learning(t, "kudu-1374&at="+c.from)
-		do(t, n, protocol.Intent{Type: c.intent})
-		assert.Equal(t, c.want, n.Place().Step, c)
-	}
-	details := learning(t, "kudu-1374")
-	do(t, details, protocol.Intent{Type: "learn"}, next)
-	assert.Equal(t, 1, details.Place().Step)
-}
-
 func TestToAScriptALessonIsAtItsEndAlsoWhereTheLastStopIsSkipped(t *testing.T) {
-	n := learning(t, "lease-clock")
+	n := withCourse(t, "version 3\nlesson why-replicate\n note 1 : A note keeps the archived lesson.\n", "", "#part=1")
 	require.Contains(t, pressAll(t, n, "next"), "remember")
 	run := n.session.Run()
 	require.Less(t, run.PathEnd(), len(run.Stops))
-	assert.Equal(t, len(run.Stops), n.Place().Step)
+	assert.Equal(t, []int{n.Place().Steps, run.PathEnd()}, []int{n.Place().Step, n.Place().Position})
 }
 
 // clickRacer looks for a racer in the picture as the pointer would, and lets it go first as the page does.
@@ -109,7 +93,7 @@ func showsRacer(n *Navigator, racer int) bool {
 }
 
 func TestTheHarmlessOrderIsPlayedToItsEndAndThenTheOther(t *testing.T) {
-	for _, address := range []string{"kudu-3266&at=7", "soft-state&at=3", "cassandra-echo-race&at=8"} {
+	for _, address := range []string{"kudu-3266&at=7", "soft-state&at=4", "cassandra-echo-race&at=9"} {
 		n := learning(t, address)
 		asked := n.Place().Step
 		assert.Nil(t, n.View().Race, "the lesson's own picture stays")
@@ -120,7 +104,7 @@ func TestTheHarmlessOrderIsPlayedToItsEndAndThenTheOther(t *testing.T) {
 			require.False(t, n.session.Run().Bad, address)
 			do(t, n, next)
 		}
-		assert.Equal(t, n.session.Run().PathEnd(), n.Place().Step)
+		assert.Equal(t, n.session.Run().PathEnd(), n.Place().Position)
 
 		do(t, n, next)
 		assert.True(t, n.session.Run().Bad, address)
@@ -151,7 +135,7 @@ func TestAnOrderThatCannotBeHadIsNotOffered(t *testing.T) {
 }
 
 func TestAQuestionAfterTheRaceIsStillAsked(t *testing.T) {
-	n := learning(t, "cassandra-echo-race&at=10")
+	n := learning(t, "cassandra-echo-race&at=11")
 	assert.Empty(t, n.View().Unasked)
 	assert.Contains(t, n.View().Prompt.Text, "What will bob be told?")
 }

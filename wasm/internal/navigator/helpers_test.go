@@ -111,6 +111,15 @@ func learning(t *testing.T, scene string) *Navigator {
 	return visit(t, desktop, "#scene="+scene)
 }
 
+// inDetails is like learning, but switches to Details.
+func inDetails(t *testing.T, scene string) *Navigator {
+	t.Helper()
+	n := learning(t, scene)
+	do(t, n, protocol.Intent{Type: "learn"})
+	require.False(t, n.View().Learn)
+	return n
+}
+
 // receive imports a recorded scene's logs as the worker would, and gives them to new pages. It returns the number of
 // the import, which is the same in all of them.
 func receive(t *testing.T, scene string, pages ...*Navigator) *int {

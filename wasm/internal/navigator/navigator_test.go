@@ -93,7 +93,7 @@ func TestLuckIsNoCure(t *testing.T) {
 }
 
 func TestStepAndBackOfScriptsStayInTheRun(t *testing.T) {
-	n := learning(t, "kudu-3266&at=10")
+	n := learning(t, "kudu-3266&at=11")
 	do(t, n, protocol.Intent{Type: "step"})
 	assert.Equal(t, screen.Stop, n.Place().Screen)
 	assert.True(t, n.Place().AtEnd)
@@ -159,7 +159,7 @@ func TestADeckGetsTheClickerBeyondTheStops(t *testing.T) {
 
 func TestALinkForSomebodyElseHasNoGuesses(t *testing.T) {
 	n := learning(t, "kudu-3266&guess=7:1&at=7")
-	assert.Equal(t, map[int]int{n.Place().Step: 1}, n.View().Guesses)
+	assert.Equal(t, map[int]int{n.Place().Position: 1}, n.View().Guesses)
 	assert.Equal(t, "#scene=kudu-3266&variant=default&seed=4334&at=7", n.SharedAddress().String())
 	do(t, n, protocol.Intent{Type: "cure", Variant: "read-index"}, previous)
 	assert.Equal(t, "#scene=kudu-3266&variant=default&seed=4334&screen=changes", n.SharedAddress().String())

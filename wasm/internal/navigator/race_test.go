@@ -83,8 +83,8 @@ func TestACureIsTheSameDiagram(t *testing.T) {
 func TestReleasedOrdersStillReachTheirWays(t *testing.T) {
 	for address, ways := range map[string][2]string{
 		"kudu-3266&at=7":           {"default", "news-first"},
-		"cassandra-echo-race&at=8": {"default", "reply-first"},
-		"soft-state&at=3":          {"default", "ask-later"},
+		"cassandra-echo-race&at=9": {"default", "reply-first"},
+		"soft-state&at=4":          {"default", "ask-later"},
 	} {
 		n := learning(t, address)
 		stop := n.Place().Step

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/trace"
 	"tabletop/internal/teaching/course"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
@@ -18,7 +19,11 @@ func withCourse(t *testing.T, text, layout, address string) *Navigator {
 	t.Helper()
 	c, err := course.Parse("own.course", []byte(text), scenes.Outlines(), nil)
 	require.NoError(t, err)
-	packed, err := json.Marshal(course.Packed{Course: *c})
+	var archived []string
+	for _, sc := range c.Archived {
+		archived = append(archived, sc.Text)
+	}
+	packed, err := json.Marshal(course.Packed{Course: *c, ArchivedTexts: archived})
 	require.NoError(t, err)
 	n := newPage(t, desktop)
 	do(t, n, protocol.Intent{Type: "course", List: c.Lessons, Text: string(packed)},
@@ -68,7 +73,7 @@ func TestAnEmbedKeepsToItsRange(t *testing.T) {
 func TestATalkInADeckKeepsALessonsEnding(t *testing.T) {
 	n := withCourse(t, "version 2\nlesson kudu-tablets\ncard Thanks\n", "", "#part=1")
 	do(t, n, protocol.Intent{Type: "layout", Text: "embed", On: true})
-	do(t, n, protocol.Intent{Type: "seek", Step: new(n.pathEnd()), ByPosition: true}, protocol.Intent{Type: "next"})
+	do(t, n, protocol.Intent{Type: "seek", Step: new(n.Place().Steps)}, protocol.Intent{Type: "next"})
 	assert.EqualValues(t, "remember", n.Place().Screen)
 }
 
@@ -153,6 +158,39 @@ func TestATalkFollowsTheStoryOnEitherWay(t *testing.T) {
 		do(t, n, protocol.Intent{Type: "previous"})
 		assert.Equal(t, "default", n.Place().Variant)
 	}
+}
+
+func TestAStoredTalkShowsAndAsksASkippedStopOfAnArchivedLesson(t *testing.T) {
+	const talk = "version 3\nlesson why-replicate stops=3-4\n caption 4 : Ours.\n ask 4\n"
+	n := withCourse(t, talk, "present", "#part=1")
+	assert.Equal(t, "why-replicate", n.Place().Scene)
+	assert.Equal(t, "But two more servers keep copies. B answers: x = 1.", n.Place().Caption)
+	do(t, n, next)
+	stop := n.Lesson().Stops[n.Place().Position-1]
+	assert.Equal(t, []protocol.PathStop{{Number: 3}, {Event: stop.Event}}, n.View().PathStops)
+	assert.False(t, n.View().Step)
+
+	for _, page := range []*Navigator{n, withCourse(t, talk, "present", n.Address().String())} {
+		assert.Equal(t, "Ours.", page.Place().Caption)
+		require.NotNil(t, page.View().Prompt)
+		assert.Equal(t, "What must B and C agree on, so that their copies stay alike?", page.View().Prompt.Text)
+	}
+	assert.Contains(t, n.Do(protocol.Intent{Type: "guess", ID: "unknown", Option: new(1)}).Error, "no question")
+	do(t, n, protocol.Intent{Type: "guess", ID: stop.Question, Option: new(1)})
+	assert.Equal(t, map[int]int{4: 1}, n.View().Guesses)
+	assert.True(t, n.View().Prompt.Choices[1].Chosen)
+}
+
+func TestAPartOpensItsLessonWithItsSettings(t *testing.T) {
+	n := withCourse(t, "version 4\nlesson sandbox-etcd set=member-count:5\nlesson sandbox-etcd\n", "present", "#part=1")
+	members := func() int {
+		return len(slices.DeleteFunc(slices.Clone(n.session.Trace().Nodes()), func(x trace.Node) bool { return x.Kind == trace.Client }))
+	}
+	assert.Equal(t, 5, members())
+	do(t, n, next)
+	assert.Equal(t, 3, members(), "the next part has no settings")
+	do(t, n, previous)
+	assert.Equal(t, 5, members())
 }
 
 func TestPageUpReturnsFromAWhatIf(t *testing.T) {

@@ -61,7 +61,7 @@ func walk(t *testing.T, sc *scenes.Scene, d device) {
 		state := n.Place()
 		asks := func(q scenes.QuestionReport) bool { return q.Stop == state.Step }
 		if state.Screen == screen.Stop && slices.ContainsFunc(state.Questions, asks) {
-			do(t, n, protocol.Intent{Type: "guess", Step: &state.Step, ByPosition: true, Option: new(1)})
+			do(t, n, protocol.Intent{Type: "guess", Step: &state.Step, Option: new(1)})
 		}
 		way = append(way, placeOf(n))
 		kinds += string(state.Screen) + " "
@@ -116,7 +116,7 @@ func TestWhereStepLeadsInAnEnding(t *testing.T) {
 		{"the last event", desktop, "kudu-1353-stuck-alter&at=e4201", "", "changes, cure hard-state"},
 		{"another proposal", desktop, "kudu-1353-stuck-alter", "full-report", "cure hard-state"},
 		{"a released knob", desktop, "kudu-1353-stuck-alter&knob=300ms", "", ""},
-		{"nothing to cure", desktop, "raft-partition&at=8", "", ""},
+		{"nothing to cure", desktop, "raft-partition&at=9", "", ""},
 		{"a phone", phone, "keeping-copies&at=12", "", "cure ask-majority"},
 		{"a room", present, "kudu-3266&knob=15ms", "",
 			"knob 60ms, changes, cure retry, cure read-index, cure clock-lease, cure check-quorum, cure no-prevote"},
@@ -141,7 +141,7 @@ func TestLogsLeadFromTheirSummaryThroughAnIncidentAndBack(t *testing.T) {
 	stops := len(n.View().Path)
 	require.GreaterOrEqual(t, stops, 2)
 	for i := range stops {
-		require.Equal(t, fmt.Sprintf("#file=my%%20logs&screen=watch&incident=2&at=story-%d", i+1), n.Address().String())
+		require.Equal(t, fmt.Sprintf("#file=my%%20logs&screen=watch&incident=2&at=%d", i+1), n.Address().String())
 		follow(t, reloaded, n.Address().String(), logs)
 		assert.Equal(t, placeOf(n), placeOf(reloaded))
 		do(t, n, next)

@@ -26,15 +26,15 @@ func TestASandboxKeepsACloseUpOpenUntilItIsClickedAgain(t *testing.T) {
 func TestAPreviewIsLabelledAndGoneWithTheFirstStep(t *testing.T) {
 	s := learning(t, "soft-state")
 	assert.Subset(t, drawnWords(s), []string{"lost", "Preview. Step starts at the beginning."})
-	do(t, s, protocol.Intent{Type: "step", Unit: "stop", Animate: true, ByPosition: true})
+	do(t, s, protocol.Intent{Type: "step", Unit: "stop", Animate: true})
 	assert.NotContains(t, drawnWords(s), "lost")
 }
 
 func TestAScreenReaderIsToldOfTheInstantThatIsDrawn(t *testing.T) {
 	s := learning(t, "recover-dead-master")
 	const beforeCrash = 3
-	do(t, s, protocol.Intent{Type: "seek", Step: new(beforeCrash), ByPosition: true})
+	seekPosition(t, s, beforeCrash)
 	assert.NotContains(t, s.State().Twin, "crashed")
-	do(t, s, protocol.Intent{Type: "seek", Step: new(beforeCrash + 1), ByPosition: true})
+	seekPosition(t, s, beforeCrash+1)
 	assert.Contains(t, s.State().Twin, "crashed")
 }

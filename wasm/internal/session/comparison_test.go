@@ -38,10 +38,11 @@ func TestTheFailureVanishes(t *testing.T) {
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", AtUs: number(parted)}))
 	assert.Contains(t, modelOf(s.Display.Beside()).Hint, "parted at")
 
+	beside := s.Display.Beside().Run()
 	for want := 3; want <= 7; want++ { // The runs have diverged, and reach the same stops a few milliseconds apart.
 		require.NoError(t, s.Do(protocol.Intent{Type: "step"}))
 		assert.Equal(t, want, s.State().Step)
-		assert.Equal(t, s.Display.Beside().Run().WithoutNamedStops().Stops[want-1].Caption, s.Place().Beside.Caption)
+		assert.Equal(t, beside.Stops[beside.Path()[want-1]-1].Caption, s.Place().Beside.Caption)
 	}
 	told := map[string]bool{}
 	for !s.State().AtEnd {
@@ -49,7 +50,8 @@ func TestTheFailureVanishes(t *testing.T) {
 		assert.Equal(t, s.player.At(), modelOf(s.Display.Beside()).At)
 		told[s.State().Beside.Caption] = true
 	}
-	for _, stop := range s.Display.Beside().Run().WithoutNamedStops().Stops[7:] {
+	for _, position := range beside.Path()[7:] {
+		stop := beside.Stops[position-1]
 		assert.True(t, told[stop.Caption], "passed by: %s", stop.Caption)
 	}
 	longest := s.Display.Beside().Run().Trace.End()

@@ -35,12 +35,6 @@ func wordsOf(s *Session) (stops []protocol.Stop) {
 	return stops
 }
 
-// atStop completes an intent that is about the stop that the viewer sees under a number.
-func atStop(s *Session, seen int, x protocol.Intent) protocol.Intent {
-	x.Step, x.ByPosition = new(s.Run().Path()[seen-1]), true
-	return x
-}
-
 func TestAPostMortemKeepsTheResultOfItsOwnIncident(t *testing.T) {
 	results := map[int]*report.Rehearsal{
 		staleLeaderIncident:     {Head: []string{"change", "effect"}, Rows: [][]string{{"a <b>lease</b>", "helps"}}},
@@ -62,9 +56,9 @@ func TestAPostMortemKeepsTheResultOfItsOwnIncident(t *testing.T) {
 func TestEditsSurviveLeavingSavingAndOpening(t *testing.T) {
 	s := watching(t)
 	before := wordsOf(s)
-	require.NoError(t, s.Do(atStop(s, 2, protocol.Intent{Type: "edit-stop", Text: "The VM <b>froze</b>.", Value: "See\nthe ticket."})))
-	require.NoError(t, s.Do(atStop(s, 4, protocol.Intent{Type: "edit-stop", Text: before[3].Caption, Value: "Only a note."})))
-	require.NoError(t, s.Do(atStop(s, 3, protocol.Intent{Type: "drop-stop"})))
+	require.NoError(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(2), Text: "The VM <b>froze</b>.", Value: "See\nthe ticket."}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(4), Text: before[3].Caption, Value: "Only a note."}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "drop-stop", Step: new(3)}))
 	edited := wordsOf(s)
 	require.Len(t, edited, len(before)-1)
 	assert.Equal(t, []any{"The VM <b>froze</b>.", "See\nthe ticket.", true}, []any{
@@ -115,31 +109,33 @@ func TestAnEditThatCannotBeMadeChangesNothing(t *testing.T) {
 	s := watching(t)
 	before := wordsOf(s)
 	require.ErrorContains(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(99)}), "a step from 1 to")
-	require.ErrorContains(t, s.Do(protocol.Intent{Type: "drop-stop"}), "a step from 1 to")
+	require.ErrorContains(t, s.Do(protocol.Intent{Type: "drop-stop", Step: new(0)}), "a step from 1 to")
 	require.ErrorContains(t, s.Do(protocol.Intent{
 		Type: "edit-stop", Step: new(1), Text: strings.Repeat("x", 241),
 	}), "at most 240")
 	assert.Equal(t, before, wordsOf(s))
 	for range len(before) - 1 {
-		require.NoError(t, s.Do(atStop(s, 1, protocol.Intent{Type: "drop-stop"})))
+		require.NoError(t, s.Do(protocol.Intent{Type: "drop-stop", Step: new(1)}))
 	}
-	require.ErrorContains(t, s.Do(atStop(s, 1, protocol.Intent{Type: "drop-stop"})), "the only stop")
+	require.ErrorContains(t, s.Do(protocol.Intent{Type: "drop-stop", Step: new(1)}), "the only stop")
 	require.NoError(t, s.Apply(false, s.StopWatching))
 	require.ErrorContains(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(1)}), "must be watched")
 	require.ErrorContains(t, s.WritePostMortem(&strings.Builder{}, nil, true), "must be watched")
 }
 
-func TestAStopOffThePathKeepsItsNumberAndIsSavedOnlyIfItIsEdited(t *testing.T) {
+func TestAStopOffThePathHasNoNumberAndIsSavedOnlyIfItIsEdited(t *testing.T) {
 	s := watching(t)
 	told, all := wordsOf(s), s.Lesson().Stops
 	observed := slices.IndexFunc(all, func(stop protocol.Stop) bool { return strings.HasPrefix(stop.Name, "logged-") })
 	require.Positive(t, observed)
 	assert.NotEmpty(t, all[observed].Lines)
+	assert.Zero(t, all[observed].Number)
 
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: new(3)}))
-	assert.Equal(t, "m3 times out waiting for the leader m1, and asks for pre-votes.", s.State().Caption, "as it was released")
+	assert.Equal(t, told[2].Caption, s.State().Caption)
 	require.NoError(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(3), Text: "By number."}))
-	require.NoError(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(observed + 1), ByPosition: true, Text: "By position."}))
+	do(t, s, protocol.Intent{Type: "seek", Event: &all[observed].Event}, protocol.Intent{Type: "edit-stop", Text: "Where it is shown."})
+	assert.True(t, s.Lesson().Stops[observed].Reworded)
 
 	var file strings.Builder
 	require.NoError(t, s.WritePostMortem(&file, nil, true))
@@ -151,8 +147,8 @@ func TestAStopOffThePathKeepsItsNumberAndIsSavedOnlyIfItIsEdited(t *testing.T) {
 			edited = append(edited, stop.Caption)
 		}
 	}
-	assert.ElementsMatch(t, []string{"By number.", "By position."}, edited)
-	assert.Len(t, wordsOf(colleague), len(told)+2)
+	assert.ElementsMatch(t, []string{"By number.", "Where it is shown."}, edited)
+	assert.Len(t, wordsOf(colleague), len(told)+1)
 }
 
 func TestANameLeavesTheFileWithTheStopsThatHaveIt(t *testing.T) {
@@ -175,7 +171,7 @@ func TestANameLeavesTheFileWithTheStopsThatHaveIt(t *testing.T) {
 
 	for i, stop := range slices.Backward(wordsOf(s)) {
 		if strings.Contains(stop.Caption, table) {
-			require.NoError(t, s.Do(atStop(s, i+1, protocol.Intent{Type: "drop-stop"})))
+			require.NoError(t, s.Do(protocol.Intent{Type: "drop-stop", Step: new(i + 1)}))
 		}
 	}
 	page, unpacked = saved(false)

@@ -39,12 +39,16 @@ func (v viewer) stop(n int) { v.do(protocol.Intent{Type: "seek", Step: &n}) }
 func TestDiagramText(t *testing.T) {
 	datadriven.RunTest(t, "testdata/diagrams.txt", func(t *testing.T, d *datadriven.TestData) string {
 		var scene, variant string
-		var at int
+		var at, position int
 		d.ScanArgs(t, "scene", &scene)
-		d.ScanArgs(t, "at", &at)
 		d.MaybeScanArgs(t, "variant", &variant)
 		v := lesson(t, scene, variant)
-		v.stop(at)
+		if d.MaybeScanArgs(t, "position", &position) { // A skipped stop has no number.
+			seekPosition(t, v.Session, position)
+		} else {
+			d.ScanArgs(t, "at", &at)
+			v.stop(at)
+		}
 		v.do(protocol.Intent{Type: "show", Text: d.Input})
 		return strings.Join(v.Display.DiagramText(), "\n")
 	})
@@ -63,7 +67,7 @@ func TestEveryStopShowsItsSubject(t *testing.T) {
 				} {
 					v.Display.Arrange(size, draw.Rect{})
 					for n := range v.run.Data().Stops {
-						v.do(protocol.Intent{Type: "seek", Step: new(n + 1), ByPosition: true})
+						seekPosition(t, v.Session, n+1)
 						var state protocol.State
 						v.Display.DescribeFocus(&state, v.run)
 						where := fmt.Sprintf("stop %d at %v", n+1, size)
@@ -128,7 +132,7 @@ func TestManyTabletsAreCounted(t *testing.T) {
 
 func TestALogEntryTellsItsTermUnderThePointer(t *testing.T) {
 	v := lesson(t, "raft-partition", "")
-	v.stop(6)
+	v.stop(7)
 	var told []string
 	for x := float32(380); x < 860; x += 10 {
 		told = append(told, v.Display.Hit(x, v.State().Nodes[2].Y).Text)
@@ -150,7 +154,7 @@ func TestASelectionIsTheSubjectOfItsOwnStopOnly(t *testing.T) {
 func TestAChosenDiagramStaysUntilTheLessonChoosesAgain(t *testing.T) {
 	v := lesson(t, "soft-state", "")
 	v.do(protocol.Intent{Type: "show", Text: "log of orders #2"})
-	v.stop(4)
+	v.stop(5)
 	assert.Equal(t, "log of orders #2", v.Place().Show)
 	assert.Contains(t, v.Display.DiagramText()[0], "Log of orders #2")
 	assert.ErrorContains(t, v.Do(protocol.Intent{Type: "show", Text: "map M9"}), `unknown node "M9"`)
@@ -168,7 +172,7 @@ func TestTheLegendHasWhatIsOnScreen(t *testing.T) {
 	}
 	v := lesson(t, "failover", "")
 	assert.NotContains(t, shapes(v, 1), "Hatching")
-	assert.Subset(t, shapes(v, 5), []string{"Hatching", "Hatched bar in the timeline"})
+	assert.Subset(t, shapes(v, 3), []string{"Hatching", "Hatched bar in the timeline"})
 	assert.Contains(t, shapes(lesson(t, "kudu-1353-stuck-alter", ""), 7), "Dashed outline")
 	assert.NotContains(t, shapes(lesson(t, "cassandra-17461-v1", ""), 3), "Hexagon")
 }

@@ -34,8 +34,7 @@ func frameOf(s *Session) *draw.List {
 
 // filmOf plays the step to the stop at a position.
 func filmOf(t *testing.T, s *Session, stop int) film {
-	do(t, s, protocol.Intent{Type: "seek", Step: new(stop - 1), ByPosition: true},
-		protocol.Intent{Type: "step", Unit: "stop", Animate: true, ByPosition: true})
+	startStepTo(t, s, stop)
 	return record(t, s)
 }
 
@@ -102,7 +101,7 @@ func TestEveryStepOfTheListedLessonsCanBeFollowed(t *testing.T) {
 			hasMotion := !slices.Equal(f[4].Ops, f[len(f)-5].Ops)
 			assert.False(t, hasMotion && slices.Equal(f[4].Ops, f[5].Ops), "%s stands still after half a second", name)
 
-			do(t, s, protocol.Intent{Type: "seek", Step: new(i + 1), ByPosition: true})
+			seekPosition(t, s, i+1)
 			require.True(t, slices.Equal(frameOf(s).Ops, f[len(f)-1].Ops), "%s ends in its picture", name)
 			for _, box := range boxesOfState(s) {
 				assert.Empty(t, f.jumps(box), name)
@@ -196,7 +195,7 @@ func TestAPhoneShowsEveryNodeAndSubject(t *testing.T) {
 	for _, id := range chapter.CorePath() {
 		s := learning(t, id)
 		for i, stop := range s.run.Data().Stops {
-			do(t, s, protocol.Intent{Type: "seek", Step: new(i + 1), ByPosition: true})
+			seekPosition(t, s, i+1)
 			phone := draw.Point{X: 390, Y: 432} // This is the stage in a window of 390×664.
 			followsQuestion := i > 0 && s.run.Data().Stops[i-1].Question != nil
 			if stop.Question != nil || stop.Turn != nil || followsQuestion {

@@ -27,6 +27,19 @@ func do(t *testing.T, s *Session, intents ...protocol.Intent) {
 	}
 }
 
+// seekPosition jumps to the stop at a position. An intent cannot do that for a skipped stop, which has no number.
+func seekPosition(t *testing.T, s *Session, position int) {
+	t.Helper()
+	require.NoError(t, s.Apply(false, func() error { return s.SeekPosition(position) }))
+}
+
+// startStepTo begins to play the step into the stop at a position, even if that stop is skipped.
+func startStepTo(t *testing.T, s *Session, position int) {
+	t.Helper()
+	seekPosition(t, s, position-1)
+	require.NoError(t, s.Apply(true, func() error { return s.Step("stop", true) }))
+}
+
 func learning(t *testing.T, scene string) *Session {
 	t.Helper()
 	s := New()

@@ -86,7 +86,7 @@ func TestSentencesThatWentWrongAreBound(t *testing.T) {
 		"All 3 tablet servers sent m3 a full report": {"t1: full report", "t2: full report", "t3: full report"},
 	} {
 		i := slices.IndexFunc(s.Lesson().Stops, func(stop protocol.Stop) bool { return strings.HasPrefix(stop.Caption, caption) })
-		do(t, s, protocol.Intent{Type: "seek", Step: new(i + 1), ByPosition: true})
+		seekPosition(t, s, i+1)
 		assert.Subset(t, drawnWords(s), reports, caption)
 	}
 }
@@ -97,7 +97,7 @@ func TestTheStopsOfKudusLogsShowWhatTheySay(t *testing.T) {
 		s := watchingRecording(t, recording)
 		i := slices.IndexFunc(s.Lesson().Stops, func(stop protocol.Stop) bool { return strings.HasPrefix(stop.Caption, caption) })
 		require.NotEqual(t, -1, i, caption)
-		do(t, s, protocol.Intent{Type: "seek", Step: new(i + 1), ByPosition: true})
+		seekPosition(t, s, i+1)
 		return drawnWords(s)
 	}
 	assert.Contains(t, wordsAt("trials/kudu-cuts/heartbeats-cut", "t3 could not reach m3"), "cut, inferred")
@@ -151,8 +151,7 @@ func unseenInStops(t *testing.T, s *Session) (complaints []string) {
 		complain := func(format string, args ...any) {
 			complaints = append(complaints, fmt.Sprintf("stop %d: ", i+1)+fmt.Sprintf(format, args...))
 		}
-		do(t, s, protocol.Intent{Type: "seek", Step: new(i), ByPosition: true},
-			protocol.Intent{Type: "step", Unit: "stop", Animate: true, ByPosition: true})
+		startStepTo(t, s, i+1)
 		during, focus := s.Display.References(), stop.Focus()
 		for _, early := range valuesBeforeTheirCauses(s, focus) {
 			complain("“%s” appears before its cause", early)

@@ -18,9 +18,9 @@ func TestScrubbingStaysWithinEachStepOfTheCourse(t *testing.T) {
 	for _, id := range testsize.Sample(chapter.CorePath(), 2) {
 		s := learning(t, id)
 		for stop := 1; !s.run.Data().Growing() && stop <= len(s.run.Data().Stops); stop++ {
-			do(t, s, protocol.Intent{Type: "seek", Step: number(stop - 1), ByPosition: true})
+			seekPosition(t, s, stop-1)
 			before := s.Place()
-			do(t, s, protocol.Intent{Type: "seek", Step: &stop, ByPosition: true})
+			seekPosition(t, s, stop)
 			end := s.Place()
 			if s.Scrubbed() == nil {
 				require.Equal(t, before.AtUs, end.AtUs, "%s: time passes on the way to stop %d", id, stop)

@@ -77,11 +77,11 @@ func TestAStopIsAboutANode(t *testing.T) {
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(4)}))
 	assert.Equal(t, "M2", s.State().About)
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "failover"}))
-	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(7)}))
-	leader := s.State().About
-	assert.NotEqual(t, "M1", leader, "which is paused")
-	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(8)}))
-	assert.Equal(t, leader, s.State().About, "rows are counted, whoever leads")
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(4)}))
+	assert.Equal(t, "M2", s.State().About, "the new leader, and not the paused M1")
+	do(t, s, protocol.Intent{Type: "open", Scene: "kudu-server-dies"}, protocol.Intent{Type: "seek", Step: number(3)})
+	require.Zero(t, s.Run().Stops[2].Node, "rows are counted, whoever leads")
+	assert.Equal(t, "M1", s.State().About, "the node of the stop before stays")
 }
 
 func TestWhatHasNotStartedHasNotCrashed(t *testing.T) {
@@ -258,13 +258,13 @@ func TestOwnSceneFile(t *testing.T) {
 	assert.Equal(t, "mine.scene", s.State().File)
 	assert.Contains(t, s.Library.Entries()[known-1].Heading, "mine.scene", "and the list says so")
 	assert.Equal(t, "Your scenes", s.Library.Entries()[known-1].Chapter)
-	assert.Equal(t, "Foundations", s.Library.Entries()[0].Chapter)
+	assert.Equal(t, "Copies and a leader", s.Library.Entries()[0].Chapter)
 }
 
 // One event may satisfy several stops, and each of them is still a separate step.
 func TestStopsOfOneInstant(t *testing.T) {
 	s := opened(t)
-	run := *s.Run().WithoutNamedStops()
+	run := *s.Run()
 	last := trace.EventID(len(run.Trace.Events) - 1)
 	run.Stops = []scenes.Stop{{Event: 5}, {Event: 5}, {Event: 6}, {Event: last}, {Event: last}}
 	assert.Equal(t, []trace.EventID{5, 6, 7, last - 1, last}, run.StopEvents())

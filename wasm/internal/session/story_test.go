@@ -11,7 +11,6 @@ import (
 	"tabletop/internal/testkit/drawtest"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/render/draw"
-	"tabletop/wasm/internal/protocol"
 )
 
 // storyOf returns the positions of the stops that Step visits, counted from 1.
@@ -29,7 +28,7 @@ func seekStory(t *testing.T, s *Session, caption string) {
 	story := storyOf(s)
 	i := slices.IndexFunc(story, func(position int) bool { return strings.Contains(s.Run().Stops[position-1].Caption, caption) })
 	require.NotEqual(t, -1, i, caption)
-	do(t, s, protocol.Intent{Type: "seek", Step: &story[i], ByPosition: true})
+	seekPosition(t, s, story[i])
 }
 
 func TestEveryStopOfAStoryIsReadable(t *testing.T) {
@@ -43,7 +42,7 @@ func TestEveryStopOfAStoryIsReadable(t *testing.T) {
 		for _, size := range []draw.Point{{X: 1280, Y: 440}, {X: 1024, Y: 500}, {X: 390, Y: 520}} {
 			s.Display.Arrange(size, draw.Rect{})
 			for _, position := range storyOf(s) {
-				do(t, s, protocol.Intent{Type: "seek", Step: &position, ByPosition: true})
+				seekPosition(t, s, position)
 				assert.Empty(t, drawtest.Unreadable(frameOf(s), size), "%s, %v: %s", recording, size, s.State().Caption)
 				assert.NotContains(t, drawnWords(s), "?")
 			}

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -19,8 +20,11 @@ func TestAnIncidentIsWatchedInStops(t *testing.T) {
 	events, last := s.State().Events, len(logs.Incidents)
 	require.ErrorContains(t, watch(s, last+1), "no incident")
 	require.NoError(t, watch(s, last))
+	// The turning points lie between the named stops of the story. They have no numbers, so their events lead to them.
+	points := slices.DeleteFunc(s.Lesson().Stops, func(stop protocol.Stop) bool { return stop.Name != "" })
+	require.Len(t, points, len(logs.Stops[last-1]))
 	for i, stop := range logs.Stops[last-1] {
-		require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: new(i + 1)}))
+		require.NoError(t, s.Do(protocol.Intent{Type: "seek", Event: &points[i].Event}))
 		state := s.State()
 		assert.Equal(t, stop.Caption, state.Caption)
 		assert.NotEmpty(t, state.Subjects)

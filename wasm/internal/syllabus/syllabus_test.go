@@ -10,10 +10,10 @@ import (
 
 var catalogue = entries{
 	{ID: "last", InCourse: true, Core: 4},
-	{ID: "first", InCourse: true, Core: 1, Replaces: "old"},
+	{ID: "first", InCourse: true, Core: 1},
 	{ID: "challenge", InCourse: true, Core: 2, Challenge: true},
 	{ID: "second", InCourse: true, Core: 3},
-	{ID: "old", InCourse: true, Unlisted: true},
+	{ID: "unlisted", InCourse: true, Unlisted: true},
 	{ID: "clocks-1", InCourse: true, Chapter: "clocks"},
 	{ID: "clocks-2", InCourse: true, Chapter: "clocks"},
 	{ID: "clocks-3", InCourse: true, Chapter: "clocks"},
@@ -39,13 +39,13 @@ func TestWhatFollowsAScene(t *testing.T) {
 		want   onward
 	}{
 		{nil, "first", onward{next: "challenge", lesson: "second", number: 1, lessons: 3, announced: true}},
-		{nil, "old", onward{next: "challenge", lesson: "second", lessons: 3, announced: true}},
+		{nil, "unlisted", onward{announced: true}},
 		{nil, "challenge", onward{next: "second", lessons: 3, announced: true}},
 		{nil, "last", onward{number: 3, lessons: 3, ends: true, announced: true}},
 		{nil, "clocks-3", onward{next: "disks-1", announced: true}},
 		{nil, "sandbox", onward{announced: true}},
 		{[]string{"first", "unknown", "last"}, "first", onward{next: "last", number: 1, lessons: 2}},
-		{[]string{"old", "second"}, "old", onward{next: "second", number: 1, lessons: 2, announced: true}},
+		{[]string{"unlisted", "second"}, "unlisted", onward{next: "second", number: 1, lessons: 2, announced: true}},
 	} {
 		o := New(catalogue, c.chosen).After(c.id)
 		got := onward{idOf(o.Next), idOf(o.Lesson), o.Number, o.Lessons, o.EndsCourse, o.Announced}
