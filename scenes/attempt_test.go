@@ -152,7 +152,7 @@ func stopsThatHold(t *testing.T, lesson *Run, task *Turn, move string) (list str
 	if rest == nil {
 		return ""
 	}
-	assert.Equal(t, lesson.WithNamedStops().StopLabel(rest.Last), rest.Run.StopLabel(rest.Last), move)
+	assert.Equal(t, lesson.StopLink(rest.Last), rest.Run.StopLink(rest.Last), move)
 	for _, stop := range rest.Run.Stops[rest.Verdict:rest.Last] {
 		if !stop.Skipped {
 			list += "\n    then: " + stop.Caption

@@ -2,6 +2,7 @@ package scenes
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -21,6 +22,8 @@ func TestFaultLeavesWhatCameBefore(t *testing.T) {
 		t.Run(s.ID, func(t *testing.T) {
 			testsize.NeedsFullExcept(t, "kudu-3266", "paxos-promises")
 			original, compared := run(t, s, Options{}), 0
+			isNamed := func(stop Stop) bool { return stop.Name != "" } // A run may lack these.
+			original.Stops = slices.DeleteFunc(original.Stops, isNamed)
 			for i, stop := range original.Stops {
 				if !stop.Occurred || i+1 == late[s.ID] || !testsize.IsRelease() && i%3 != 0 {
 					continue
@@ -38,6 +41,7 @@ func TestFaultLeavesWhatCameBefore(t *testing.T) {
 							continue // it is down already
 						}
 						compared++
+						got.Stops = slices.DeleteFunc(got.Stops, isNamed)
 						for k, before := range original.Stops[:i+1] {
 							require.Equal(t, before.Caption, got.Stops[k].Caption, "stop %d", k+1)
 							require.Equal(t, fmt.Sprint(before.Occurred, before.Event), fmt.Sprint(got.Stops[k].Occurred, got.Stops[k].Event),

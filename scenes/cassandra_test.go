@@ -189,7 +189,7 @@ func TestWhatTheCassandraLessonsPredict(t *testing.T) {
 	documented := func(r *Run) bool { return r.AsDocumented }
 	bothApplied := func(r *Run) bool { return slices.Equal(clientResults(r), []string{"applied", "applied"}) }
 	timedOut := func(result string) bool { return strings.HasPrefix(result, "CasWriteTimeoutException") }
-	race, movement := find(t, "cassandra-echo-race"), find(t, "cassandra-range-movement")
+	race, movement := find(t, "cassandra-echo-race"), cassandraCase(t, "range-movement")
 	const twoInserts = "-- script --\nforget node1 node4\npartition node4 node2\npartition node1 node3\n" +
 		"insert 0 red at=node4\nwait 3s\ninsert 0 blue at=node1\nwait 6s\n"
 	sandbox := withSceneText(t, find(t, "cassandra-live"), "-- script --\nmay-time-out workload 1\nwait 8500ms\n", twoInserts)

@@ -23,6 +23,14 @@ func TestEveryLessonSaysWhatItIsAboutAndWhatToRemember(t *testing.T) {
 	}
 }
 
+func TestPreVoteKeepsANodeThatWasCutOffFromDeposingTheLeader(t *testing.T) {
+	for variant, deposes := range map[string]bool{"cut-off": true, "pre-vote": false} {
+		r := run(t, find(t, "raft-leader-election"), Options{Variant: variant})
+		stepsDown := slices.ContainsFunc(r.Trace.Events, func(e trace.Event) bool { return e.Kind == trace.StepDown })
+		assert.Equal(t, deposes, stepsDown, variant)
+	}
+}
+
 func TestClaimsOfTheFoundations(t *testing.T) {
 	for _, c := range []struct {
 		scene, variant, claim string
@@ -31,11 +39,9 @@ func TestClaimsOfTheFoundations(t *testing.T) {
 		text                  string
 		count                 int // how many there are between that stop and the previous stop
 	}{
-		{"raft-election", "default", "a split vote", 7, trace.VoteDenied, "already voted", 2},
-		{"raft-election", "default", "the node that was cut off deposes the leader", 10, trace.StepDown, "", 1},
-		{"raft-election", "pre-vote", "with pre-vote it does not", 11, trace.StepDown, "", 0},
-		{"raft-replication", "default", "an old log is refused", 7, trace.VoteDenied, "its log is newer", 1},
-		{"raft-partition", "default", "the minority's entry is overwritten", 7, trace.Truncate, "", 1},
+		{"raft-leader-election", "default", "a split vote", 13, trace.VoteDenied, "already voted", 2},
+		{"raft-replication", "default", "an old log is refused", 9, trace.VoteDenied, "its log is newer", 1},
+		{"raft-partition", "default", "the minority's entry is overwritten", 8, trace.Truncate, "", 1},
 	} {
 		r := run(t, find(t, c.scene), Options{Variant: c.variant})
 		between := slices.Clone(r.Trace.Events[r.Stops[c.stop-2].Event+1 : r.Stops[c.stop-1].Event+1])
@@ -51,7 +57,7 @@ func TestQuestionsUseOnlyTermsThatWereTaught(t *testing.T) {
 	var taught []Term
 	for _, s := range simulations() {
 		taught = append(taught, s.TermsIn(s.Story)...)
-		for _, stop := range run(t, s, Options{}).WithNamedStops().Stops {
+		for _, stop := range run(t, s, Options{}).Stops {
 			taught = append(taught, s.TermsIn(stop.Note)...)
 			if q := stop.Question; q != nil {
 				assert.Subset(t, taught, s.TermsIn(q.Text+" "+strings.Join(q.Options, " ")), "%s: %s", s.ID, q.Text)
@@ -101,7 +107,7 @@ func TestAWordIsExplainedOnlyInTheSenseThatItHas(t *testing.T) {
 		assert.Equal(t, c.want, strings.Join(headings, ", "), c.text)
 	}
 	assert.Contains(t, find(t, "raft-replication").TermsIn("committed")[0].Meaning, "of its own term")
-	assert.Contains(t, find(t, "paxos-basics").TermsIn("committed")[0].Meaning, "need not reach a majority")
+	assert.Contains(t, find(t, "paxos-promises").TermsIn("committed")[0].Meaning, "need not reach a majority")
 }
 
 func TestMistakesInAChallenge(t *testing.T) {

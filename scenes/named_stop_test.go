@@ -1,6 +1,7 @@
 package scenes
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -32,43 +33,66 @@ func sceneWith(t *testing.T, script string) *Scene {
 	return s
 }
 
-func labelsOf(r *Run) (labels []string) {
-	for i := range r.Stops {
-		labels = append(labels, r.StopLabel(i+1))
+func namesOf(r *Run) (names []string) {
+	for _, stop := range r.Stops {
+		names = append(names, stop.Name)
 	}
-	return labels
+	return names
 }
 
-func TestANamedStopStandsBetweenTheNumberedOnes(t *testing.T) {
-	numbered := run(t, sceneWith(t, withNamedStops), Options{})
-	whole := numbered.WithNamedStops()
+func linksOf(r *Run) (links []string) {
+	for i := range r.Stops {
+		links = append(links, r.StopLink(i+1))
+	}
+	return links
+}
 
-	assert.Equal(t, []string{"1", "2"}, labelsOf(numbered))
-	assert.Equal(t, []string{"1", "again", "campaign", "2"}, labelsOf(whole))
-	assert.Equal(t, "A still leads term 1.", whole.Stops[1].Caption)
-	assert.Same(t, numbered, whole.WithoutNamedStops())
+func TestANamedStopCountsLikeAnyOther(t *testing.T) {
+	r := run(t, sceneWith(t, withNamedStops), Options{})
+	assert.Equal(t, []string{"", "again", "campaign", ""}, namesOf(r))
+	assert.Equal(t, []string{"1", "2", "3", "4"}, linksOf(r))
+	assert.Equal(t, "A still leads term 1.", r.Stops[1].Caption)
+	assert.IsIncreasing(t, r.StopEvents())
 
-	assert.Equal(t, []int{0, 1, 1, 2}, []int{whole.StopNumber(0), whole.StopNumber(1), whole.StopNumber(3), whole.StopNumber(4)})
-	positions := []int{whole.StopPosition(0), whole.StopPosition(1), whole.StopPosition(2), whole.StopPosition(3)}
-	assert.Equal(t, []int{0, 1, 4, 5}, positions)
-	position, err := whole.FindStop("campaign")
+	position, err := r.FindStop("campaign")
 	require.NoError(t, err)
 	assert.Equal(t, 3, position)
-	_, err = whole.FindStop("nothing")
+	_, err = r.FindStop("nothing")
 	require.ErrorContains(t, err, "want a number or one of again, campaign")
+}
 
-	events := whole.StopEvents()
-	assert.IsIncreasing(t, events)
-	assert.Equal(t, numbered.StopEvents()[1], events[3])
+func TestASkippedStopHasNoNumber(t *testing.T) {
+	skipping := strings.NewReplacer("  caption A leads.", "  skip\n  caption A leads.", "  point ", "  skip\n  point ")
+	sc := sceneWith(t, skipping.Replace(withNamedStops))
+	r := run(t, sc, Options{})
+	assert.Equal(t, []string{fmt.Sprint("e", r.StopEvents()[0]+1), "1", "campaign", "2"}, linksOf(r))
+	assert.Equal(t, []int{0, 1, 1, 2}, []int{r.Reached(1), r.Reached(2), r.Reached(3), r.Reached(4)})
+	assert.Equal(t, 2, sc.Steps())
+	for i, stop := range r.Report().Stops {
+		assert.Equal(t, []int{0, 1, 0, 2}[i], stop.Number)
+		assert.Equal(t, stop.Number, sc.ListStops()[i].Number)
+	}
+
+	position, err := r.Position(2)
+	require.NoError(t, err)
+	assert.Equal(t, 4, position)
+	_, err = r.Position(3)
+	assert.EqualError(t, err, "there is no stop 3; valid: 0 to 2")
+}
+
+func TestAMissedStopIsReportedByItsNumber(t *testing.T) {
+	sc := sceneWith(t, strings.Replace(withNamedStops, "ready leader since crashed", "process B paused within 5s", 1))
+	assert.Contains(t, run(t, sc, Options{}).Deviations()[0], "expects stop 4,")
+	sample, err := sc.Measure(Options{})
+	require.NoError(t, err)
+	assert.Equal(t, 4, sample.Deviation.Stop)
 }
 
 func TestATaskIsHandedToTheLastStopAboveIt(t *testing.T) {
-	numbered := run(t, sceneWith(t, withNamedStops), Options{})
-	whole := numbered.WithNamedStops()
-	assert.NotNil(t, numbered.Stops[0].Turn)
-	assert.Nil(t, whole.Stops[0].Turn)
-	require.NotNil(t, whole.Stops[1].Turn)
-	assert.Equal(t, "Stop A.", whole.Stops[1].Turn.Text)
+	r := run(t, sceneWith(t, withNamedStops), Options{})
+	assert.Nil(t, r.Stops[0].Turn)
+	require.NotNil(t, r.Stops[1].Turn)
+	assert.Equal(t, "Stop A.", r.Stops[1].Turn.Text)
 }
 
 func TestANamedStopDoesNotChangeTheRun(t *testing.T) {
@@ -76,7 +100,7 @@ func TestANamedStopDoesNotChangeTheRun(t *testing.T) {
 	without := strings.NewReplacer("named-stop", "#", "  caption A still", "#", "  caption {last", "#", "  point", "#")
 	assert.Equal(t, hashOf(without.Replace(withNamedStops)), hashOf(withNamedStops))
 
-	// A numbered stop in the same place makes the script wait, which delays the following wait.
+	// A line "stop" in the same place makes the script wait, which delays the following wait.
 	holding := strings.NewReplacer("named-stop campaign", "stop", "wait 100ms", "wait 5s")
 	longerWait := strings.Replace(withNamedStops, "wait 100ms", "wait 5s", 1)
 	assert.NotEqual(t, hashOf(longerWait), hashOf(holding.Replace(withNamedStops)))
@@ -86,7 +110,8 @@ func TestARunThatMissesANamedStopLacksIt(t *testing.T) {
 	script := strings.Replace(withNamedStops, "role last-candidate pre-candidate", "process B paused", 1)
 	r := run(t, sceneWith(t, script), Options{})
 	assert.True(t, r.AsDocumented)
-	assert.Equal(t, []string{"1", "again", "2"}, labelsOf(r.WithNamedStops()))
+	assert.Equal(t, []string{"", "again", ""}, namesOf(r))
+	assert.Equal(t, 3, r.Scene.Contents(nil).Stops[3].Number, "a course has the numbers of the run")
 	require.Len(t, r.Warnings, 1)
 	assert.Contains(t, r.Warnings[0].Text, "this run lacks the stop campaign")
 }

@@ -1,6 +1,7 @@
 package scenes
 
 import (
+	"io/fs"
 	"slices"
 	"strings"
 	"testing"
@@ -36,7 +37,7 @@ func TestAQuestionComesOneStepBeforeItsAnswer(t *testing.T) {
 		if s.Unlisted || s.IsDrill() {
 			continue
 		}
-		r := run(t, s, Options{}).WithNamedStops()
+		r := run(t, s, Options{})
 		require.True(t, r.AsDocumented, s.ID)
 		path, events := r.Path(), r.StopEvents()
 		for i, n := range path {
@@ -58,15 +59,6 @@ func TestEachRecordingIsOfferedByAListedLesson(t *testing.T) {
 		}
 		assert.True(t, recording.Kind != Recorded || slices.ContainsFunc(all, offers), recording.ID)
 	}
-}
-
-func TestAFinishedCourseStaysFinished(t *testing.T) {
-	of4c574812 := strings.Fields(`why-replicate raft-election raft-replication raft-partition challenge-lost-entry kudu-basics
-		kudu-server-dies kudu-3266 challenge-stale-answer hard-soft kudu-1353 challenge-stuck-alter paxos-basics
-		cassandra-both-writes challenge-both-writes drill drill-kudu`)
-	assert.Subset(t, chapter.WithSuccessors(of4c574812), chapter.PathOf(of4c574812))
-	assert.Equal(t, chapter.CorePath(), chapter.PathOf(of4c574812[:12]))
-	assert.Equal(t, chapter.CorePath(), chapter.PathOf(chapter.CorePath()[1:]))
 }
 
 func TestMistakesInADecision(t *testing.T) {
@@ -120,4 +112,14 @@ func TestWhatStopsWithTheOnlyMaster(t *testing.T) {
 			assert.Equal(t, bad, r.Bad, "%s %d", variant, seed+1)
 		}
 	}
+}
+
+func TestTheCatalogueHasEachLessonFileOnce(t *testing.T) {
+	var want []string
+	for _, id := range chapter.IDs() {
+		want = append(want, "lessons/"+id+".scene")
+	}
+	got, err := fs.Glob(files, "lessons/*.scene")
+	require.NoError(t, err)
+	assert.ElementsMatch(t, want, got)
 }

@@ -28,11 +28,9 @@ func questionsOf(r *Run) (all []*Question) {
 func TestTheAnswersAreTheEngines(t *testing.T) {
 	testsize.NeedsFull(t)
 	t.Parallel()
-	for id, operation := range map[string]string{"kudu-3266": "open table-1", "kudu-3266-recovered": "open table-0"} {
-		s := find(t, id)
-		for _, v := range append(s.Changes(), s.Variants[0]) {
-			answers(t, s, v.ID, operation)
-		}
+	s := find(t, "kudu-3266")
+	for _, v := range append(s.Changes(), s.Variants[0]) {
+		answers(t, s, v.ID, "open table-1")
 	}
 }
 

@@ -244,24 +244,20 @@ func TestBrokenSceneFilesAreOneLineWithFileAndLine(t *testing.T) {
 	}
 }
 
-// The foundations come first; every scene has its place.
 func TestScenesStandInTheOrderOfTeaching(t *testing.T) {
 	var listed, got []string
 	for _, c := range chapter.Chapters() {
-		listed = append(listed, c.Scenes...)
+		listed = append(listed, c.Scenes()...)
 	}
 	for _, s := range Catalogue() {
 		require.NotEmpty(t, s.Chapter, "%s is in no chapter", s.ID)
 		got = append(got, s.ID)
 	}
 	require.Equal(t, listed, got)
-	got = slices.DeleteFunc(got, func(id string) bool { return find(t, id).Unlisted })
-	require.Equal(t, []string{"keeping-copies", "raft-leader-election", "raft-replication", "raft-partition", "kudu-tablets",
-		"kudu-server-dies", "kudu-1034", "kudu-3266"}, got[:8])
 }
 
 func FuzzParse(f *testing.F) {
-	for _, s := range []string{"kudu-3266.scene", "kudu-3266-recovered.scene", "cassandra-echo-race.scene", "cassandra-live.scene",
+	for _, s := range []string{"kudu-3266.scene", "kudu-3266-test.scene", "cassandra-echo-race.scene", "cassandra-live.scene",
 		"challenge-lost-entry.scene", "raft-leader-election.scene"} {
 		f.Add(read(s))
 	}

@@ -14,7 +14,6 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/internal/chapter"
 	"tabletop/internal/testkit/capturetest"
 	"tabletop/internal/testkit/testsize"
 )
@@ -64,11 +63,11 @@ var stepsOfTickets = map[string][]ticketStep{
 
 func TestEveryStepOfATicketHasAStopOnThePath(t *testing.T) {
 	for id, steps := range stepsOfTickets {
-		r := run(t, find(t, id), Options{}).WithNamedStops()
+		r := run(t, find(t, id), Options{})
 		require.True(t, r.AsDocumented, id)
 		captions := map[string]string{}
 		for _, position := range r.Path() {
-			captions[r.StopLabel(position)] = r.Stops[position-1].Caption
+			captions[r.StopLink(position)] = r.Stops[position-1].Caption
 		}
 		for _, s := range steps {
 			assert.Contains(t, captions[s.stop], s.caption, "%s: %s", id, s.step)
@@ -164,7 +163,7 @@ func TestTheRejectedPatchPassesEvenWithTheOldPaxos(t *testing.T) {
 func quotesOf(t *testing.T, id string) (quotes []trace.LogLine) {
 	sc := find(t, id)
 	for _, v := range sc.Variants {
-		for _, stop := range run(t, sc, Options{Variant: v.ID}).WithNamedStops().Stops {
+		for _, stop := range run(t, sc, Options{Variant: v.ID}).Stops {
 			quotes = append(quotes, stop.Quotes()...)
 		}
 	}
@@ -227,12 +226,6 @@ func TestQuotedLinesOfTheTestAndTheFixAreThoseOfTheTicket(t *testing.T) {
 func TestAQuoteNamesItsSource(t *testing.T) {
 	_, err := Parse("x.scene", []byte(preamble+"lead A\nstop ready A\ncaption A leads.\nquote : Becoming Leader\n"))
 	assert.ErrorContains(t, err, "want FILE:LINE [WRITER TIME] : TEXT")
-}
-
-func TestALessonThatWasDoneCountsForItsSuccessor(t *testing.T) {
-	assert.Equal(t, "kudu-1353", find(t, "kudu-1353-stuck-alter").Replaces())
-	assert.Equal(t, []string{"kudu-1353", "kudu-1353-stuck-alter"}, chapter.WithSuccessors([]string{"kudu-1353"}))
-	assert.Equal(t, []string{"soft-state"}, chapter.WithSuccessors([]string{"soft-state"}))
 }
 
 func TestTheStaleLeaderLeadsToTheRealTestAndThatToTheRecordings(t *testing.T) {

@@ -90,13 +90,7 @@ func TestEachSystemListsTheNamesThatItsRunsHave(t *testing.T) {
 		}
 		for _, variant := range scene.Variants {
 			r := run(t, scene, Options{Variant: variant.ID})
-			// In this released run, the election takes longer than the pause that the script asks for.
-			if scene.ID == "kudu-3266-recovered" && variant.ID == "no-prevote" {
-				require.Len(t, r.Warnings, 1)
-				assert.Contains(t, fmt.Sprint(r.Warnings), "this `wait` has no effect")
-			} else {
-				assert.Empty(t, r.Warnings, r.Heading())
-			}
+			assert.Empty(t, r.Warnings, r.Heading())
 			require.NotEmpty(t, condition.CellKeys(r.Trace), r.Heading())
 			for _, key := range condition.CellKeys(r.Trace) {
 				assert.True(t, condition.CouldMatchAny(key, scene.system().Cells), "%s: cell %q", scene.ID, key)

@@ -55,7 +55,7 @@ func TestWrongUsage(t *testing.T) {
 		{"export kudu-3266 --to png", []string{"--out"}},
 		{"export kudu-3266 --out x", []string{"--to", "png", "svg"}},
 		{"export kudu-3266 --to gift --out x", []string{"gift", "png", "svg"}},
-		{"export kudu-3266 --to png --out x --at 99", []string{"--at", "99", "0 to 10"}},
+		{"export kudu-3266 --to png --out x --at 99", []string{"--at", "99", "0 to 11"}},
 		{"export kudu-3266 --to png --out x --year 2020 --cluster 1", []string{"--cluster, --year", "for logs"}},
 		{"hunt kudu-3266 --seeds 0", []string{"--seeds 0", "from 1 to"}},
 		{"hunt kudu-3266 --from 9007199254740000", []string{"--from 9007199254740000", "from 1 to"}},

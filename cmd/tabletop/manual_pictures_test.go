@@ -19,11 +19,11 @@ var _ = flag.Bool("rewrite", false, "draw the manual's pictures anew")
 
 // manualPictures has, for each picture below docs, the arguments with which tabletop export draws it.
 var manualPictures = map[string]string{
-	"soft-state.png":        "soft-state --at 6 --to png --theme light",
+	"soft-state.png":        "soft-state --at 7 --to png --theme light",
 	"learn.png":             "kudu-3266 --at 8 --to png --theme light",
 	"own-raft.png":          "internal/calls/testdata/vote-for-older-log.ndjson --to png --theme light",
 	"cure.png":              "kudu-3266 --variant read-index --to cure --theme light",
-	"talk.png":              "raft-partition --at 5 --to png --theme light",
+	"talk.png":              "raft-partition --at 6 --to png --theme light",
 	"talk/stale-answer.png": "kudu-3266 --at 8 --to png",
 	"incident.png":          "scenes/recorded/example-lost-tablets --to png --theme light",
 }

@@ -1,35 +1,82 @@
 package main
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/cmd/tabletop/internal/material"
+	"tabletop/internal/chapter"
+	"tabletop/internal/teaching/course"
+	"tabletop/internal/testkit/testsize"
+	"tabletop/render/slide"
 	"tabletop/scenes"
 )
 
-func TestASceneListsBothNumbersOfEachStop(t *testing.T) {
-	status, stdout, _ := call("scenes", "Raft-Replication", "kudu-1353")
+func TestASceneListsOneNumberForEachStop(t *testing.T) {
+	status, stdout, _ := call("scenes", "Raft-Replication", "kudu-3266")
 	require.Zero(t, status)
-	assert.Regexp(t, `\n +9 +at=7 +C campaigns`, stdout)
-	assert.Regexp(t, `\n +3 +at=stored `, stdout)
-	assert.Regexp(t, `\n +2\+ +at=4 `, stdout)
-	assert.Equal(t, 1, strings.Count(stdout, "replaced by"))
-	assert.Contains(t, stdout, "replaced by kudu-1353-stuck-alter")
+	assert.Regexp(t, `\n +9  C campaigns`, stdout)
+	assert.Regexp(t, `\n +3  .* \(named stored\)\n`, stdout)
+	assert.Regexp(t, `\n {8}Why does .* \(skipped, named inbox\)\n +7  `, stdout)
 }
 
-func TestATerminalGetsTheReplacedLessonsInOneLine(t *testing.T) {
-	var terminal, pipe strings.Builder
-	printChapters(&terminal, scenes.Outlines(), true)
-	printChapters(&pipe, scenes.Outlines(), false)
-	assert.Regexp(t, `\nReplaced: why-replicate, .*cassandra-17461\n`, terminal.String())
-	assert.NotContains(t, terminal.String(), "\n  kudu-1353 ")
+func TestTheListHasEachSceneOnceAndNoRetiredOne(t *testing.T) {
+	status, stdout, _ := call("scenes")
+	require.Zero(t, status)
 	for _, sc := range scenes.Outlines() {
-		assert.Equal(t, 1, strings.Count(pipe.String(), "\n  "+sc.ID+" "), sc.ID)
+		assert.Equal(t, 1, strings.Count(stdout, "\n  "+sc.ID+" "), sc.ID)
+	}
+	for _, name := range chapter.OtherNames() {
+		assert.NotContains(t, stdout, " "+name+" ")
+	}
+}
+
+func TestATicketsNameAndARetiredIDOpenACurrentLesson(t *testing.T) {
+	for typed, want := range map[string]string{
+		"KUDU-1353": "kudu-1353-stuck-alter", "kudu-422": "kudu-422-masters", "Cassandra-17461": "cassandra-two-rings",
+		"KUDU-3266": "kudu-3266", "raft-election": "raft-leader-election", "HARD-SOFT": "soft-state",
+	} {
+		status, stdout, stderr := call("run", typed)
+		require.Zero(t, status, stderr)
+		assert.True(t, strings.HasPrefix(stdout, want+"  "), typed)
+		isRetired := typed == "raft-election" || typed == "HARD-SOFT"
+		assert.Equal(t, isRetired, strings.Contains(stderr, "was retired. This is "+want), typed)
+	}
+}
+
+// The browser tests compare the page with the same list.
+func TestAStopHasOneNumberInEveryCommand(t *testing.T) {
+	for _, sc := range testsize.Sample(scenes.Catalogue(), 4) {
+		if sc.Sandbox || sc.IsDrill() {
+			continue
+		}
+		lesson, err := material.Play(sc.AsTaught(), scenes.Options{})
+		require.NoError(t, err)
+		_, listed, _ := call("scenes", sc.ID)
+		for _, stop := range lesson.Run.Report().Stops {
+			if stop.Number == 0 {
+				continue
+			}
+			assert.Contains(t, listed, fmt.Sprintf("    %2d  %s", stop.Number, stop.Caption))
+
+			at, err := lesson.Story.Place(strconv.Itoa(stop.Number)) // This reads --at.
+			require.NoError(t, err)
+			i := slices.IndexFunc(lesson.Story.Stops, func(s slide.Stop) bool { return s.Event == at.Event })
+			assert.Equal(t, stop.Caption, lesson.Story.Stops[i].Caption, sc.ID)
+
+			text := fmt.Sprintf("version 4\nlesson %s stops=%d\n", sc.ID, stop.Number)
+			talk, err := course.Parse("one.course", []byte(text), []*scenes.Scene{sc}, nil)
+			require.NoError(t, err)
+			assert.Equal(t, []int{lesson.Run.Stops[i].Line}, talk.Parts[0].Stops, text)
+		}
 	}
 }
 

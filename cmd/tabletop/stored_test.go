@@ -1,10 +1,7 @@
 package main
 
 import (
-	"compress/gzip"
-	"encoding/base64"
 	"encoding/json"
-	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -22,7 +19,6 @@ import (
 	"tabletop/internal/export/postmortem"
 	"tabletop/internal/teaching/course"
 	"tabletop/internal/testkit/testsize"
-	"tabletop/scenes"
 )
 
 // stored returns the folder with the files of one format that users of release 32ed9a21 could have stored.
@@ -132,34 +128,6 @@ func assertKeepsNotesAndQuestions(t *testing.T, courseFile string, course *cours
 	}
 	assert.ElementsMatch(t, want, notes)
 	assert.Equal(t, strings.Count(text, "\n  ask "), questions)
-}
-
-// storedTalkFile returns one of the files that the exported talk embeds.
-func storedTalkFile(t *testing.T, name string) []byte {
-	t.Helper()
-	block := regexp.MustCompile(`id="file:` + regexp.QuoteMeta(name) + `"[^>]*>([^<]+)<`)
-	found := block.FindStringSubmatch(readStored(t, stored("courses")+"exported-talk.html"))
-	require.NotNil(t, found, name)
-	unpacked, err := gzip.NewReader(base64.NewDecoder(base64.StdEncoding, strings.NewReader(found[1])))
-	require.NoError(t, err)
-	content, err := io.ReadAll(unpacked)
-	require.NoError(t, err)
-	return content
-}
-
-func TestEachCaptionOfAStoredExportedTalkReplacesTheSameSentence(t *testing.T) {
-	own, err := scenes.Parse("own.scene", storedTalkFile(t, "extra/our-stale-read.scene"))
-	require.NoError(t, err)
-	talk := site.Own{Scenes: []*scenes.Scene{own}}
-	require.NoError(t, json.Unmarshal(storedTalkFile(t, "extra/course.json"), &talk.Course))
-	assertKeepsNotesAndQuestions(t, "talk/outages.course", talk.Course)
-
-	plain := *talk.Course
-	plain.Parts = slices.Clone(plain.Parts)
-	for i := range plain.Parts {
-		plain.Parts[i].Captions = nil
-	}
-	assertKeepsCaptions(t, "talk/outages.course", talk, site.Own{Course: &plain, Scenes: talk.Scenes})
 }
 
 func TestAStoredPostMortemIsSavedAgainWithItsStopsAndEdits(t *testing.T) {

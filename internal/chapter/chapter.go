@@ -41,13 +41,13 @@ func Chapters() []Chapter {
 			Title:    "Agreeing without a leader",
 			Intro:    "How Cassandra uses Paxos, and what happens when its nodes disagree on who takes part.",
 			Core:     []string{"paxos-promises", "cassandra-two-rings", "cassandra-echo-race"},
-			Further:  []string{"paxos-late-proposal", "cassandra-range-movement"},
+			Further:  []string{"paxos-late-proposal"},
 			Unlisted: []string{"cassandra-17461-v1", "cassandra-17461-v2", "cassandra-17461-recorded"},
 		},
 		{
 			Title: "More cases",
 			Further: []string{"lease-clock", "raft-commit-rule", "etcd-rejoin", "etcd-flaky-link", "raft-livelock",
-				"etcd-slow-disk", "kudu-1374", "kudu-3266-recovered"},
+				"etcd-slow-disk", "kudu-1374"},
 			Unlisted: []string{"etcd-rejoin-recorded", "etcd-flaky-link-recorded", "etcd-slow-disk-recorded"},
 		},
 		{

@@ -9,18 +9,20 @@ import (
 
 // successors maps the id of each retired lesson to the lesson that teaches its subject now.
 var successors = map[string]string{
-	"why-replicate":         "keeping-copies",
-	"raft-election":         "raft-leader-election",
-	"raft-figure-8":         "raft-commit-rule",
-	"kudu-basics":           "kudu-tablets",
-	"kudu-422":              "kudu-422-masters",
-	"kudu-1353":             "kudu-1353-stuck-alter",
-	"paxos-basics":          "paxos-promises",
-	"cassandra-both-writes": "cassandra-two-rings",
-	"cassandra-17461":       "cassandra-echo-race",
-	"hard-soft":             "soft-state",
-	"sandbox-kudu":          "kudu-live",
-	"sandbox-cassandra":     "cassandra-live",
+	"why-replicate":            "keeping-copies",
+	"raft-election":            "raft-leader-election",
+	"raft-figure-8":            "raft-commit-rule",
+	"kudu-basics":              "kudu-tablets",
+	"kudu-422":                 "kudu-422-masters",
+	"kudu-1353":                "kudu-1353-stuck-alter",
+	"paxos-basics":             "paxos-promises",
+	"cassandra-both-writes":    "cassandra-two-rings",
+	"cassandra-17461":          "cassandra-echo-race",
+	"cassandra-range-movement": "cassandra-two-rings",
+	"kudu-3266-recovered":      "kudu-3266-test",
+	"hard-soft":                "soft-state",
+	"sandbox-kudu":             "kudu-live",
+	"sandbox-cassandra":        "cassandra-live",
 }
 
 // tickets maps the name of a ticket, in lower case, to its first lesson. The other tickets' lessons have that name as

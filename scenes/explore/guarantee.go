@@ -35,6 +35,6 @@ func (s *Search) fixed(set trace.Setting) bool {
 // isHarmless reports whether a scene's own run ended clean, and its only commands chose a leader or wrote data.
 func isHarmless(run *scenes.Run, c *engine.Cluster) bool {
 	return run.Outcome == check.Clean && !slices.ContainsFunc(run.Journal, func(a scenes.Action) bool {
-		return a.Command.Verb != "lead" && c.Use(a.Command.Verb).Kind != sim.WriteRequest
+		return a.Command.Verb != "lead" && a.Command.Verb != "workload" && c.Use(a.Command.Verb).Kind != sim.WriteRequest
 	})
 }

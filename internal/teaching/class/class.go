@@ -2,6 +2,7 @@ package class
 
 import (
 	"bufio"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -116,6 +117,9 @@ func New(all []*scenes.Scene) *Class {
 			c.scenes = append(c.scenes, sc)
 		}
 	}
+	ids := chapter.IDs()
+	place := func(sc *scenes.Scene) int { return slices.Index(ids, cmp.Or(chapter.Successor(sc.ID), sc.ID)) }
+	slices.SortStableFunc(c.scenes, func(a, b *scenes.Scene) int { return place(a) - place(b) })
 	return c
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/teaching/archive"
 	"tabletop/scenes"
 )
 
@@ -40,7 +41,7 @@ func edited(t *testing.T, oldAndNew ...string) *scenes.Scene {
 
 // choose guesses the same option at each question, and returns the guesses as the page stores them.
 func choose(sc *scenes.Scene, option int) (all []Choice) {
-	for _, q := range NewGrader(sc).current {
+	for _, q := range questionsOf(sc) {
 		guess := Guess{Scene: sc.ID, Stop: q.stop, Option: option}
 		all = append(all, Choice{Guess: guess, QuestionID: q.id, OptionID: q.OptionID(option)})
 	}
@@ -102,12 +103,27 @@ func TestAnOlderLinkToAnOwnLessonGetsANote(t *testing.T) {
 func TestAnOlderLinkKeepsItsGradeWhenABuiltInLessonChanges(t *testing.T) {
 	sc, err := scenes.Find("kudu-3266")
 	require.NoError(t, err)
-	grader := NewGrader(sc)
-	grader.current = NewGrader(edited(t)).current
+	grader := NewGrader(sc.ID, sc)
+	grader.asked = questionsOf(edited(t))
 	grades := grader.Grade([]Choice{{Guess: Guess{Scene: sc.ID, Stop: 7, Option: 0}}})
 	require.Len(t, grades.Graded, 1)
 	assert.True(t, grades.Graded[0].Right())
 	assert.Zero(t, grades.Changed)
+}
+
+func TestAnOlderLinkDoesNotCountTheNamedStopsOfAnOwnLesson(t *testing.T) {
+	sc := edited(t, asking, extraStop+"named-stop again ready A\ncaption Again.\n"+asking)
+	grades := NewGrader("own", sc).Grade([]Choice{{Guess: Guess{Scene: "own", Stop: 2, Option: 0}}})
+	require.Len(t, grades.Graded, 1)
+	assert.Equal(t, 3, grades.Graded[0].Stop)
+}
+
+func TestAGuessInARetiredLessonIsGradedFromTheArchive(t *testing.T) {
+	guesses := choose(archive.Lesson("raft-election", 3), 0)
+	grades := NewGrader("raft-election", nil).Grade(guesses)
+	require.Len(t, grades.Graded, 3)
+	assert.Equal(t, []bool{true, false, true}, []bool{grades.Graded[0].Right(), grades.Graded[1].Right(), grades.Graded[2].Right()})
+	assert.Nil(t, NewGrader("never-was", nil))
 }
 
 // Stored result links contain these ids.

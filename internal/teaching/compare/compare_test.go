@@ -162,6 +162,16 @@ func history(r *scenes.Run, stop int) (all []string) {
 	return all
 }
 
+// awaitedStops returns the positions of the stops without a name, which are those that a pair compares.
+func awaitedStops(r *scenes.Run) (positions []int) {
+	for i, stop := range r.Stops {
+		if stop.Name == "" {
+			positions = append(positions, i+1)
+		}
+	}
+	return positions
+}
+
 func TestRunsAreEqualBeforeTheStopAtWhichTheyPart(t *testing.T) {
 	pairs, differing := 0, 0
 	for _, sc := range testsize.Sample(scenes.Catalogue(), 8) {
@@ -172,14 +182,15 @@ func TestRunsAreEqualBeforeTheStopAtWhichTheyPart(t *testing.T) {
 		for _, v := range sc.Changes() {
 			changed := run(t, sc, scenes.Options{Variant: v.ID})
 			p := compare.NewPair(original, changed)
-			same := p.Parts - 1
+			ofOriginal, ofChanged := awaitedStops(original), awaitedStops(changed)
 			if p.Parts == 0 {
-				same = len(original.Stops)
-				assert.Len(t, changed.Stops, same)
+				assert.Len(t, ofChanged, len(ofOriginal))
 				assert.Equal(t, original.Outcome, changed.Outcome, "%s %s", sc.ID, v.ID)
 			}
-			for stop := 1; stop <= same; stop++ {
-				assert.Equal(t, history(original, stop), history(changed, stop), "%s %s, stop %d", sc.ID, v.ID, stop)
+			for i, stop := range ofChanged {
+				if stop < p.Parts || p.Parts == 0 {
+					assert.Equal(t, history(original, ofOriginal[i]), history(changed, stop), "%s %s, stop %d", sc.ID, v.ID, stop)
+				}
 			}
 			pairs++
 			if !slices.Equal(history(original, len(original.Stops)), history(changed, len(changed.Stops))) {
@@ -200,17 +211,17 @@ func TestACureIsShownWhereItActsAndSaysWhy(t *testing.T) {
 		{"kudu-3266", "clock-lease", 8, 8, "A's lease ran out"},
 		{"kudu-3266", "check-quorum", 0, 8, "does not help"},
 		{"kudu-3266", "no-prevote", 5, 8, "all the same"},
-		{"kudu-1353-stuck-alter", "full-report", 8, 9, "full reports tell M1"},
+		{"kudu-1353-stuck-alter", "full-report", 9, 10, "full reports tell M1"},
 		{"kudu-1353-stuck-alter", "hard-state", 8, 9, "loaded from disk"},
-		{"cassandra-echo-race", "wait", 9, 10, "waits for the echo"},
-		{"etcd-slow-disk", "long-timeout", 5, 5, "outlasts the stall"},
-		{"recover-dead-master", "copy", 5, 6, "no longer has the oldest entries"},
-		{"raft-partition", "check-quorum", 6, 6, "steps down while it is still cut off"},
-		{"failover", "serial", 0, 6, "asks the paused M1 first"},
+		{"cassandra-echo-race", "wait", 10, 11, "waits for the echo"},
+		{"etcd-slow-disk", "long-timeout", 6, 6, "outlasts the stall"},
+		{"recover-dead-master", "copy", 6, 7, "no longer has the oldest entries"},
+		{"raft-partition", "check-quorum", 7, 7, "steps down while it is still cut off"},
+		{"failover", "serial", 0, 5, "asks the paused M1 first"},
 	} {
 		sc := find(t, c.scene)
 		p := compare.NewPair(run(t, sc, scenes.Options{}), run(t, sc, scenes.Options{Variant: c.variant}))
-		assert.Equal(t, []int{c.parts, c.stop}, []int{p.Parts, p.Changed.Stop}, "%s %s", c.scene, c.variant)
+		assert.Equal(t, []int{c.parts, c.stop}, []int{p.Changed.Run.Number(p.Parts), p.Changed.Run.Number(p.Changed.Stop)}, "%s %s", c.scene, c.variant)
 		assert.Contains(t, p.Sentence(), c.sentence)
 	}
 }

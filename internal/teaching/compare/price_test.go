@@ -57,12 +57,7 @@ func claims() map[string][]effect {
 		"kudu-3266 clock-lease":                  {lower},
 		"kudu-3266 check-quorum":                 {same},
 		"kudu-3266 no-prevote":                   {same},
-		"kudu-3266-recovered retry":              {""}, // too few runs go wrong to show an effect
-		"kudu-3266-recovered read-index":         {""},
-		"kudu-3266-recovered clock-lease":        {""},
-		"kudu-3266-recovered check-quorum":       {""},
-		"kudu-3266-recovered no-prevote":         {""},
-		"kudu-3266-test retry":                   {""},
+		"kudu-3266-test retry":                   {""}, // too few runs go wrong to show an effect
 		"lease-clock pause":                      {lower},
 		"lease-clock slow-clock":                 {same},
 		"lease-clock read-index":                 {lower, higher},
@@ -91,7 +86,6 @@ func claims() map[string][]effect {
 		"cassandra-echo-race retry":              {lower},
 		"cassandra-echo-race longer-timeouts":    {same},
 		"cassandra-echo-race known-ring":         {lower},
-		"cassandra-range-movement t3":            {lower, higher},
 	}
 }
 

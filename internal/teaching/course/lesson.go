@@ -19,7 +19,11 @@ func (r *courseReader) lesson(name string) {
 	}
 	name = asListed(name, r.ids())
 	part, sc := r.begin(Part{Lesson: name}), r.findLesson(name)
-	options := r.options(optionsText, "stops", "cures", "set")
+	valid := []string{"stops", "cures"}
+	if r.version >= planVersion {
+		valid = append(valid, "set")
+	}
+	options := r.options(optionsText, valid...)
 	if sc == nil {
 		r.addMistake(proofread.Nearest(name, r.ids()),
 			"unknown lesson %q: want the id of a scene file beside the course, or one that \"tabletop scenes\" lists", name)
@@ -38,6 +42,8 @@ func (r *courseReader) lesson(name string) {
 		r.addMistake("", "%s stands in line %d already: want each lesson once", name, before)
 	case sc.InCourse() && !slices.Contains(r.course.Lessons, sc.ID):
 		r.course.Lessons = append(r.course.Lessons, sc.ID)
+	case !r.course.Talk: // The course has both a retired lesson and its successor.
+		r.course.Parts, r.part = r.course.Parts[:len(r.course.Parts)-1], nil
 	}
 	r.lines["lesson "+name] = r.at
 }

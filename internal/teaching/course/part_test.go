@@ -13,6 +13,7 @@ func FuzzTalk(f *testing.F) {
 	f.Add("version 2\ncard A\n note : b\nlesson kudu-3266 stops=1-2,4 cures=read-index\n caption 4 : d\nlogs x y incident=1\n")
 	f.Add("Card: A\n text : - b\n  and c\n image d.png : e\nlesson kudu-3266 stops=1 – 2, 4\n title : f\n ask 2\n")
 	f.Add("version 1\ntitle Mine\nlesson hard-soft\nleson kudu-326\n")
+	f.Add("version 4\nchapter A\nlesson sandbox-etcd set=member-count:5\n minutes 3\nlesson KUDU-3266 stops=6,inbox\n")
 	known := scenes.Outlines()
 	f.Fuzz(func(t *testing.T, text string) {
 		c, err := Parse("own.course", []byte(text), known, func(Part) (int, error) { return 4, nil })

@@ -36,7 +36,8 @@ import "tabletop/engine/trace"
 //   - {type: "new-cluster"}: replaces a sandbox's run. With "on", the intent "open" goes on with the run that was left.
 //   - {type: "edit-stop", step, text, value}: gives a stop the sentence "text" and the note "value". Without
 //     "step", it is the stop that is shown.
-//   - {type: "drop-stop", step}, {type: "restore-stops"}: drops a stop, or brings all dropped stops back.
+//   - {type: "drop-stop", step}, {type: "restore-stops"}: drops a stop, by default the one that is shown, or brings
+//     all dropped stops back.
 //   - {type: "check", step}: makes one of the drill's diagnostic checks.
 //   - {type: "answer", cause, node, change}, {type: "reveal"}: answers the drill and shows its solution; the results
 //     are in the state's "drill".

@@ -22,7 +22,8 @@ import (
 // lesson opens a scene of any kind on a laptop's stage.
 func lesson(t *testing.T, scene, variant string) viewer {
 	v := viewer{New(), t}
-	x := protocol.Intent{Type: "open", Scene: scene, Variant: variant}
+	x := opening(t, scene)
+	x.Variant = variant
 	isRecorded := func(s protocol.CatalogueEntry) bool { return s.ID == scene && s.Kind == scenes.Recorded }
 	if slices.ContainsFunc(v.Library.Entries(), isRecorded) {
 		x.Logs = read(t, v.Session, scene)

@@ -57,7 +57,7 @@ const eachStopShowsOnePicture = `(all => all.length > 5 && all.every((picture) =
 func TestAnArticleIsReadWithoutJavaScript(t *testing.T) {
 	t.Parallel()
 	onLaptopAndPhone(t, func(t *testing.T, size window) {
-		run := runOf(t, "kudu-3266").WithNamedStops()
+		run := runOf(t, "kudu-3266")
 		p := newSlowSite(t).visit(t, "", size)
 		p.run(emulation.SetScriptExecutionDisabled(true), chromedp.Reload())
 		require.True(t, p.is(`!window.tabletop && document.querySelector("#hero").checkVisibility({opacityProperty: true})`))
@@ -77,7 +77,7 @@ func TestAnArticleIsReadWithoutJavaScript(t *testing.T) {
 
 		p.run(emulation.SetScriptExecutionDisabled(false))
 		p.follow(`a[href$="&at=8"]`)
-		p.seesStill(run.Stops[run.StopPosition(8)-1].Caption)
+		p.seesStill(run.Stops[run.Path()[8-1]-1].Caption)
 		p.quiet()
 	})
 }

@@ -15,11 +15,10 @@ import (
 // node.
 func (p person) walk(want *scenes.Run) {
 	p.t.Helper()
-	want = want.WithNamedStops()
 	p.press("#step")
 	for _, n := range want.Path() {
 		stop := want.Stops[n-1]
-		p.until(fmt.Sprintf(`tabletop.state().step === %d && !tabletop.state().moving`, want.StopNumber(n)))
+		p.until(fmt.Sprintf(`tabletop.state().step === %d && !tabletop.state().moving`, want.Reached(n)))
 		p.sees("#caption", stop.Caption)
 		p.shot(fmt.Sprintf("%s-%d", want.Scene.ID, n))
 		if q := stop.Question; q != nil {

@@ -76,7 +76,7 @@ func (p person) seesStill(caption string) {
 func TestStepWorksUntilTheSimulatorTakesOver(t *testing.T) {
 	t.Parallel()
 	onLaptopAndPhone(t, func(t *testing.T, size window) {
-		run := runOf(t, "kudu-3266").WithNamedStops()
+		run := runOf(t, "kudu-3266")
 		site, path := newSlowSite(t), run.Path()
 		p := site.visit(t, "#scene=kudu-3266", size)
 		p.seesStill(run.Scene.Question)

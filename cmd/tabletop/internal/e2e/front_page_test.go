@@ -95,7 +95,7 @@ func (p person) isDrawn(within, id string) {
 func TestTheCourseBeginsWithItsChaptersAndEndsWithItsPictures(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "", 1280, 720)
-	for _, chapter := range chapter.CoreChapters() {
+	for _, chapter := range chapter.Chapters()[:4] {
 		p.sees("#chapters", chapter.Title)
 	}
 	p.isDrawn("#chapters", "raft-replication")

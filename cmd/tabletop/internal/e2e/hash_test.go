@@ -61,10 +61,9 @@ func everyVariant(t *testing.T, browser context.Context, base string) {
 			run := ran(t, sc, scenes.Options{Variant: v.ID})
 			require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q, variant: %q, settings: {}}`, sc.ID, v.ID)))
 			p.until(fmt.Sprintf(`tabletop.state().variant === %q && tabletop.state().step === 0`, v.ID))
-			run = run.WithNamedStops()
 			for i, stop := range run.Stops {
 				p.click(`button[aria-label="Step"]`)
-				p.until(fmt.Sprintf(`tabletop.state().step === %d`, run.StopNumber(i+1)))
+				p.until(fmt.Sprintf(`tabletop.state().step === %d`, run.Reached(i+1)))
 				p.until(fmt.Sprintf(`document.querySelector("#caption").textContent.includes(%q)`, stop.Caption))
 				p.holds(`!document.querySelector("#caption").classList.contains("missed")`)
 			}

@@ -210,7 +210,7 @@ func TestTheLearnerCausesTheFailureAndTriesACure(t *testing.T) {
 // that the page shows a sign of it and scrolling reveals each element fully.
 const whatIsCut = `(async () => {
 	const cut = [], {scene} = tabletop.state();
-	const goesTo = (step) => tabletop.do({type: "seek", step, by_position: true}).then(() => true, () => false);
+	const goesTo = (step) => tabletop.do({type: "seek", step}).then(() => true, () => false);
 	for (let step = 0; await goesTo(step); step++) {
 		const panel = document.querySelector("#text"), text = panel.getBoundingClientRect(), ask = document.querySelector("#ask");
 		const scrolls = getComputedStyle(panel).overflowY === "auto";

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/internal/chapter"
+	"tabletop/internal/teaching/archive"
 )
 
 // stepToScreen presses Step until a screen is shown. Package navigator tests which ones come on the way.
@@ -104,7 +105,7 @@ func TestAFinishedCourseLeadsToItsResults(t *testing.T) {
 func TestACourseThatWasFinishedInAnEarlierReleaseStaysFinished(t *testing.T) {
 	t.Parallel()
 	lessons := object{}
-	for _, id := range chapter.EarlierCorePaths()[1] {
+	for _, id := range archive.CorePaths()[1] {
 		lessons[id] = object{"stop": 0, "done": true}
 	}
 	progress, err := json.Marshal(object{"version": 1, "last": "drill", "lessons": lessons})

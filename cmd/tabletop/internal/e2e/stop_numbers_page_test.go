@@ -3,7 +3,10 @@
 package e2e
 
 import (
+	"context"
 	"fmt"
+	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -28,6 +31,7 @@ func seesOneNumberAtEveryStop(room, notes person, title string) {
 			notes.click(fmt.Sprintf("#outline ol li:nth-child(%d) button", stop))
 			notes.until(fmt.Sprintf(`document.querySelector("#now small").textContent.endsWith("stop %d of %d")`, stop, stops))
 			readRoom(stop)
+			room.until(fmt.Sprintf(`tabletop.state().step === %d`, stop))
 		}
 		room.click("#details")
 	}
@@ -66,27 +70,59 @@ func TestAStopHasOneNumber(t *testing.T) {
 	notes.run(chromedp.Evaluate(`setTimeout(() => close())`, nil))
 }
 
-func TestAMangledLinkToAReplacedLessonLeadsToItsSuccessor(t *testing.T) {
+func TestATicketsNameAndARetiredIDOpenACurrentLesson(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=KUDU-1353&amp;variant=hard-state&amp;at=3).", 1280, 720)
-	p.seesStop(3)
-	require.Equal(t, "hard-state", p.state().Variant)
-	require.Empty(t, p.text("#in-course"))
-	p.press("#successor")
 	p.shows("kudu-1353-stuck-alter")
-	p.sees("#in-course", "Lesson ")
-	p.holds(`!document.querySelector("#successor").checkVisibility()`)
+	p.sees("#toast", "without the link's stop, variant and actions")
+	require.Equal(t, "default", p.state().Variant)
+	require.Zero(t, p.state().Step)
+	p.sees("#in-course", " of 16")
+
+	for name, id := range map[string]string{"Cassandra-17461": "cassandra-two-rings", "sandbox-kudu": "kudu-live"} {
+		p.run(chromedp.Evaluate(fmt.Sprintf(`location.hash = "#scene=%s"`, name), nil))
+		p.shows(id)
+	}
 	p.quiet()
 }
 
-func TestAReplacedLessonKeepsItsMenuOnAPhone(t *testing.T) {
+func TestASkippedStopHasNoNumberOnThePage(t *testing.T) {
 	t.Parallel()
-	p := learner(t, "#scene=raft-election&at=3", 390, 664)
-	p.seesStop(3)
-	for _, control := range []string{"#home", "#successor", "#position", "#details", "#more"} {
-		p.holds(`(r => r.width > 0 && r.left >= 0 && r.right <= innerWidth)(` +
-			`document.querySelector("` + control + `").getBoundingClientRect())`)
+	p := learner(t, "#scene=kudu-3266&at=inbox", 1280, 720)
+	p.sees("#caption", "inbox has no news")
+	p.sees("#position", "Extra stop")
+	p.press("#step")
+	p.sees("#position", "Stop 7 of 11")
+	p.press("#details")
+	p.press("#back")
+	p.sees("#stop-number", "event ")
+	p.until(`location.hash.endsWith("&at=inbox")`)
+	p.quiet()
+}
+
+func TestACourseHasItsPlanAndItsLessonsOwnNumbers(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	const text = "version 4\ntitle Monday\nchapter Soft state\nlesson soft-state stops=3-4\n  caption 3 : Our rack loses power.\n" +
+		"  minutes 7\nchapter Hands on\nlesson sandbox-etcd set=member-count:5\n  minutes 20\n"
+	require.NoError(t, os.WriteFile(dir+"/monday.course", []byte(text), 0o600))
+	status, _, stderr := call(t, "export", dir+"/monday.course", "--to", "html", "--out", dir+"/monday.html")
+	require.Equal(t, exitOK, status, stderr)
+	require.Contains(t, stderr, "The whole takes about 27 minutes.")
+
+	browser := context.WithValue(sharedBrowser(t), newcomer{}, true)
+	p := person{openTab(t, browser, "file://"+filepath.ToSlash(dir)+"/monday.html", "#course", 1280, 720), "mouse"}
+	p.ready()
+	p.sees("#chosen-course", "Hands on")
+	p.sees("#course-minutes", "27 min")
+	p.press("#start")
+	p.sees("#caption", "Our rack loses power.")
+	p.sees("#position", "Stop 3 of 10")
+	for range 2 {
+		require.Empty(t, p.do(`{type: "next"}`))
 	}
+	p.shows("sandbox-etcd")
+	p.holds(`tabletop.state().settings["member-count"] === "5"`)
 }
 
 func TestTheFirstScreenLeadsToTheTourAndToSoftState(t *testing.T) {
@@ -109,12 +145,14 @@ func TestALinkOpensItsLessonOrTheFrontPage(t *testing.T) {
 	p := learner(t, "#scene=soft-stat", 1280, 720)
 	p.sees("#alert", "the nearest are soft-state")
 	p.inSight("#start")
+	p.press(`#alert a[href="#scene=soft-state"]`)
+	p.shows("soft-state")
 }
 
 func TestWhyNamesTheServersThatAMasterLacks(t *testing.T) {
 	t.Parallel()
-	p := learner(t, "#scene=soft-state&at=4", 1280, 720)
-	p.seesStop(4)
+	p := learner(t, "#scene=soft-state&at=5", 1280, 720)
+	p.seesStop(5)
 	p.press("#details")
 	p.run(chromedp.KeyEvent("w"))
 	p.sees("#pane-inspect .rule", "The table asks for 3, and M1 can use 0.")

@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"testing"
@@ -10,6 +11,8 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"tabletop/internal/chapter"
 )
 
 func TestStoredProgressLeadsBackToTheSameSentence(t *testing.T) {
@@ -80,21 +83,37 @@ func TestStoredProgressKeepsItsMeaning(t *testing.T) {
 func keepsProgress(t *testing.T, dir string) {
 	var progress struct {
 		Storage   map[string]string
-		FrontPage any `json:"front_page"`
+		FrontPage struct {
+			Done  []string
+			Start string
+		} `json:"front_page"`
 	}
 	readJSON(t, dir+"progress.json", &progress)
 	p := openWithStorage(t, sharedBrowser(t), progress.Storage, "")
-	var got any
-	p.run(chromedp.Evaluate(`({done: [...document.querySelectorAll(".card.done")].map((card) => card.dataset.replaces ?? card.dataset.scene),
+	want, got := progress.FrontPage, progress.FrontPage
+	got.Done = nil
+	for i, id := range want.Done {
+		want.Done[i] = cmp.Or(chapter.Successor(id), id)
+	}
+	p.run(chromedp.Evaluate(`({done: [...document.querySelectorAll(".card.done")].map((card) => card.dataset.scene),
 		start: document.querySelector("#start").getAttribute("href")})`, &got))
-	keeps(t, "front page", progress.FrontPage, got)
+	assert.Equal(t, want, got)
 }
 
-func TestALearnerGoesOnInALessonThatWasReplaced(t *testing.T) {
+func TestProgressInARetiredLessonBeginsItsSuccessor(t *testing.T) {
 	t.Parallel()
-	const progress = `{"version":1,"last":"kudu-basics","lessons":{"kudu-basics":{"stop":4,"done":false}}}`
-	p := openWithStorage(t, sharedBrowser(t), map[string]string{"tabletop-progress": progress}, "")
-	assert.Equal(t, "#scene=kudu-basics&at=4", p.attribute("#start", "href"))
+	const progress = `{"version":1,"last":"kudu-basics","lessons":{"kudu-basics":{"stop":4,"done":false},` +
+		`"soft-state":{"stop":3,"done":false},"hard-soft":{"stop":11,"done":true}}}`
+	p := person{openWithStorage(t, sharedBrowser(t), map[string]string{"tabletop-progress": progress}, ""), "mouse"}
+	assert.Equal(t, "#scene=kudu-tablets", p.attribute("#start", "href"))
+	p.sees("#done", "1 of 16 done.")
+
+	p.run(chromedp.Evaluate(`location.hash = "#scene=kudu-tablets&at=2"`, nil))
+	p.until(`JSON.parse(localStorage.getItem("tabletop-progress")).version === 2`)
+	var stored string
+	p.run(chromedp.Evaluate(`localStorage.getItem("tabletop-progress")`, &stored))
+	assert.JSONEq(t, `{"version":2,"last":"kudu-tablets","lessons":{"kudu-tablets":{"stop":2,"done":false},`+
+		`"soft-state":{"stop":4,"done":true},"hard-soft":{"stop":11,"done":true}}}`, stored)
 }
 
 func TestStoredLayoutKeepsItsMeaning(t *testing.T) {
@@ -106,7 +125,7 @@ func TestStoredLayoutKeepsItsMeaning(t *testing.T) {
 	readJSON(t, "testdata/layout/e6fb5be/layout.json", &layout)
 	require.NotEmpty(t, layout.Storage)
 	const inLearn = `"learn" in document.documentElement.dataset`
-	p := openTab(t, context.WithValue(sharedBrowser(t), newcomer{}, true), sharedServer(t), "#scene=raft-election", 1280, 720)
+	p := openTab(t, context.WithValue(sharedBrowser(t), newcomer{}, true), sharedServer(t), "#scene=raft-leader-election", 1280, 720)
 	p.ready()
 	// The default must differ, or the stored choice would prove nothing.
 	p.holds(fmt.Sprintf(`(%s) !== %t`, inLearn, layout.Learn))

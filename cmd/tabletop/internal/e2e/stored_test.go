@@ -49,7 +49,7 @@ func eachStored(t *testing.T, pattern string, test func(t *testing.T, dir string
 
 // keepsStops opens files of a release in the page, and compares the state at each stop.
 func keepsStops(t *testing.T, dir string, files map[string][]any) {
-	p := learner(t, "#scene=why-replicate", 1280, 720)
+	p := learner(t, "#scene=keeping-copies", 1280, 720)
 	for name, stops := range files {
 		text := readText(t, dir+name)
 		require.Empty(t, p.do(fmt.Sprintf(`{type: "open", files: [{name: %q, text: %q}]}`, name, text)))
@@ -75,7 +75,7 @@ func keepsStories(t *testing.T, dir string) {
 	var files map[string][]any
 	readJSON(t, dir+"stories.json", &files)
 	require.NotEmpty(t, files)
-	p := learner(t, "#scene=why-replicate", 1280, 720)
+	p := learner(t, "#scene=keeping-copies", 1280, 720)
 	for name, stops := range files {
 		require.NotEmpty(t, stops)
 		require.Empty(t, p.give(name, readText(t, dir+name)))

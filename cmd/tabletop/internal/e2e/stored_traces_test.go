@@ -15,7 +15,7 @@ import (
 	"tabletop/cmd/tabletop/internal/logfs"
 	"tabletop/engine/trace"
 	"tabletop/internal/calls"
-	"tabletop/internal/chapter"
+	"tabletop/internal/teaching/archive"
 	"tabletop/replay"
 	"tabletop/replay/formats"
 	"tabletop/replay/report"
@@ -133,7 +133,7 @@ func TestAStoredTracePlaysItsStops(t *testing.T) {
 		p.sees("#note", stop.Note)
 	}
 	p.press("#taught")
-	taught := chapter.WithSuccessors([]string{stops[len(stops)-1].Scene}) // The link leads to the lesson's successor.
+	taught := archive.WithSuccessors([]string{stops[len(stops)-1].Scene}) // The link leads to the lesson's successor.
 	p.until(fmt.Sprintf(`tabletop.state().scene === %q`, taught[len(taught)-1]))
 	p.quiet()
 }

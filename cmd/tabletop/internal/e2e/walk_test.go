@@ -41,10 +41,10 @@ func walk(t *testing.T, browser context.Context, base string) {
 	require.Greater(t, start.Steps, 3)
 	require.Equal(t, "ebitengine", start.Frame.Backend)
 	var events []int
-	lesson := runOf(t, "kudu-3266").WithNamedStops()
+	lesson := runOf(t, "kudu-3266")
 	for n := 1; n <= len(lesson.Stops); n++ {
 		p.click(`button[aria-label="Step"]`)
-		p.until(fmt.Sprintf(`(s => s.step === %d && s.caption === %q && !s.moving)(tabletop.state())`, lesson.StopNumber(n),
+		p.until(fmt.Sprintf(`(s => s.step === %d && s.caption === %q && !s.moving)(tabletop.state())`, lesson.Reached(n),
 			lesson.Stops[n-1].Caption))
 		s := p.state()
 		p.until(fmt.Sprintf(`document.querySelector("#caption").textContent.includes(%q)`, s.Caption))
@@ -57,7 +57,7 @@ func walk(t *testing.T, browser context.Context, base string) {
 	}
 	for n := len(lesson.Stops) - 1; n >= 0; n-- {
 		p.click(`button[aria-label="Back"]`)
-		p.until(fmt.Sprintf(`tabletop.state().step === %d`, lesson.StopNumber(n)))
+		p.until(fmt.Sprintf(`tabletop.state().step === %d`, lesson.Reached(n)))
 		if n > 0 {
 			p.until(fmt.Sprintf(`tabletop.state().caption === %q`, lesson.Stops[n-1].Caption))
 			assert.Equal(t, events[n-1], p.state().Event, "back at stop %d", n)

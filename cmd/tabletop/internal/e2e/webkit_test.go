@@ -101,7 +101,7 @@ func (w *webkit) click(selector string) {
 
 func TestALessonInWebKit(t *testing.T) {
 	t.Parallel()
-	w, want := startWebKit(t), runOf(t, "kudu-3266").WithNamedStops()
+	w, want := startWebKit(t), runOf(t, "kudu-3266")
 	w.call(http.MethodPost, "/url", object{"url": sharedServer(t) + "#scene=kudu-3266&at=6"})
 	w.until(`document.querySelector("body:not(.starting) #step:enabled") !== null`)
 	require.Equal(t, want.Hash, w.evaluate("tabletop.state().trace_hash"))

@@ -1,11 +1,13 @@
 package frontpage
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/teaching/course"
 	"tabletop/scenes"
 )
 
@@ -13,12 +15,12 @@ func TestAnUnlistedLessonIsOnlyUnderItsTicketAndStillOpens(t *testing.T) {
 	front, err := NewList(nil, scenes.Catalogue(), nil).HTML(func(string) string { return "" })
 	require.NoError(t, err)
 	assert.Contains(t, front, "scene=lease-clock")
-	for _, id := range []string{"kudu-3266-recovered", "first-start", "wrong-master-write", "kudu-1353-recorded", "cassandra-17461-v2"} {
+	for _, id := range []string{"first-start", "wrong-master-write", "kudu-1353-recorded", "cassandra-17461-v2"} {
 		assert.Contains(t, front, `<a href="#scene=`+id+`"`)
 		assert.NotContains(t, front, `class="card" href="#scene=`+id+`"`)
 	}
-	assert.NotContains(t, front, `#scene=kudu-1353"`, "it was replaced")
-	sc, err := scenes.Find("kudu-3266-recovered")
+	assert.NotContains(t, front, `#scene=kudu-1353"`, "it was retired")
+	sc, err := scenes.Find("first-start")
 	require.NoError(t, err)
 	run, err := sc.Run(scenes.Options{})
 	require.NoError(t, err)
@@ -36,4 +38,16 @@ func TestALessonOnRaftItselfIsNotNamedAfterItsSystem(t *testing.T) {
 		require.NoError(t, err)
 		assert.Equal(t, want, topic, id)
 	}
+}
+
+func TestACourseListsEachPartWithItsMinutes(t *testing.T) {
+	const text = "version 4\nchapter One\ncard <Hello>\n minutes 7\nlesson raft-partition\n minutes 11\n" +
+		"chapter Two\nlesson sandbox-etcd set=member-count:5\n minutes 13\n"
+	c, err := course.Parse("x.course", []byte(text), scenes.Outlines(), nil)
+	require.NoError(t, err)
+	front, err := NewList(nil, scenes.Catalogue(), c).HTML(func(string) string { return "" })
+	require.NoError(t, err)
+	assert.Regexp(t, `(?s)<h2>One</h2><p>18 min.*"#part=1".*&lt;Hello&gt;.*7 min.*"#scene=raft-partition".*11 min`+
+		`.*<h2>Two</h2>.*"#part=3".*13 min.*about 31 min`, front)
+	assert.Equal(t, 1, strings.Count(front, `data-scene="raft-partition"`))
 }

@@ -7,6 +7,7 @@ import (
 	"image"
 	"image/png"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
@@ -15,6 +16,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/cmd/tabletop/internal/frontpage"
 	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/scenes"
@@ -75,7 +77,7 @@ func TestAPreviewHasTheSitesAddress(t *testing.T) {
 	} {
 		address, err := ParseAddress(typed)
 		require.NoError(t, err)
-		files, err := newArticles([]*scenes.Scene{sc}, address, false).all()
+		files, err := newArticles(frontpage.NewList([]*scenes.Scene{sc}, nil, nil), address, false).all()
 		require.NoError(t, err)
 		assert.Contains(t, string(files["lessons/mine/index.html"]), `<meta property="og:image" content="`+want+`">`)
 	}
@@ -108,4 +110,18 @@ func TestACachedArticleIsMadeAgainOnlyIfItIsDamaged(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, os.Truncate(files[0], 20))
 	assert.Equal(t, "build 2", read())
+}
+
+func TestATicketsNameLeadsToTheArticleOfItsLesson(t *testing.T) {
+	s := &server{articles: newArticles(frontpage.NewList(nil, scenes.Outlines(), nil), "", true)}
+	for path, want := range map[string]string{
+		"/lessons/KUDU-1353/":       "url=../../lessons/kudu-1353-stuck-alter/",
+		"/lessons/cassandra-17461/": "url=../../lessons/cassandra-two-rings/",
+		"/lessons/raft-election/":   "url=../../lessons/raft-leader-election/",
+		"/lessons/KUDU-9999/":       "There is no such file.",
+	} {
+		answer := httptest.NewRecorder()
+		s.ServeHTTP(answer, httptest.NewRequestWithContext(t.Context(), http.MethodGet, path, nil))
+		assert.Contains(t, answer.Body.String(), want)
+	}
 }

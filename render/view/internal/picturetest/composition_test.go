@@ -194,7 +194,7 @@ func TestEveryLessonIsComposed(t *testing.T) {
 	for sc, all := range runs {
 		if k := sc.Knob; k != nil {
 			for _, value := range []string{k.Values[0], k.Values[len(k.Values)-1]} {
-				all = append(all, playOnce(t, sc, k.Options(value)).withNamedStops())
+				all = append(all, playOnce(t, sc, k.Options(value)))
 			}
 		}
 		assertComposed(t, all...)

@@ -30,7 +30,7 @@ type lesson struct {
 	storyboard.Lesson
 	frames     map[frameKey]*picture
 	frameModel *view.Model // frameModel draws all of frames, so that the trace is indexed only once.
-	named      *lesson     // named caches the result of withNamedStops.
+
 }
 
 func play(sc *scenes.Scene, o scenes.Options) (*lesson, error) {
@@ -39,17 +39,6 @@ func play(sc *scenes.Scene, o scenes.Options) (*lesson, error) {
 		return nil, err
 	}
 	return &lesson{Lesson: *l}, nil
-}
-
-// withNamedStops returns the lesson as a learner sees it, including the stops that have a name instead of a number.
-func (l *lesson) withNamedStops() *lesson {
-	if l.named == nil {
-		l.named = l
-		if whole := l.WithNamedStops(); whole != &l.Lesson {
-			l.named = &lesson{Lesson: *whole}
-		}
-	}
-	return l.named
 }
 
 // playedLessons has every lesson that playOnce has played. No test of this package runs in parallel.
@@ -80,7 +69,7 @@ var oneLessonOfEachPicture = []string{
 // can ask for but no lesson shows.
 func sceneNamed(t testing.TB, id string) *scenes.Scene {
 	t.Helper()
-	if strings.HasPrefix(id, "testdata/") {
+	if strings.Contains(id, "testdata/") {
 		text, err := os.ReadFile(id + ".scene")
 		require.NoError(t, err)
 		sc, err := scenes.Parse(id+".scene", text)
@@ -92,14 +81,14 @@ func sceneNamed(t testing.TB, id string) *scenes.Scene {
 	return catalogue()[i]
 }
 
-// allLessons returns every variant of every built-in scene, with its named stops.
+// allLessons returns every variant of every built-in scene.
 func allLessons(t *testing.T) (all []*lesson) {
 	for _, sc := range catalogue() {
 		if testsize.IsShort() && !slices.Contains(oneLessonOfEachPicture, sc.ID) {
 			continue
 		}
 		for _, v := range testsize.Sample(sc.Variants, 1) {
-			all = append(all, playOnce(t, sc, scenes.Options{Variant: v.ID}).withNamedStops())
+			all = append(all, playOnce(t, sc, scenes.Options{Variant: v.ID}))
 		}
 	}
 	return all
@@ -187,3 +176,6 @@ func (l *lesson) toStop(m *view.Model, n int) *view.Model {
 	m.Settle()
 	return m
 }
+
+// rangeMovement has the tests of Cassandra in which a node joins the ring.
+const rangeMovement = "../../../../scenes/testdata/cassandra/range-movement"

@@ -38,7 +38,7 @@ func TestEveryStopIsReadable(t *testing.T) {
 func TestCoreLessonsAreReadableOnAPhoneAndBesideTheLanes(t *testing.T) {
 	testsize.NeedsFull(t)
 	for _, id := range chapter.CorePath() {
-		l := lessonNamed(t, id).withNamedStops()
+		l := lessonNamed(t, id)
 		for i := range l.Story.Stops {
 			for _, stage := range []draw.Point{upright, across, {X: desktop.X / 2, Y: desktop.Y}} {
 				p := l.frame(i+1, stage)
@@ -145,7 +145,7 @@ func TestNodesGlideBetweenSubjects(t *testing.T) {
 }
 
 func TestEchoRaceTellsWhichThreadEndedFirst(t *testing.T) {
-	for id, late := range map[string]bool{"testdata/coordinator": true, "cassandra-range-movement": false} {
+	for id, late := range map[string]bool{"testdata/coordinator": true, rangeMovement: false} {
 		l := lessonNamed(t, id)
 		if !late {
 			l = playOnce(t, l.Run.Scene, scenes.Options{Variant: "t1"})

@@ -60,7 +60,7 @@ func TestADroppedEntryStandsInTheColumnThatConflicted(t *testing.T) {
 }
 
 func TestTheTwoMajoritiesShareExactlyOneNode(t *testing.T) {
-	l := lessonNamed(t, "raft-replication").withNamedStops()
+	l := lessonNamed(t, "raft-replication")
 	stop := 1 + slices.IndexFunc(l.Run.Stops, func(s scenes.Stop) bool { return s.Name == "overlap" })
 	require.Positive(t, stop)
 	for _, stage := range stages {
@@ -84,7 +84,7 @@ func TestTheRaftChapterIsToldInFewWords(t *testing.T) {
 	assert.LessOrEqual(t, len(strings.Fields(strings.Join(first, " "))), 20, "the first picture of an election")
 
 	var counts []int
-	for _, id := range chapter.CoreChapters()[0].Scenes {
+	for _, id := range chapter.Chapters()[0].Core {
 		run := lessonNamed(t, id).Run
 		for _, position := range run.Path() {
 			stop := run.Stops[position-1]

@@ -51,7 +51,7 @@ func corePassages(t *testing.T) (all []passage) {
 				if stop.Skipped {
 					continue
 				}
-				place := variant + l.Run.StopLabel(i+1)
+				place := variant + l.Run.StopLink(i+1)
 				add("on the way to "+place, "", stop.Watch)
 				texts := []string{stop.Caption, stop.Note}
 				if stop.Turn != nil {

@@ -1,0 +1,72 @@
+package archive
+
+import (
+	"io/fs"
+	"path"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/internal/chapter"
+	"tabletop/internal/testkit/testsize"
+	"tabletop/scenes"
+)
+
+func TestEachFileRunsAsDocumented(t *testing.T) {
+	names, err := fs.Glob(files, "*/*.scene")
+	require.NoError(t, err)
+	require.NotEmpty(t, names)
+	for _, name := range names {
+		id := strings.TrimSuffix(path.Base(name), ".scene")
+		version, err := strconv.Atoi(path.Dir(name))
+		require.NoError(t, err)
+		sc := Lesson(id, version)
+		require.Equal(t, id, sc.ID)
+		_, err = scenes.Find(id)
+		require.NoError(t, err, "a link to it must open a lesson")
+		for _, v := range sc.Variants[:testsize.Choose(1, len(sc.Variants))] {
+			run, err := sc.Run(scenes.Options{Variant: v.ID})
+			require.NoError(t, err)
+			assert.Empty(t, run.Deviations(), "%s %s", name, v.ID)
+		}
+	}
+}
+
+func TestEachRetiredLessonIsInTheArchiveOnly(t *testing.T) {
+	for _, name := range chapter.OtherNames() {
+		assert.NotEmpty(t, Editions(name), name)
+		assert.NotContains(t, chapter.IDs(), name)
+		assert.Contains(t, chapter.IDs(), chapter.Successor(name))
+	}
+	assert.Nil(t, Lesson("kudu-3266", 1))
+	assert.Nil(t, Lesson("failover", LastVersion+1))
+}
+
+func TestProgressGoesOnAtTheSameSentence(t *testing.T) {
+	for id, want := range map[string][]int{
+		"kudu-3266":  {1, 2, 3, 4, 5, 6, 7, 8, 9, 10},
+		"soft-state": {1, 3, 4, 5, 6, 7, 8, 9, 10},
+		"failover":   {0, 0, 0, 2, 3, 3, 4, 4, 5, 6},
+	} {
+		sc, err := scenes.Find(id)
+		require.NoError(t, err)
+		assert.Equal(t, want, ProgressNumbers(sc), id)
+	}
+}
+
+func TestALessonThatWasDoneCountsForItsSuccessor(t *testing.T) {
+	assert.Equal(t, []string{"kudu-1353", "kudu-1353-stuck-alter"}, WithSuccessors([]string{"kudu-1353"}))
+	assert.Equal(t, []string{"soft-state"}, WithSuccessors([]string{"soft-state"}))
+}
+
+func TestAFinishedCourseStaysFinished(t *testing.T) {
+	of4c574812 := strings.Fields(`why-replicate raft-election raft-replication raft-partition challenge-lost-entry kudu-basics
+		kudu-server-dies kudu-3266 challenge-stale-answer hard-soft kudu-1353 challenge-stuck-alter paxos-basics
+		cassandra-both-writes challenge-both-writes drill drill-kudu`)
+	assert.Subset(t, WithSuccessors(of4c574812), PathOf(of4c574812))
+	assert.Equal(t, chapter.CorePath(), PathOf(of4c574812[:12]))
+	assert.Equal(t, chapter.CorePath(), PathOf(chapter.CorePath()[1:]))
+}
