@@ -59,6 +59,9 @@ func (s *Scene) Contents(settings []trace.Setting) (c Contents) {
 		}
 	}
 	c.Stops = s.ListStops()
+	if !slices.ContainsFunc(c.Stops, func(stop ListedStop) bool { return stop.Name != "" || stop.Number == 0 }) {
+		return c // Every run has the same numbers.
+	}
 	run, err := s.Run(Options{Settings: settings})
 	if err != nil { // A recorded scene needs its logs.
 		return c

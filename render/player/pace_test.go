@@ -29,7 +29,7 @@ func TestAMessageThatMattersIsSeenToTravel(t *testing.T) {
 			}
 		}
 		assert.Greater(t, onWire, int64(333_333), name)
-		assert.Equal(t, 1, p.StopNumber(), name)
+		assert.Equal(t, 1, p.StopReached(), name)
 	}
 }
 
@@ -50,7 +50,7 @@ func TestReducedMotionJumpsAtAnyPace(t *testing.T) {
 	p := paced()
 	p.SetReducedMotion(true)
 	p.Step()
-	assert.Equal(t, 1, p.StopNumber())
+	assert.Equal(t, 1, p.StopReached())
 	assert.False(t, p.Moving())
 }
 

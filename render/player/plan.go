@@ -50,7 +50,7 @@ func (p *Player) ends(stop int) (first, last trace.EventID) {
 
 // startPlanned sets out for the next stop, and reports whether there is a plan for that.
 func (p *Player) startPlanned() bool {
-	b, stop := p.branch(), p.StopNumber()+1
+	b, stop := p.branch(), p.StopReached()+1
 	if p.plans == nil || p.unit != UnitStop || p.reducedMotion || stop > len(b.Stops) {
 		return false
 	}

@@ -197,7 +197,7 @@ func (p *Player) Back() {
 		}
 		return
 	}
-	if n := p.StopNumber(); p.unit == UnitStop && p.step.stop > n { // no event need have come since that stop
+	if n := p.StopReached(); p.unit == UnitStop && p.step.stop > n { // no event need have come since that stop
 		p.SeekStop(n)
 		return
 	}
@@ -236,15 +236,15 @@ func (p *Player) SeekStop(n int) {
 	p.SeekEvent(b.Stops[n-1])
 }
 
-// StopNumber returns how many stops have been reached: 0 before the first.
-func (p *Player) StopNumber() int {
+// StopReached returns how many stops have been reached: 0 before the first.
+func (p *Player) StopReached() int {
 	stops := p.branch().Stops
 	return sort.Search(len(stops), func(i int) bool { return stops[i] > p.cursor.Event() })
 }
 
-// StopInSight is StopNumber, but counts the stop that the player is on its way to: what happens on the way belongs to that one.
+// StopInSight is StopReached, but counts the stop that the player is on its way to: what happens on the way belongs to that one.
 func (p *Player) StopInSight() int {
-	n, stops := p.StopNumber(), p.branch().Stops
+	n, stops := p.StopReached(), p.branch().Stops
 	if onward := p.playing || p.move != nil && p.unit == UnitStop; onward && n < len(stops) && (n == 0 || p.cursor.Event() > stops[n-1]) {
 		return n + 1
 	}

@@ -64,7 +64,7 @@ func TestStepMovesLinearly(t *testing.T) {
 	event, at := p.Position()
 	require.Equal(t, trace.EventID(2), event)
 	require.Equal(t, trace.Time(1200), at)
-	require.Equal(t, 1, p.StopNumber())
+	require.Equal(t, 1, p.StopReached())
 	now := settle(p, 1_350_000)
 	require.False(t, p.Moving())
 	require.False(t, p.Tick(now+1))
@@ -97,7 +97,7 @@ func TestKeyCompletesMovement(t *testing.T) {
 	p.Back()
 	event, _ = p.Position()
 	require.Equal(t, trace.NoEvent, event)
-	require.Equal(t, 0, p.StopNumber())
+	require.Equal(t, 0, p.StopReached())
 }
 
 func TestFlightsLast(t *testing.T) {
@@ -141,7 +141,7 @@ func TestPlayStopsAtStops(t *testing.T) {
 	p.Play()
 	p.Tick(2_000_000)
 	p.Tick(3_000_000)
-	require.Equal(t, 2, p.StopNumber())
+	require.Equal(t, 2, p.StopReached())
 	p.Play()
 	event, _ = p.Position()
 	require.Equal(t, trace.NoEvent, event, "play at the end starts over")

@@ -27,7 +27,7 @@ func (p *Player) Speed() float64 {
 func (p *Player) pace() float64 {
 	const shortest, longest = 2_000_000, 4_000_000
 	b := p.branch()
-	n := p.StopNumber()
+	n := p.StopReached()
 	if len(b.Stops) == 0 || b.Extend != nil {
 		return 1
 	}

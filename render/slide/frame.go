@@ -187,7 +187,7 @@ func (c *Camera) captioned() int {
 	if _, inStep := c.Player.Played(); inStep {
 		return c.Player.StopInSight()
 	}
-	return c.Player.StopNumber()
+	return c.Player.StopReached()
 }
 
 // caption sets what is said there, at the last stop, or what the last event was where nothing is said.

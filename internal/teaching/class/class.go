@@ -57,7 +57,7 @@ type Learner struct {
 type Question struct {
 	Scene   string `json:"scene"`
 	Title   string `json:"title"`
-	Stop    int    `json:"stop"` // 0 if the current lesson does not ask it at a numbered stop
+	Stop    int    `json:"stop"` // 0 if the lesson does not ask it at a stop that has a number
 	Text    string `json:"text"`
 	Answer  string `json:"answer"`
 	Guesses int    `json:"guesses"`
@@ -68,6 +68,7 @@ type Question struct {
 	MissedBy []string `json:"missed_by"`
 
 	id    string
+	order int // as in Grade
 	place int // the position of the question's lesson in the course
 	asked *scenes.Question
 	votes []int

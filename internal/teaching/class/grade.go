@@ -20,8 +20,10 @@ type Choice struct {
 type Grade struct {
 	Question   *scenes.Question
 	QuestionID string
-	Stop       int // the number of the question's stop in the current lesson; 0 if it has none there
+	Stop       int // the number of the question's stop in Grader.Lesson; 0 if it has none there
 	Option     int // the guessed option, as an index into Question.Options
+
+	order int // sorts the questions of one lesson, also those whose Stop is 0
 }
 
 // Right reports whether the guess was the right answer.
@@ -65,13 +67,13 @@ func NewGrader(id string, current *scenes.Scene) *Grader {
 	}
 	g := &Grader{Lesson: current, builtIn: true}
 	if current == nil {
-		g.Lesson = earlier[0]
+		g.Lesson, earlier = earlier[0], earlier[1:]
 	} else {
 		original, err := scenes.Find(id)
 		hasSameText := func(sc *scenes.Scene) bool { return sc.Text == current.Text }
 		g.builtIn = err == nil && hasSameText(original) || slices.ContainsFunc(earlier, hasSameText)
-		g.asked = questionsOf(current)
 	}
+	g.asked = questionsOf(g.Lesson)
 	if !g.builtIn {
 		g.positional = g.asked
 		return g
@@ -141,7 +143,7 @@ func (g *Grader) Grade(choices []Choice) Grades {
 			out.Unverified = true
 		}
 	}
-	slices.SortStableFunc(out.Graded, func(a, b Grade) int { return a.Stop - b.Stop })
+	slices.SortStableFunc(out.Graded, func(a, b Grade) int { return a.order - b.order })
 	return out
 }
 
@@ -174,7 +176,7 @@ func byEarlierStop(questions []askedQuestion, g Guess) (Grade, bool) {
 }
 
 func (q askedQuestion) grade(option int) Grade {
-	return Grade{Question: q.Question, QuestionID: q.id, Stop: q.stop, Option: option}
+	return Grade{Question: q.Question, QuestionID: q.id, Stop: q.stop, Option: option, order: q.earlierStop}
 }
 
 // ByLesson groups guesses by the id of their lesson.

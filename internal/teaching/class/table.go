@@ -65,7 +65,7 @@ func (q Question) askedIn(lesson string) string {
 // a learner did not answer stays empty, so that the column's mean is the share of right guesses.
 func (r Report) numberRows() [][]string {
 	questions := slices.SortedFunc(slices.Values(r.Questions), func(a, b Question) int {
-		return cmp.Or(a.place-b.place, cmp.Compare(a.Scene, b.Scene), a.Stop-b.Stop, cmp.Compare(a.id, b.id))
+		return cmp.Or(a.place-b.place, cmp.Compare(a.Scene, b.Scene), a.order-b.order, cmp.Compare(a.id, b.id))
 	})
 	heading := []string{"questions answered", "questions right", "drills answered", "drills solved"}
 	for _, q := range questions {

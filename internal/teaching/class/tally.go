@@ -23,7 +23,7 @@ func (c *Class) tally(learners []Learner) []Question {
 	}
 	slices.SortFunc(questions, func(a, b Question) int {
 		return cmp.Or(b.Wrong*a.Guesses-a.Wrong*b.Guesses, b.Wrong-a.Wrong,
-			cmp.Compare(a.Scene, b.Scene), a.Stop-b.Stop, cmp.Compare(a.id, b.id))
+			cmp.Compare(a.Scene, b.Scene), a.order-b.order, cmp.Compare(a.id, b.id))
 	})
 	return questions
 }
@@ -39,6 +39,7 @@ func (c *Class) newQuestion(key questionKey, grade Grade) *Question {
 		MissedBy: []string{},
 
 		id:    key.id,
+		order: grade.order,
 		place: c.place(sc.ID),
 		asked: asked,
 		votes: make([]int, len(asked.Options)),

@@ -39,7 +39,11 @@ func (r *courseReader) earlierLesson(id string) *scenes.Scene {
 		return r.course.Archived[i]
 	}
 	successor := chapter.Successor(id)
-	if earlier := archive.Lesson(id, r.version); earlier != nil && r.detailed[id] {
+	var earlier *scenes.Scene
+	if r.detailed[id] {
+		earlier = archive.Lesson(id, r.version)
+	}
+	if earlier != nil {
 		newer := "a newer form of it"
 		if successor != "" {
 			newer = "its successor " + successor

@@ -75,7 +75,7 @@ func Parse(name string, source []byte, among []*scenes.Scene, readLogs LogReader
 
 func parse(name, source string, among []*scenes.Scene, readLogs LogReader) (*Course, proofread.Mistakes) {
 	r := &courseReader{file: name, among: among, lines: map[string]int{}, readLogs: readLogs, version: stageVersion}
-	r.at = 1
+	r.at, r.builtIn, r.contents = 1, map[string]*scenes.Scene{}, map[string]scenes.Contents{}
 	lines := readLines(source, r.ids(), latestVersion)
 	if i := slices.IndexFunc(lines, func(l line) bool { return l.key == "version" && l.value != "" }); i >= 0 {
 		named, _, _ := strings.Cut(strings.TrimLeft(lines[i].value, ": "), " ")
@@ -124,6 +124,10 @@ type courseReader struct {
 	lines    map[string]int  // the line number at which each key, and each "lesson ID", last appeared
 	course   Course
 	mistakes proofread.Mistakes
+
+	// These keep a course that repeats a lesson from parsing and running it again.
+	builtIn  map[string]*scenes.Scene
+	contents map[string]scenes.Contents
 
 	// These describe the part that is being read. Its scene is nil unless it is a lesson without mistakes.
 	part  *Part

@@ -77,8 +77,10 @@ func (r *courseReader) known(id string) *scenes.Scene {
 	if r.among[i].Chapter == "" {
 		return r.among[i]
 	}
-	whole, _ := scenes.Find(id) // It is built in. The list may have only its outline.
-	return whole
+	if r.builtIn[id] == nil {
+		r.builtIn[id], _ = scenes.Find(id) // The list may have only its outline.
+	}
+	return r.builtIn[id]
 }
 
 // setUp chooses the variant and the settings in which a part shows its lesson, and finds the stops of that run.
@@ -89,7 +91,12 @@ func (r *courseReader) setUp(p *Part, options map[string]string) {
 	if text, isGiven := options["set"]; isGiven {
 		r.set(p, text)
 	}
-	contents := r.scene.Contents(p.Settings)
+	run := fmt.Sprint(r.scene.ID, p.Settings)
+	contents, isKnown := r.contents[run]
+	if !isKnown {
+		contents = r.scene.Contents(p.Settings)
+		r.contents[run] = contents
+	}
 	r.stops, r.cures = stopList{of: r.scene.ID, stops: contents.Stops}, contents.Cures
 	for _, stop := range contents.Stops {
 		if stop.Number == 0 {

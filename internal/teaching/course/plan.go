@@ -44,7 +44,7 @@ func minutesOf(parts []Part) (sum int) {
 
 // Heading returns the part's name in a list of the parts.
 func (p Part) Heading() string {
-	return cmp.Or(p.Titles[""], p.Card, p.LessonTitle, path.Base(p.Logs))
+	return cmp.Or(p.Titles[""], p.Card, p.LessonTitle, p.Lesson, path.Base(p.Logs))
 }
 
 // chapter reads a line "chapter", whose title the next part gets.

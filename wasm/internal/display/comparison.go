@@ -123,7 +123,7 @@ func hintIfEnded(m *view.Model, run *scenes.Run) {
 func (c *comparison) state() *protocol.Beside {
 	out := protocol.Beside{Variant: c.run.Variant.ID, Caption: c.run.Variant.Text, PartedUs: c.run.Trace.TimeOf(c.parted),
 		TraceHash: c.run.Hash}
-	if n := c.player.StopNumber(); n > 0 {
+	if n := c.player.StopReached(); n > 0 {
 		out.Caption = runs.CaptionOf(c.run.Stops[n-1])
 	}
 	return &out

@@ -210,7 +210,7 @@ func (d *Display) setFocus(p *Pane) {
 func (d *Display) DescribeFocus(out *protocol.State, r runs.Run) {
 	t := d.run.Trace
 	var nodes []trace.NodeID
-	if n := d.player.StopNumber(); n > 0 {
+	if n := d.player.StopReached(); n > 0 {
 		nodes = d.run.Stops[n-1].Focus().Nodes
 		for _, s := range d.run.Stops[n-1].Focus().Subjects {
 			out.Subjects = append(out.Subjects, view.SubjectText(t, s))

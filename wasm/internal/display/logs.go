@@ -10,7 +10,7 @@ import (
 
 // restsAtStop reports whether the player is exactly at the last stop that it has reached.
 func (p *Pane) restsAtStop() bool {
-	n := p.player.StopNumber()
+	n := p.player.StopReached()
 	if n == 0 {
 		return false
 	}
@@ -22,7 +22,7 @@ func (p *Pane) restsAtStop() bool {
 // quotesOwnLines reports whether the player rests at a stop whose lines are not those of the chronicle, which has only a
 // story's.
 func (p *Pane) quotesOwnLines() bool {
-	return p.picture.step == nil && p.restsAtStop() && (!p.run.HasStory() || p.run.Stops[p.player.StopNumber()-1].Skipped)
+	return p.picture.step == nil && p.restsAtStop() && (!p.run.HasStory() || p.run.Stops[p.player.StopReached()-1].Skipped)
 }
 
 // Logs returns the chart's cursor and the lines below the picture of logs, or nil if the stage shows something else.
@@ -51,7 +51,7 @@ func (d *Display) Logs() *protocol.LogsPanel {
 		out.Between = trace.Visible(logs.Description)
 	}
 	if d.quotesOwnLines() {
-		logs.Lines, logs.Lit = d.run.QuotedAt(d.player.StopNumber())
+		logs.Lines, logs.Lit = d.run.QuotedAt(d.player.StopReached())
 	}
 	for i, line := range logs.Lines {
 		writer := line.Writer

@@ -13,7 +13,7 @@ import (
 
 // Task returns the command that the learner is asked to give at the player's position, or nil.
 func (d *Display) Task() *scenes.Turn {
-	n := d.player.StopNumber()
+	n := d.player.StopReached()
 	hasLeftStop := d.player.Playing() || d.player.StopInSight() > n
 	if n == 0 || d.run.Growing() || hasLeftStop {
 		return nil

@@ -118,7 +118,7 @@ func (r *Content) DescribeLesson(out *protocol.Lesson) { out.Axis = axis(*out) }
 // describeStop writes the last stop that the player has reached, and its caption, into out. If between is true, the
 // player rests between two stops, and the caption describes the current event instead.
 func (r *Content) describeStop(out *protocol.State, p *player.Player, between bool) {
-	out.Position, out.Between, out.Caption = p.StopNumber(), between, r.Opening
+	out.Position, out.Between, out.Caption = p.StopReached(), between, r.Opening
 	out.Step, out.Steps, out.InSight = r.Reached(out.Position), r.Reached(len(r.Stops)), r.Reached(out.PositionInSight)
 	if between {
 		out.Caption = view.Sentence(r.Trace, protocol.EventID(out.Event))

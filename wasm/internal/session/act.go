@@ -117,7 +117,7 @@ func (s *Session) BackToLesson() error {
 func (s *Session) undo() error {
 	b := s.tree.Branch()
 	if last := len(s.earlier) - 1; last >= 0 && (b.Parent < 0 || s.tree.Current == s.earlier[last].replacedBy) {
-		stop, was := s.player.StopNumber(), s.earlier[last]
+		stop, was := s.player.StopReached(), s.earlier[last]
 		if was.cursor != nil {
 			s.reenter(was)
 			return nil

@@ -52,7 +52,7 @@ func (s *Session) BeginAttempt(text string, animate bool) error {
 	}
 	soFar := s.Attempt()
 	if soFar == nil {
-		soFar = &runs.Attempt{Task: s.player.StopNumber(), Turn: s.Display.Task()}
+		soFar = &runs.Attempt{Task: s.player.StopReached(), Turn: s.Display.Task()}
 	}
 	moves := withMove(soFar.Moves, move)
 	if len(moves) == 0 {
@@ -177,7 +177,7 @@ type KeptAttempt struct {
 // KeepAttempt returns what ResumeAttempt needs to undo a later EndAttempt.
 func (s *Session) KeepAttempt() KeptAttempt {
 	return KeptAttempt{
-		run: s.run, stop: s.player.StopNumber(), selected: s.Display.Selected(), version: s.version, revision: s.revision,
+		run: s.run, stop: s.player.StopReached(), selected: s.Display.Selected(), version: s.version, revision: s.revision,
 	}
 }
 

@@ -124,7 +124,7 @@ func (s *Session) decode(x protocol.Intent) error {
 // 0 if no stop has that number.
 func (s *Session) stopOf(x protocol.Intent) int {
 	if x.Step == nil {
-		return max(1, s.player.StopNumber())
+		return max(1, s.player.StopReached())
 	}
 	position, _ := s.run.Data().Position(*x.Step)
 	return position

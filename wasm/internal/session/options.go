@@ -42,7 +42,7 @@ func (s *Session) rerun(o scenes.Options) error {
 	if r, ok := s.run.(*runs.Imported); ok {
 		return r.Refusal
 	}
-	was, stop := *s, s.player.StopNumber()
+	was, stop := *s, s.player.StopReached()
 	if err := s.openScene(s.tree.Scene, o); err != nil {
 		return err
 	}

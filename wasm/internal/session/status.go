@@ -29,7 +29,7 @@ func (s *Session) Status() Status {
 	out := Status{Beside: s.Display.Compares(), Playing: p.Playing(), Version: s.version}
 	out.Run = screen.Run{
 		Kind:      screen.Stop,
-		Stop:      p.StopNumber(),
+		Stop:      p.StopReached(),
 		Stops:     len(r.Stops),
 		Path:      r.Path(),
 		InSight:   p.StopInSight(),
@@ -99,7 +99,7 @@ func (s *Session) Opening() intent.Opening {
 
 // Position returns the player's position as a stop if possible, or else as an event, or else as a time.
 func (s *Session) Position() intent.Place {
-	r, stop := s.run.Data(), s.player.StopNumber()
+	r, stop := s.run.Data(), s.player.StopReached()
 	event, at := s.player.Position()
 	at = min(at, s.Display.End()) // An earlier comparison with a longer run may have moved the player past the end.
 	switch {

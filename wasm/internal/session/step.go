@@ -55,7 +55,7 @@ func (s *Session) stepToNumbered(unit string, animate bool) error {
 // backToNumbered is like Back, but passes over the stops that have no number.
 func (s *Session) backToNumbered(unit string) error {
 	err := s.Back(unit)
-	r, here := s.run.Data(), s.player.StopNumber()
+	r, here := s.run.Data(), s.player.StopReached()
 	if before, _ := r.Position(r.Reached(here)); err == nil && before < here && s.stepsByStop(unit) {
 		s.player.SeekStop(before)
 	}
@@ -282,7 +282,7 @@ func (s *Session) inspect(number *int) error {
 }
 
 func (s *Session) captionedEvent() trace.EventID {
-	stop := s.player.StopNumber() - 1
+	stop := s.player.StopReached() - 1
 	if stop < 0 || s.Place().Between {
 		return s.Event()
 	}

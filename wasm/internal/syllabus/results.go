@@ -120,8 +120,10 @@ func (c Course) addGuesses(out *protocol.CourseResults, guesses []class.Choice, 
 		sc, grades := grader.Lesson, grader.Grade(byLesson[id])
 		for _, grade := range grades.Graded {
 			q := grade.Question
-			graded := protocol.Graded{Scene: opened.ID, Title: opened.Title, Stop: grade.Stop, Question: q.Text,
-				Answer: q.Options[q.Answer]}
+			graded := protocol.Graded{Scene: opened.ID, Title: opened.Title, Question: q.Text, Answer: q.Options[q.Answer]}
+			if current != nil {
+				graded.Stop = grade.Stop
+			}
 			if !grade.Right() {
 				graded.Mistake = q.Options[grade.Option]
 			}

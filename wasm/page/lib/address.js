@@ -61,7 +61,7 @@ function withCurrentLesson(hash) {
   if (!lesson || fields.has("file")) return hash;
   const isKept = (/** @type {string[]} */ [field]) => field === "theme" || field === "part";
   const kept = new URLSearchParams([...fields].filter(isKept));
-  const drops = fields.size > kept.size + 1;
+  const drops = [...fields].length > [...kept].length + 1;
   if (drops) notice = `The lesson ${name} was retired. This is “${lesson.text}”, without the link's stop, variant and actions.`;
   else if (!("ticket" in lesson.dataset)) notice = `The lesson ${name} was retired. This is its successor, “${lesson.text}”.`;
   return [lesson.hash, kept.toString()].filter(Boolean).join("&");

@@ -73,9 +73,9 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 	p.run(chromedp.Reload())
 	p.ready()
 	p.holds(fmt.Sprintf(`document.querySelectorAll(".card.done").length === %d`, lessons))
-	p.sees("#done", fmt.Sprintf("%d of %d done.", lessons, len(course)))
+	p.sees("#done", fmt.Sprintf("%d of %d done.", lessons, lessons+drills))
 	assert.Equal(t, "#scene="+next, p.attribute("#start", "href"))
-	p.holds(`JSON.parse(localStorage.getItem("tabletop-progress")).version === 1`)
+	p.holds(`JSON.parse(localStorage.getItem("tabletop-progress")).version === 2`)
 
 	p.press(`[data-scene="raft-leader-election"]`)
 	p.shows("raft-leader-election")
@@ -103,7 +103,7 @@ func frontPageAlone(t *testing.T, browser context.Context) {
 }
 
 func badStorage(t *testing.T, browser context.Context, base string) {
-	const later = `{"version":2,"lessons":"kept"}`
+	const later = `{"version":3,"lessons":"kept"}`
 	for name, script := range map[string]string{
 		"blocked": `Object.defineProperty(window, "localStorage", {get() { throw new DOMException("no", "SecurityError") }})`,
 		"full":    `localStorage.clear(); Storage.prototype.setItem = () => { throw new DOMException("no", "QuotaExceededError") }`,

@@ -95,7 +95,7 @@ func TestAnEmbeddedLessonHandsTheClickerBackToItsDeck(t *testing.T) {
 	press(`Reveal.getIndices().h === 1`)
 	reaches("10")
 	press(`Reveal.getIndices().h === 1`)
-	reaches("caught-up")
+	reaches("11")
 	press(`Reveal.getIndices().h === 2 && document.activeElement.tagName !== "IFRAME"`)
 	press(`Reveal.getIndices().h === 3`)
 }

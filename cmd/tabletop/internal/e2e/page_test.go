@@ -16,6 +16,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"tabletop/internal/chapter"
 )
 
 // TestPage uses the first lesson as a person would: with the mouse, the keyboard and the address bar.
@@ -234,7 +236,11 @@ func ownFiles(t *testing.T, browser context.Context, base string) {
 	want := p.state()
 	require.Empty(t, p.give("bare.scene", bareScene))
 	require.Equal(t, "bare", p.state().Scene)
-	p.holds(`[...document.querySelectorAll("#scene optgroup")].map((g) => g.label).join() === "Foundations,A stale leader,Famous failures of Raft,Hard and soft state,Several masters,Paxos on a Cassandra ring,Challenges,The drill,Hands on,Your scenes"`)
+	groups := ""
+	for _, c := range chapter.Chapters() {
+		groups += c.Title + ","
+	}
+	p.holds(fmt.Sprintf(`[...document.querySelectorAll("#scene optgroup")].map((g) => g.label).join() === %q`, groups+"Your scenes"))
 	for _, pane := range []string{"setup", "checks", "node", "lesson"} {
 		p.click("#tab-" + pane)
 	}
@@ -422,7 +428,7 @@ func phone(t *testing.T, browser context.Context, base string) {
 	steps := p.state().Steps
 	p.click(`button[aria-label="Step"]`)
 	p.until(`tabletop.state().step === 1 && !tabletop.state().moving`)
-	for n := 2; n <= steps; n++ {
+	for n := 2; n < steps; n++ { // The last stop has no note.
 		require.Empty(t, p.do(`{type: "step"}`))
 		require.Equal(t, n, p.state().Step)
 		p.shot(fmt.Sprintf("phone-%d", n))

@@ -94,7 +94,7 @@ func TestAFinishedCourseLeadsToItsResults(t *testing.T) {
 	progress, err := json.Marshal(object{"version": 1, "last": "cassandra-echo-race", "lessons": lessons})
 	require.NoError(t, err)
 	p := person{openWithStorage(t, sharedBrowser(t), map[string]string{"tabletop-progress": string(progress)}, ""), "mouse"}
-	p.sees("#done", fmt.Sprintf("%[1]d of %[1]d done.", len(chapter.CorePath())))
+	p.sees("#done", "16 of 16 done.")
 	p.press("#start")
 	p.sees("#closing", "You have finished the course")
 	p.press("#go-on a")

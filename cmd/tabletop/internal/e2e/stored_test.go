@@ -8,12 +8,15 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"tabletop/internal/chapter"
 )
 
 func readText(t *testing.T, file string) string {
@@ -134,6 +137,12 @@ var resentenced = strings.NewReplacer(
 	"passed without a leader", "had no winner",
 )
 
+// namesCurrentLesson matches the fields that name the successor of a retired lesson.
+var namesCurrentLesson = regexp.MustCompile(`\.(lessons\[\d+\]|findings\[\d+\]\.scene)$`)
+
+// numberOfQuestion matches the stop of a class's question, which is now the number on the page. The text tells the question.
+var numberOfQuestion = regexp.MustCompile(`: class .*\.questions\[\d+\]\.stop$`)
+
 func readJSON(t *testing.T, file string, into any) {
 	t.Helper()
 	text, err := os.ReadFile(file)
@@ -160,8 +169,14 @@ func keeps(t *testing.T, where string, want, got any) {
 		if strings.Contains(where, "/beda305/") { // The other releases have this question in their own scene files.
 			want = cmp.Or(reworded[want], want)
 		}
+		if namesCurrentLesson.MatchString(where) {
+			want = cmp.Or(chapter.Successor(want), want)
+		}
 		assert.Equal(t, cmp.Or(corrected[want], renamed[where], resentenced.Replace(want)), got, where)
 	case float64:
+		if numberOfQuestion.MatchString(where) {
+			return
+		}
 		field := where[strings.LastIndex(where, ".")+1:]
 		assert.Equal(t, cmp.Or(recounted[releasedNumber{field, want}], want), got, where)
 	default:

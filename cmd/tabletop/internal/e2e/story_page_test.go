@@ -216,7 +216,7 @@ func TestOnAPhoneTheStageKeepsItsSize(t *testing.T) {
 				p.holds(fmt.Sprintf(`%s === %q`, stageSize, lesson.stage))
 			}
 		}
-		p.run(chromedp.KeyEvent(kb.PageDown + kb.PageDown + kb.PageDown))
+		p.run(chromedp.KeyEvent(kb.PageDown + kb.PageDown))
 		p.seesCard("changes")
 		p.holds(fmt.Sprintf(`%s === %q`, stageSize, c.stage))
 		p.until(`(box => getComputedStyle(box, "::after")` +

@@ -48,7 +48,7 @@ func TestTheTalkIsGivenByTwoKeys(t *testing.T) {
 	t.Parallel()
 	room := openTalk(t)
 	places := []string{
-		"card", "raft-partition 2", "raft-partition 3", "raft-partition 4", "raft-partition 5",
+		"card", "raft-partition 2", "raft-partition 3", "raft-partition 4", "raft-partition 6",
 		"card", "kudu-3266 4", "kudu-3266 5", "kudu-3266 6", "kudu-3266 7", "kudu-3266 8",
 		"check-quorum", "check-quorum", "read-index", "read-index",
 		"card", "kudu-3266-recorded 2", "kudu-3266-recorded 3", "kudu-3266-recorded 4", "kudu-3266-recorded 5", "kudu-3266-recorded 7",

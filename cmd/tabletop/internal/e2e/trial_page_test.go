@@ -76,7 +76,7 @@ func TestAKnobIsDragged(t *testing.T) {
 			p.ready()
 			p.until(fmt.Sprintf(`tabletop.state().knob?.value === "40ms" && tabletop.state().trace_hash === %q`, other))
 			p.press("#back")
-			p.until(fmt.Sprintf(`!tabletop.state().knob && tabletop.state().step === 10 && tabletop.state().trace_hash === %q`, lesson))
+			p.until(fmt.Sprintf(`!tabletop.state().knob && tabletop.state().step === 11 && tabletop.state().trace_hash === %q`, lesson))
 			p.quiet()
 		})
 	}
@@ -147,7 +147,7 @@ func TestARunOfACureIsPickedAmongItsDots(t *testing.T) {
 
 func TestACureIsPlayedAndEndsOnItsOutcomes(t *testing.T) {
 	t.Parallel()
-	p := learner(t, "#scene=kudu-1374&at=6", 390, 664)
+	p := learner(t, "#scene=kudu-1374&at=7", 390, 664)
 	for step := 1; step <= 3; step++ {
 		p.press("#step")
 		p.sees(".bar", fmt.Sprintf("With the fix · %d of 4", step))

@@ -61,7 +61,7 @@ func TestAnExampleOpensWithoutANetwork(t *testing.T) {
 	command(t)
 	p := openFile(t, sharedBrowser(t), filepath.Join(work, "site", site.SingleName))
 	p.run(chromedp.Evaluate(`location.hash = "#file=example-lost-tablets&screen=watch&incident=1&at=4"`, nil))
-	p.until(`tabletop.state().lines[0]?.text.includes("candidate lost")`)
+	p.until(`(s => s.screen === "watch" && s.step === 4 && s.lines.length > 0)(tabletop.state())`)
 	p.alone()
 }
 
