@@ -47,7 +47,7 @@ func TestACourseListsEachPartWithItsMinutes(t *testing.T) {
 	require.NoError(t, err)
 	front, err := NewList(nil, scenes.Catalogue(), c).HTML(func(string) string { return "" })
 	require.NoError(t, err)
-	assert.Regexp(t, `(?s)<h2>One</h2><p>18 min.*"#part=1".*&lt;Hello&gt;.*7 min.*"#scene=raft-partition".*11 min`+
-		`.*<h2>Two</h2>.*"#part=3".*13 min.*about 31 min`, front)
+	assert.Regexp(t, `(?s)about 31 min.*<h2>One</h2><p>18 min.*"#part=1".*&lt;Hello&gt;.*7 min.*"#scene=raft-partition".*11 min`+
+		`.*<h2>Two</h2>.*"#part=3".*13 min.*Beyond this course`, front)
 	assert.Equal(t, 1, strings.Count(front, `data-scene="raft-partition"`))
 }
