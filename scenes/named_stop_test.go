@@ -53,6 +53,7 @@ func TestANamedStopCountsLikeAnyOther(t *testing.T) {
 	assert.Equal(t, []string{"1", "2", "3", "4"}, linksOf(r))
 	assert.Equal(t, "A still leads term 1.", r.Stops[1].Caption)
 	assert.IsIncreasing(t, r.StopEvents())
+	assert.Equal(t, r.Stops[3].Event, r.StopEvents()[3])
 
 	position, err := r.FindStop("campaign")
 	require.NoError(t, err)

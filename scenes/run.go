@@ -126,14 +126,27 @@ func (r *Run) Changed() (settings []trace.Setting) {
 }
 
 // StopEvents returns where the stops of a run are shown. One instant can meet the conditions of several; each still is a
-// step of its own, so that the later ones move to the events behind it.
+// step of its own, so that the later ones move to the events behind it. A named stop moves to an earlier event instead, if
+// there is one, because the script's next command may follow directly on the stop that it has waited for.
 func (r *Run) StopEvents() []trace.EventID {
-	events := make([]trace.EventID, len(r.Stops))
+	events, before := make([]trace.EventID, len(r.Stops)), trace.NoEvent
 	for i, stop := range r.Stops {
-		events[i] = stop.Event
-		if i > 0 {
-			events[i] = max(events[i], events[i-1]+1)
+		if events[i] = stop.Event; i > 0 {
+			events[i] = max(events[i], before+1)
 		}
+		if stop.Name == "" {
+			before = events[i]
+		}
+	}
+	limit := trace.EventID(len(r.Trace.Events) - 1)
+	for i, stop := range slices.Backward(r.Stops) {
+		if stop.Name != "" {
+			events[i] = max(0, min(events[i], limit))
+		}
+		limit = events[i] - 1
+	}
+	for i := 1; i < len(events); i++ {
+		events[i] = max(events[i], events[i-1]+1)
 	}
 	last := trace.EventID(len(r.Trace.Events) - 1)
 	for i := len(events) - 1; i >= 0 && events[i] > last; i-- {

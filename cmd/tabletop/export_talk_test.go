@@ -44,7 +44,7 @@ func TestATalksMistakesAreReportedTogether(t *testing.T) {
 		{"note 1 : early", "belongs to nothing"},
 		{"lesson raft-partition stops=5-2", "want rising numbers"},
 		{"lesson raft-partition stops=2-50", "there is no stop 50"},
-		{"caption 1 : x", "shows no stop"},
+		{"caption 40 : x", "shows no stop"},
 		{"lesson kudu-3266 cures=read-indx", "unknown cure"},
 		{"caption read-indx : x", `needs "version 3"`},
 		{"lesson failover at=4", "unknown option"},

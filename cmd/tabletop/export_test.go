@@ -125,24 +125,22 @@ func TestExportOfAKnobAndOfACure(t *testing.T) {
 		require.NoError(t, err)
 		assert.Equal(t, []int{1920, 1080}, []int{picture.Width, picture.Height})
 	}
-	screen := func(at ...string) (picture, warning string) {
+	screen := func(at ...string) string {
 		status, stdout, stderr := call(append(strings.Fields("export raft-partition --variant check-quorum --to cure --out -"), at...)...)
 		require.Equal(t, exitOK, status, stderr)
-		return stdout, stderr
+		return stdout
 	}
-	outcomes, _ := screen()
-	first, _ := screen("--at", "1")
-	lacking, warning := screen("--at", "8")
+	outcomes := screen()
+	first := screen("--at", "1")
 	assert.NotEqual(t, outcomes, first)
-	assert.Equal(t, outcomes, lacking)
-	assert.Contains(t, warning, "this cure has the screens 1 to 4")
 	for args, want := range map[string]string{
-		"raft-partition --to knob":                   "these lessons have one: raft-leader-election, kudu-server-dies, kudu-3266",
-		"kudu-3266 --to knob --set client-delay=10m": "want a time from 0s to",
-		"kudu-3266 --to knob --set machine=idle":     "--set takes only client-delay",
-		"kudu-3266 --to knob --seed 7":               "no seed",
-		"kudu-3266 --to cure":                        "needs --variant; valid: retry, read-index",
-		"kudu-3266-recorded --to cure":               "a variant of a simulated scene",
+		"raft-partition --variant check-quorum --to cure --at 8": "this cure has the screens 1 to 4",
+		"raft-partition --to knob":                               "these lessons have one: raft-leader-election, kudu-server-dies, kudu-3266",
+		"kudu-3266 --to knob --set client-delay=10m":             "want a time from 0s to",
+		"kudu-3266 --to knob --set machine=idle":                 "--set takes only client-delay",
+		"kudu-3266 --to knob --seed 7":                           "no seed",
+		"kudu-3266 --to cure":                                    "needs --variant; valid: retry, read-index",
+		"kudu-3266-recorded --to cure":                           "a variant of a simulated scene",
 	} {
 		status, stdout, stderr := call(append([]string{"export", "--out", "-"}, strings.Fields(args)...)...)
 		assert.Equal(t, exitUsage, status, args)

@@ -83,7 +83,7 @@ func Link(fragment string) protocol.Link {
 	if a.Screen.Kind == screen.Cure && a.Screen.Variant == a.Open.Variant && len(a.Open.Acts) == 0 {
 		a.Open.Variant = ""
 	}
-	placed := a.Seek != nil || a.Screen != screen.Screen{}
+	placed := a.Seek != nil || a.Screen != screen.Screen{} || a.Choice.Part > 0 && a.Open.Scene == ""
 	return protocol.Link{Open: a.Open.Encode(), Placed: placed, Problems: problems}
 }
 

@@ -4,6 +4,7 @@ import { otherWay } from "../learn/decision.js";
 import { courseLink, onwardLink } from "../lesson/ending.js";
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
+import { currentLayout } from "../lib/look.js";
 import { nextIncident } from "./drill.js";
 import { showsRun } from "./table.js";
 import { deeperLink } from "./tour.js";
@@ -27,7 +28,7 @@ export class Onward {
    */
   render(state, lesson, view) {
     const shown = JSON.stringify([state.screen, state.version, state.challenge?.solved, view.step, view.trying, view.decision,
-      view.tour, state.cure?.shown]);
+      view.tour, state.cure?.shown, view.talk?.part]);
     if (shown === this.shown) return;
     this.shown = shown;
     const hadFocus = this.box.contains(document.activeElement);
@@ -61,6 +62,8 @@ function buttons(context) {
   if (tour && onLastCard) return [button("Go deeper", () => (location.hash = deeperLink(tour)), { class: "big main", id: "go-deeper" })];
   if (onLastCard && state.drill?.revealed?.left) return [link(nextIncident(state), "Next incident", true)];
   if (onLastCard) return finds.has(state) ? finds.onward(state) : nextLesson(view);
+  const part = partAfterSandbox(state, view);
+  if (part) return [link(`#part=${part}`, state.challenge?.solved === false ? "Skip" : "Next part", !!state.challenge?.solved)];
   if (state.challenge?.solved) return nextLesson(view);
   if (state.attempt) return [button("Try again", () => act({ type: "previous" }), { class: "big", id: "try-again" })];
   if (state.challenge && view.learn && view.onward.next) return [link(courseLink(view.onward.next), "Skip", false)];
@@ -68,6 +71,17 @@ function buttons(context) {
   const back = () => act({ type: "screen", screen: "changes" });
   if (view.trying) return [button("Changes", back, { class: "big", title: "Back to the choice of changes" })];
   return summary(context);
+}
+
+/**
+ * Returns the number of the course's next part if a learner is in a sandbox or a challenge, where Step does not lead there.
+ * Otherwise it returns 0.
+ * @param {State} state
+ * @param {View} view
+ */
+function partAfterSandbox({ live }, { talk, learn }) {
+  const isWalked = element("lesson-list").dataset.own === "talk" && learn && !currentLayout();
+  return isWalked && live?.sandbox && talk?.part && talk.part < talk.outline.length ? talk.part + 1 : 0;
 }
 
 /**

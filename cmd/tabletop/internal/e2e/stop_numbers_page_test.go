@@ -104,7 +104,7 @@ func TestACourseHasItsPlanAndItsLessonsOwnNumbers(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	const text = "version 4\ntitle Monday\nchapter Soft state\nlesson soft-state stops=3-4\n  caption 3 : Our rack loses power.\n" +
-		"  minutes 7\nchapter Hands on\nlesson sandbox-etcd set=member-count:5\n  minutes 20\n"
+		"  minutes 7\nchapter Hands on\nlesson sandbox-etcd set=member-count:5\n  minutes 19\ncard Thanks\n"
 	require.NoError(t, os.WriteFile(dir+"/monday.course", []byte(text), 0o600))
 	status, _, stderr := call(t, "export", dir+"/monday.course", "--to", "html", "--out", dir+"/monday.html")
 	require.Equal(t, exitOK, status, stderr)
@@ -123,6 +123,8 @@ func TestACourseHasItsPlanAndItsLessonsOwnNumbers(t *testing.T) {
 	}
 	p.shows("sandbox-etcd")
 	p.holds(`tabletop.state().settings["member-count"] === "5"`)
+	p.press(`#onward a[href="#part=3"]`)
+	p.sees("#closing", "Thanks")
 }
 
 func TestTheFirstScreenLeadsToTheTourAndToSoftState(t *testing.T) {

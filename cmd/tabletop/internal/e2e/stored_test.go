@@ -169,7 +169,7 @@ func keeps(t *testing.T, where string, want, got any) {
 		if strings.Contains(where, "/beda305/") { // The other releases have this question in their own scene files.
 			want = cmp.Or(reworded[want], want)
 		}
-		if namesCurrentLesson.MatchString(where) {
+		if namesCurrentLesson.MatchString(where) && !strings.HasPrefix(where, "testdata/traces/") { // A trace keeps its report.
 			want = cmp.Or(chapter.Successor(want), want)
 		}
 		assert.Equal(t, cmp.Or(corrected[want], renamed[where], resentenced.Replace(want)), got, where)

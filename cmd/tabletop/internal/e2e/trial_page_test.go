@@ -168,7 +168,7 @@ func TestACureIsPlayedAndEndsOnItsOutcomes(t *testing.T) {
 	p.press(`#stops i:first-child`)
 	p.until(diagramSays("full report"))
 	p.press("#back")
-	p.until(`(s => !s.cure && s.variant === "before" && s.step === 6)(tabletop.state())`)
+	p.until(`(s => !s.cure && s.variant === "before" && s.step === 7)(tabletop.state())`)
 	p.quiet()
 }
 
