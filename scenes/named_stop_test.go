@@ -59,7 +59,7 @@ func TestANamedStopCountsLikeAnyOther(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, 3, position)
 	_, err = r.FindStop("nothing")
-	require.ErrorContains(t, err, "want a number or one of again, campaign")
+	require.ErrorContains(t, err, "want a number, or a name: again, campaign")
 }
 
 func TestASkippedStopHasNoNumber(t *testing.T) {

@@ -57,7 +57,7 @@ func (r *Run) FindStop(name string) (int, error) {
 	if len(names) == 0 {
 		return 0, usage("there is no stop %q: no stop of this run has a name", name)
 	}
-	return 0, usage("there is no stop %q: want a number or one of %s", name, strings.Join(names, ", "))
+	return 0, usage("there is no stop %q: want a number, or a name: %s", name, strings.Join(names, ", "))
 }
 
 // StopLink returns how a link names the stop at a position: by its number, or else by its name, or else by its event.

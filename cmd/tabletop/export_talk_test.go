@@ -33,10 +33,19 @@ func TestATalksHandoutHasItsWordsAndNotItsNotes(t *testing.T) {
 	assert.Contains(t, stderr, "log lines")
 	assert.Contains(t, page, "&lt;b&gt;Hello")
 	assert.Contains(t, page, "The leader m3 is paused")
-	assert.Contains(t, page, "<h3>Ours.</h3>")
+	assert.Contains(t, page, "<h3>3. Ours.</h3>")
 	assert.Equal(t, 2, strings.Count(page, "<img "))
 	assert.NotContains(t, page, "secret")
 	assert.NotContains(t, page, filepath.Dir(file))
+}
+
+func TestATalksHandoutHasItsPlanAndItsLessonsNumbersAndQuestions(t *testing.T) {
+	file := talkWithLogs(t, "version 4\nchapter Logs\nlesson raft-partition stops=2,6\n caption 6 : Ours.\n ask 6\n minutes 9\n")
+	status, page, stderr := call("export", file, "--to", "handout", "--out", "-")
+	require.Zero(t, status, stderr)
+	assert.Regexp(t, `(?s)about 9 minutes.*<h1>Logs</h1><h2>A leader in the minority</h2><h3>2\. .*<h3>6\. Ours\.`, page)
+	assert.Contains(t, page, "What becomes of drafts?")
+	assert.Equal(t, 1, strings.Count(page, `class="ask"`), "stop 2 has a question too, which the talk does not ask")
 }
 
 func TestATalksMistakesAreReportedTogether(t *testing.T) {

@@ -99,11 +99,11 @@ func describeScene(w io.Writer, sc *scenes.Scene) {
 	fmt.Fprintln(w)
 }
 
-// sayIfRetired tells a user who has typed the id of a retired lesson which lesson they get. The name of a ticket is meant
-// to open a lesson with another id, so it needs no such word.
+// sayIfRetired tells a user who has typed the id of a retired lesson which lesson they get. That holds for the name of a
+// ticket too, because a script may mean the lesson that once had it as its id.
 func sayIfRetired(w io.Writer, typed string, sc *scenes.Scene) {
-	if sc != nil && chapter.Opens(typed) == sc.ID && !chapter.IsTicket(typed) {
-		say(w, "tabletop: the lesson %s was retired. This is %s, which has other stops and variants.\n", typed, sc.ID)
+	if sc != nil && chapter.Opens(typed) == sc.ID {
+		say(w, "tabletop: %s\n", chapter.Notice(typed))
 	}
 }
 

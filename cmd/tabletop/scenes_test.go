@@ -47,8 +47,7 @@ func TestATicketsNameAndARetiredIDOpenACurrentLesson(t *testing.T) {
 		status, stdout, stderr := call("run", typed)
 		require.Zero(t, status, stderr)
 		assert.True(t, strings.HasPrefix(stdout, want+"  "), typed)
-		isRetired := typed == "raft-election" || typed == "HARD-SOFT"
-		assert.Equal(t, isRetired, strings.Contains(stderr, "was retired. This is "+want), typed)
+		assert.Equal(t, typed != "KUDU-3266", strings.Contains(stderr, typed+" opens "+want), typed)
 	}
 }
 

@@ -2,6 +2,7 @@ package chapter
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -52,4 +53,9 @@ func OtherNames() []string {
 	names := slices.AppendSeq(slices.Collect(maps.Keys(successors)), maps.Keys(tickets))
 	slices.Sort(names)
 	return slices.Compact(names)
+}
+
+// Notice tells a user which lesson they get for a name that Opens knows.
+func Notice(name string) string {
+	return fmt.Sprintf("%s opens %s. The retired lesson with that id had other stops and variants", name, Opens(name))
 }

@@ -58,8 +58,8 @@ func TestOnlyACourseThatNamesDetailsGetsAnEarlierLesson(t *testing.T) {
 		"version 3\nlesson failover\n title : Ours":       {"failover", false, ""},
 		"version 1\nlesson cassandra-17461":               {"cassandra-echo-race", false, "x:2: the lesson cassandra-17461 was retired"},
 		"version 3\nlesson sandbox-kudu\n note : Play":    {"kudu-live", false, "was retired"},
-		"version 4\nlesson CASSANDRA-17461 stops=2":       {"cassandra-two-rings", false, ""},
-		"version 4\nlesson hard-soft stops=2":             {"soft-state", false, "was retired"},
+		"version 4\nlesson CASSANDRA-17461 stops=2":       {"cassandra-two-rings", false, "opens cassandra-two-rings"},
+		"version 4\nlesson hard-soft stops=2":             {"soft-state", false, "The retired lesson"},
 		"version 4\nlesson failover stops=2":              {"failover", false, ""},
 		"lesson raft-partition":                           {"raft-partition", false, "x:1: the file names no version"},
 	} {

@@ -60,9 +60,7 @@ func (r *courseReader) findLesson(name string) *scenes.Scene {
 		}
 	}
 	if successor := chapter.Opens(name); sc == nil && successor != "" {
-		if !chapter.IsTicket(name) {
-			r.warn(fmt.Sprintf("the lesson %s was retired, so the course has %s in its place", name, successor))
-		}
+		r.warn(chapter.Notice(name))
 		return r.known(successor)
 	}
 	return sc

@@ -94,7 +94,7 @@ func TestASkippedStopHasNoNumberAndIsReachedByItsNameItsEventOrInDetails(t *test
 		assert.NotEqual(t, position, details.State().Position)
 	}
 	assert.Contains(t, named.Do(protocol.Intent{Type: "seek", Step: new(12)}).Error, "valid: 0 to 11")
-	assert.Contains(t, named.Do(protocol.Intent{Type: "address", Text: "#at=outbox"}).Error, "want a number or one of inbox")
+	assert.Contains(t, named.Do(protocol.Intent{Type: "address", Text: "#at=outbox"}).Error, "want a number, or a name: inbox")
 }
 
 func TestTheLinkToASkippedStopWithoutANameHasItsEvent(t *testing.T) {

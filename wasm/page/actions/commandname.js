@@ -30,6 +30,6 @@ export function moveName({ command, nodes }, cluster) {
   const names = words.map((word) => cluster.find(({ id }) => id === word)?.name ?? word);
   if (verb === "split" || verb === "isolate") return `Cut off ${names.join(" and ")}`;
   if (verb === "transfer-leadership") return `Let ${names[0]} lead`;
-  const name = commandName(command, nodes, nodes[0]).replace(/ \(.*\)$/, ""); // The details would cover the picture.
+  const name = commandName(command, nodes, nodes[0]).replace(/ \(.*\)$| \w+=\S+/g, ""); // The details would cover the picture.
   return words.length === 1 && words[0] === nodes[0] ? `${name} ${names[0]}` : name;
 }

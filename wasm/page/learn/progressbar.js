@@ -66,7 +66,7 @@ export class ProgressBar {
   showCure(state, { changed, step, steps }) {
     const parts = Array.from({ length: steps }, (_, i) => ({
       "data-screen": "cure",
-      "title": i + 1 < steps ? `Stop ${i + 1}` : "The outcomes",
+      "title": i + 1 < steps ? `Screen ${i + 1}` : "The outcomes",
       "onclick": () => this.act({ ...sameCure(state), step: i + 1 }),
     }));
     this.show(parts, step, `${changed.title} · ${step} of ${steps}`);

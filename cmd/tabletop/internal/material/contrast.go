@@ -2,6 +2,7 @@ package material
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 
 	"tabletop/engine/check"
@@ -40,8 +41,8 @@ func (c Cure) stopSlides() (all []Slide) {
 	run := c.story.Run
 	story := storyboard.StoryOf(run, check.Illegal(run.Trace, run.Findings))
 	story.Title = run.Scene.Heading() + " · " + c.Title
-	for _, position := range c.story.Stops {
-		s := Slide{Title: c.story.Caption(position), name: "cure-stop-" + run.StopLink(position), story: &story, stop: position}
+	for i, position := range c.story.Stops {
+		s := Slide{Title: c.story.Caption(position), name: fmt.Sprint("cure-", i+1), story: &story, stop: position}
 		if stop := run.Stops[position-1]; stop.Occurred {
 			s.Text, s.Lines = stop.Note, stop.Quotes()
 		} else {

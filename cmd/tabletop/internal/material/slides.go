@@ -25,15 +25,18 @@ import (
 // proposed fix. A slide with none of these is a card, which holds the author's own text or image.
 type Slide struct {
 	Chapter string // set on the first slide of a chapter
-	// Heading is set on the first slide of a part of the talk, if that part has a title or comes from logs, and on the
-	// first slide of a cure.
+	// Heading is set on the first slide of a lesson, of an incident and of a cure.
 	Heading     string
 	Title, Text string
 	Lines       []trace.LogLine
 	Card        course.Card
-	name        string // name is used in the names of the slide's files.
-	note        string // note is the speaker's note.
-	prompt      string // prompt is the question to ask the audience at this slide.
+	Number      int // the number of the stop; 0 for any other slide, and for a skipped stop
+	// Question and Options are what the audience is asked at this slide, without the answer.
+	Question string
+	Options  []string
+	name     string // name is used in the names of the slide's files.
+	note     string // note is the speaker's note.
+	prompt   string // prompt is the question to ask the audience at this slide.
 
 	story *slide.Story
 	stop  int
@@ -63,8 +66,8 @@ func SlidesOf(c *course.Packed, own []*scenes.Scene) (all []Slide, err error) {
 		}
 		if p.Logs != "" && first < len(all) {
 			all[first].Heading = cmp.Or(p.Titles[""], path.Base(p.Logs)) + " (from real logs)"
-		} else if p.Lesson != "" && first < len(all) {
-			all[first].Heading = p.Titles[""]
+		} else if p.Lesson != "" && first < len(all) && all[first].Title != p.Heading() {
+			all[first].Heading = p.Heading()
 		}
 		if first < len(all) {
 			all[first].Chapter = p.Chapter
@@ -89,7 +92,7 @@ func lessonSlides(c *course.Course, p course.Part, own []*scenes.Scene) ([]Slide
 	all := StopSlides(lesson.Story, lesson.Run, p)
 	for i := range all {
 		if c.NamesPrompts && !slices.Contains(p.Asks, lesson.Run.LineOf(all[i].stop)) {
-			all[i].prompt = ""
+			all[i].prompt, all[i].Question, all[i].Options = "", "", nil
 		}
 	}
 	race, err := RaceSlides(lesson.Run, p)
@@ -145,9 +148,9 @@ func showsRace(p course.Part, lesson *scenes.Run) bool {
 // from logs.
 func StopSlides(story slide.Story, run *scenes.Run, p course.Part) (all []Slide) {
 	for stop := range len(story.Stops) + 1 {
-		line, link := stop, strconv.Itoa(stop)
+		line, link, number := stop, strconv.Itoa(stop), stop
 		if run != nil {
-			line, link = run.LineOf(stop), run.StopLink(stop)
+			line, link, number = run.LineOf(stop), run.StopLink(stop), run.Number(stop)
 		}
 		key := strconv.Itoa(line)
 		onPath := run == nil || stop == 0 || !run.Stops[stop-1].Skipped
@@ -162,7 +165,7 @@ func StopSlides(story slide.Story, run *scenes.Run, p course.Part) (all []Slide)
 			current := &story.Stops[stop-1]
 			current.Caption = cmp.Or(p.Captions[key], current.Caption)
 			s.Title, s.Text = cmp.Or(current.Instead, current.Caption), ""
-			s.name, s.story, s.stop = "stop-"+link, &story, stop
+			s.name, s.story, s.stop, s.Number = "stop-"+link, &story, stop, number
 			s.addNoteAndQuotes(run)
 			// The course has replaced the caption. Drop the lesson's note, which continues the original caption.
 			if run != nil && p.Captions[key] != "" {
@@ -185,8 +188,13 @@ func (s *Slide) addNoteAndQuotes(run *scenes.Run) {
 	s.Text, s.Lines = stop.Note, slices.Concat(s.Lines, stop.Quotes())
 	if d := stop.Decision; d != nil {
 		s.prompt = "Ask: " + d.Text + " The next slides show: " + d.Ways[0].Text
+		s.Question = d.Text
+		for _, way := range d.Ways {
+			s.Options = append(s.Options, way.Text)
+		}
 	} else if q := stop.Question; q != nil && q.Answer >= 0 {
 		s.prompt = "Ask: " + q.Text + " Answer: " + q.Options[q.Answer]
+		s.Question, s.Options = q.Text, q.Options
 	}
 }
 
