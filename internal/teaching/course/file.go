@@ -86,8 +86,9 @@ func parse(name, source string, among []*scenes.Scene, readLogs LogReader) (*Cou
 			return nil, proofread.Mistakes{{File: name, Line: lines[i].number, Text: text}}
 		}
 	} else {
-		r.warn(fmt.Sprintf("the file names no version, so it is read as version %d, whose numbers of stops can differ from those "+
-			"on the page. Begin a new course with \"version %d\"", r.version, latestVersion))
+		r.warn(fmt.Sprintf("the file names no version, so it is read as version %d, whose numbers of stops can differ from "+
+			"those on the page. Add \"version %[1]d\" to a file of an earlier release, and \"version %d\" to a new one",
+			r.version, latestVersion))
 	}
 	if r.version < planVersion { // There, a caption may go on with a line that begins with the word "minutes".
 		lines = readLines(source, r.ids(), stageVersion)

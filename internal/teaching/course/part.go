@@ -30,8 +30,11 @@ type Part struct {
 	Settings    []trace.Setting
 	Logs        string // a path below the course's folder, with slashes
 	Incident    int    // which incident in the logs to show, counted from 1; 0 means the worst
-	Stops       []int  // ascending; an empty list means the whole lesson
-	Cures       []string
+	// TurningPoints says that the numbers of an incident's stops count its turning points, as up to version 3, and not the
+	// stops of the story that the page plays.
+	TurningPoints bool
+	Stops         []int // ascending; an empty list means the whole lesson
+	Cures         []string
 	// Captions and Notes are texts that the course's author wrote. The key is a stop's line, or an id from Cures for
 	// the slide that shows that cure. A card's texts have the key "", and a sandbox's note has "0".
 	Captions, Notes map[string]string
@@ -93,7 +96,7 @@ var pathAndOptions = regexp.MustCompile(`^(.*?)((?: \w+ ?= ?[\w.]*(?: ?[-–—�
 
 func (r *courseReader) logs(value string) {
 	halves := pathAndOptions.FindStringSubmatch(value)
-	p := r.begin(Part{Logs: plainPath(halves[1])})
+	p := r.begin(Part{Logs: plainPath(halves[1]), TurningPoints: r.version < planVersion})
 	options := r.options(halves[2], "incident", "stops")
 	if text, isGiven := options["incident"]; isGiven {
 		if p.Incident, _ = strconv.Atoi(text); p.Incident < 1 {

@@ -24,6 +24,7 @@
 //
 // # What the page keeps in localStorage
 //
+//   - tabletop-progress has the stop reached in each lesson, in version 2; see wasm/page/course/progress.js.
 //   - tabletop-layout has the choice of layout, as {"version":1,"details":true}.
 //   - tabletop-finds has the last ten finds of a search, in version 1; see wasm/page/explore/kept.js.
 //
