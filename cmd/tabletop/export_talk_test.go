@@ -44,8 +44,16 @@ func TestATalksHandoutHasItsPlanAndItsLessonsNumbersAndQuestions(t *testing.T) {
 	status, page, stderr := call("export", file, "--to", "handout", "--out", "-")
 	require.Zero(t, status, stderr)
 	assert.Regexp(t, `(?s)about 9 minutes.*<h1>Logs</h1><h2>A leader in the minority</h2><h3>2\. .*<h3>6\. Ours\.`, page)
-	assert.Contains(t, page, "What becomes of drafts?")
+	assert.Regexp(t, `(?s)What becomes of drafts\?.*Questions and answers.*<b>It is removed`, page)
 	assert.Equal(t, 1, strings.Count(page, `class="ask"`), "stop 2 has a question too, which the talk does not ask")
+}
+
+func TestVersion4NamesTheStopsOfLogsAsThePageDoes(t *testing.T) {
+	sentences := func(text string) []string { return slideSentences(t, readTalk(t, talkWithLogs(t, text))) }
+	story := sentences("version 4\nlogs last week incident=2\n")
+	require.Greater(t, len(story), 4)
+	assert.Equal(t, []string{story[1], "Ours.", story[3]}, sentences("version 4\nlogs last week incident=2 stops=2-4\n caption 3 : Ours.\n"))
+	assert.NotEqual(t, story[1:4], sentences("version 3\nlogs last week incident=2 stops=2-4\n"))
 }
 
 func TestATalksMistakesAreReportedTogether(t *testing.T) {

@@ -24,7 +24,7 @@ func SlideFiles(all []Slide, p assets.Palette, captions bool) (map[string][]byte
 	var notes strings.Builder
 	for i, s := range all {
 		name := fmt.Sprintf("%03d-%s", i+1, s.name)
-		forSpeaker := strings.TrimSpace(s.note + "\n" + s.prompt)
+		forSpeaker := strings.TrimSpace(s.note + "\n" + s.Question.prompt())
 		body := strings.TrimSpace(s.Text + "\n" + forSpeaker)
 		notes.WriteString(strings.TrimSpace(name+"\n"+s.Title+"\n"+body) + "\n\n")
 		var picture, clip bytes.Buffer

@@ -31,17 +31,33 @@ type Slide struct {
 	Lines       []trace.LogLine
 	Card        course.Card
 	Number      int // the number of the stop; 0 for any other slide, and for a skipped stop
-	// Question and Options are what the audience is asked at this slide, without the answer.
-	Question string
-	Options  []string
+	// Question is what the audience is asked at this slide, or nil.
+	Question *Question
 	name     string // name is used in the names of the slide's files.
 	note     string // note is the speaker's note.
-	prompt   string // prompt is the question to ask the audience at this slide.
 
 	story *slide.Story
 	stop  int
 	pair  *slide.Pair
 	race  *slide.Sequence
+}
+
+// Question is a question of a lesson, or its decision. The Answer of a decision is the way that the slides take.
+type Question struct {
+	Text, Answer, Because string
+	Options               []string
+	IsDecision            bool
+}
+
+// prompt returns the line about the question in the speaker's notes, or "" if q is nil.
+func (q *Question) prompt() string {
+	switch {
+	case q == nil:
+		return ""
+	case q.IsDecision:
+		return "Ask: " + q.Text + " The next slides show: " + q.Answer
+	}
+	return "Ask: " + q.Text + " Answer: " + q.Answer
 }
 
 // SlidesOf returns all slides of a course. Own has the user's own scenes, which take precedence over built-in ones.
@@ -92,7 +108,7 @@ func lessonSlides(c *course.Course, p course.Part, own []*scenes.Scene) ([]Slide
 	all := StopSlides(lesson.Story, lesson.Run, p)
 	for i := range all {
 		if c.NamesPrompts && !slices.Contains(p.Asks, lesson.Run.LineOf(all[i].stop)) {
-			all[i].prompt, all[i].Question, all[i].Options = "", "", nil
+			all[i].Question = nil
 		}
 	}
 	race, err := RaceSlides(lesson.Run, p)
@@ -187,14 +203,12 @@ func (s *Slide) addNoteAndQuotes(run *scenes.Run) {
 	stop := run.Stops[s.stop-1]
 	s.Text, s.Lines = stop.Note, slices.Concat(s.Lines, stop.Quotes())
 	if d := stop.Decision; d != nil {
-		s.prompt = "Ask: " + d.Text + " The next slides show: " + d.Ways[0].Text
-		s.Question = d.Text
+		s.Question = &Question{Text: d.Text, Answer: d.Ways[0].Text, IsDecision: true}
 		for _, way := range d.Ways {
-			s.Options = append(s.Options, way.Text)
+			s.Question.Options = append(s.Question.Options, way.Text)
 		}
 	} else if q := stop.Question; q != nil && q.Answer >= 0 {
-		s.prompt = "Ask: " + q.Text + " Answer: " + q.Options[q.Answer]
-		s.Question, s.Options = q.Text, q.Options
+		s.Question = &Question{Text: q.Text, Options: q.Options, Answer: q.Options[q.Answer], Because: q.Because}
 	}
 }
 
@@ -243,6 +257,7 @@ func WriteTalkHandout(w io.Writer, c *course.Packed, all []Slide) error {
 		return dataURL(out.Bytes()), err
 	}
 	page := map[string]any{"Title": cmp.Or(c.Title, "The course"), "Intro": c.Intro, "Plan": Plan(&c.Course), "Slides": all}
+	page["Answered"] = slices.DeleteFunc(slices.Clone(all), func(s Slide) bool { return s.Question == nil || s.Question.IsDecision })
 	if len(all) > 0 && all[0].IsCard() && all[0].Title == c.Title {
 		page["CardHasTitle"] = true
 	}

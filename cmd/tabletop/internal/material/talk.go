@@ -42,7 +42,7 @@ func Pack(dir, name, text string, among []*scenes.Scene) (*course.Packed, error)
 		isNumbered := p.Stops != nil || slices.ContainsFunc(outline(), func(captioned course.Part) bool {
 			return captioned.Line == p.Line && namesStops(captioned)
 		})
-		t, err := incidentOf(dir, p, isNumbered)
+		t, err := incidentOf(dir, p, isNumbered && p.TurningPoints)
 		if err != nil {
 			return 0, fmt.Errorf("%s: %w", p.Logs, err)
 		}
