@@ -31,6 +31,7 @@ func TestAQuestionComesOneStepBeforeItsAnswer(t *testing.T) {
 		"When is the client told OK?":                                               1,
 		"The network is about to heal. What becomes of drafts?":                     1,
 		"A will crash, and E will campaign. Can x = 1 still be lost?":               1,
+		"B, C and D reach each other, and are a majority. Do they elect a leader?":  2,
 		"The shop wants to store order 8. Which server should it send that row to?": 2,
 	}
 	for _, s := range simulations() {

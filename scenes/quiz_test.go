@@ -108,7 +108,8 @@ func TestTheReportHasTheQuestions(t *testing.T) {
 	r := run(t, find(t, "kudu-3266"), Options{})
 	encoded, err := json.Marshal(r.Report().Questions[1])
 	require.NoError(t, err)
-	asked, told := r.Trace.Events[r.Stops[6].Event], r.Trace.Events[r.Stops[7].Event]
+	asking, telling := r.Stops[r.Path()[6]-1], r.Stops[r.Path()[7]-1]
+	asked, told := r.Trace.Events[asking.Event], r.Trace.Events[telling.Event]
 	require.JSONEq(t, fmt.Sprintf(`{"stop":7,"text":"The client now opens table-1. Can it be told that there is no such table?",
 		"options":[
 		{"text":"Yes, if A reads the question first.","right":true},
@@ -116,7 +117,7 @@ func TestTheReportHasTheQuestions(t *testing.T) {
 		{"text":"No, it is told nothing.","right":false}],"answer":0,
 		"because":"A answered from its own memory, which had not changed since before the pause. It asked nobody whether it still leads.",
 		"id":"q1-9e41df3f","option_ids":["5eaa8077","3dac47ad","19af012a"],
-		"asked_us":%d,"decided_us":%d,"event":%d}`, asked.At, told.At, r.Stops[7].Event), string(encoded))
+		"asked_us":%d,"decided_us":%d,"event":%d}`, asked.At, told.At, telling.Event), string(encoded))
 }
 
 const asking = `stop ready leader

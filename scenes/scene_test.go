@@ -69,7 +69,7 @@ func TestAStopIsAboutTheNodeItJudges(t *testing.T) {
 	for id, want := range map[string]string{
 		"alter-delete-through-failover": "M1 M1 M1 M3 M3 M3 M2 M2 M3 M2",
 		"kudu-1353-stuck-alter":         "M1 M1 M2",
-		"kudu-3266":                     "A A A A A A A A A B",
+		"kudu-3266":                     "A A A A A A A A A A A B",
 	} {
 		r := run(t, find(t, id), Options{})
 		for i, name := range strings.Fields(want) {

@@ -41,7 +41,6 @@ func Chapters() []Chapter {
 			Title:    "Agreeing without a leader",
 			Intro:    "How Cassandra uses Paxos, and what happens when its nodes disagree on who takes part.",
 			Core:     []string{"paxos-promises", "cassandra-two-rings", "cassandra-echo-race"},
-			Further:  []string{"paxos-late-proposal"},
 			Unlisted: []string{"cassandra-17461-v1", "cassandra-17461-v2", "cassandra-17461-recorded"},
 		},
 		{

@@ -20,6 +20,7 @@ var successors = map[string]string{
 	"cassandra-both-writes":    "cassandra-two-rings",
 	"cassandra-17461":          "cassandra-echo-race",
 	"cassandra-range-movement": "cassandra-two-rings",
+	"paxos-late-proposal":      "paxos-promises",
 	"kudu-3266-recovered":      "kudu-3266-test",
 	"hard-soft":                "soft-state",
 	"sandbox-kudu":             "kudu-live",

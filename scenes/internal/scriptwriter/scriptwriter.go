@@ -18,7 +18,7 @@ type Interpreter interface {
 	Do(text string) error
 	// Lines returns how many lines the script has, not counting the lines below stops.
 	Lines() int
-	// Stops returns how many numbered stops have been run.
+	// Stops returns how many lines "stop" have been run.
 	Stops() int
 	// HasMark reports whether the script has a mark with the given name.
 	HasMark(name string) bool
@@ -62,7 +62,7 @@ type Lesson struct {
 type ExecutedLine struct {
 	Number     int // line number in the scene file
 	IsStop     bool
-	Conditions []condition.Condition // what a numbered stop waits for
+	Conditions []condition.Condition // what a line "stop" waits for
 	From, To   engine.Position       // the positions before and after the line; they differ if a stop has waited
 	Commands   int                   // how many commands the run had given when the line ended
 }

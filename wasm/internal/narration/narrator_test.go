@@ -137,7 +137,7 @@ func TestRoutineTrafficIsNotToldButTheUsersOwnRequestIs(t *testing.T) {
 		s.play(c.before...)
 		told := func() []int {
 			counts := []int{len(s.bulletins), len(s.changes), len(s.slowed)}
-			if id == "kudu-live" { // The sandboxes of earlier releases keep their numbered stops.
+			if id == "kudu-live" {
 				counts = append(counts, len(s.highlights))
 			}
 			return counts

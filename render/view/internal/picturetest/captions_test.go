@@ -40,7 +40,7 @@ func wordsOfStops(t *testing.T) []stopWords {
 		at("kudu-1353-stuck-alter", "report that to M2", []string{"ts-3: ts-1 leads"}),
 		at("kudu-1353-stuck-alter", "renames the table", []string{"waits: rename orders"}, "OK"),
 		at("testdata/two-maps", "is created", []string{"I lead", "not told"}),
-		at("paxos-late-proposal", "promise ballot 1", []string{"a quorum"}, "too few"),
+		at("testdata/recovery", "learns of red", []string{"a quorum"}, "too few"),
 		at("testdata/recovery", "is refused", []string{"refused: already"}),
 		at("cassandra-two-rings", "alice buys", []string{"cut"}),
 		at(rangeMovement, "is joining", []string{"key 0"}),
@@ -60,7 +60,7 @@ func wordsOfStops(t *testing.T) []stopWords {
 		{"alter-delete-through-failover", 7, []string{"no tables", "orders v1", "delete orders", "deleted"}, nil},
 		{"raft-replication", 11, nil, []string{".*needs 2 copies"}},
 		{"raft-replication", 12, []string{"caught up", "entry 4 needs 2 copies"}, []string{"lacks invoices"}},
-		{"paxos-late-proposal", 5, []string{"✗ refuse to accept", "ballot 2"}, nil},
+		{"paxos-promises", 12, []string{"✗ refuse to accept"}, nil},
 		{"raft-replication", 4, []string{"a majority has entry 2", "known to be committed"}, nil},
 		{"kudu-3266", 11, []string{"from when it led"}, nil},
 		{"kudu-3266-log", 5, []string{"term 4", "term 6"}, []string{"stale leader"}},
@@ -93,7 +93,7 @@ func TestStopsAgreeWithTheirCaptions(t *testing.T) {
 func TestWhatAStopMustLackIsDrawnAtAnother(t *testing.T) {
 	testsize.NeedsFull(t)
 	var drawn []string
-	for _, l := range allLessons(t) {
+	for _, l := range append(allLessons(t), lessonNamed(t, rangeMovement), lessonNamed(t, "testdata/coordinator")) {
 		for stop := range l.Story.Stops {
 			drawn = append(drawn, l.frame(stop+1, desktop).words()...)
 		}

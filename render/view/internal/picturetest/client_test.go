@@ -154,7 +154,7 @@ func TestTheCheckOfAClientsCardCatchesARewrittenHistory(t *testing.T) {
 		lines []quotedAnswer
 	}{
 		{"create-through-failover", 7, []quotedAnswer{{"M2", "orders created"}}},
-		{"kudu-3266", 8, []quotedAnswer{{"A", "there is no table-1"}, {"B", "table-1 is created"}}},
+		{"kudu-3266", 9, []quotedAnswer{{"A", "there is no table-1"}, {"B", "table-1 is created"}}},
 		{"kudu-3266", 6, []quotedAnswer{{"A", "table-1 is created"}}},
 	} {
 		story := lessonNamed(t, c.scene).Story
@@ -169,7 +169,7 @@ func TestAClientsCardKeepsWhatTheLearnerHasSeen(t *testing.T) {
 		stop  int
 		want  []quotedAnswer
 	}{
-		{"kudu-3266", 10, []quotedAnswer{
+		{"kudu-3266", 12, []quotedAnswer{
 			{"B", "table-1 is created "}, {"A", "Wrong answer: there is no table-1 "}, {"B", "table-1 found "},
 		}},
 		{"create-through-failover", 7, []quotedAnswer{{"M2", "orders exists already "}}},
@@ -179,5 +179,5 @@ func TestAClientsCardKeepsWhatTheLearnerHasSeen(t *testing.T) {
 	}
 	// The stops with M1's answers are skipped.
 	l := lessonNamed(t, "failover")
-	assert.Empty(t, quotedAnswers(l, 7, l.Story.Trace.Lookup("client")))
+	assert.Empty(t, quotedAnswers(l, l.stopSaying(t, "sends the new leader a full report"), l.Story.Trace.Lookup("client")))
 }

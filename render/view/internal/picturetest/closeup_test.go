@@ -34,8 +34,8 @@ func TestACloseUpDrawsWhatTheCaptionDependsOn(t *testing.T) {
 		stop           int
 		has, lacks     string
 	}{
-		{"soft-state", "default", 3, "live servers: 0 known", "ts-1 is alive"},
-		{"soft-state", "default", 6, "ts-3 is alive", "lost"},
+		{"soft-state", "default", 4, "live servers: 0 known", "ts-1 is alive"},
+		{"soft-state", "default", 7, "ts-3 is alive", "lost"},
 		{"kudu-1353-stuck-alter", "default", 10, "registered in term 1 (now 3)", "send alter"},
 		{"kudu-1353-stuck-alter", "followers-read", 8, "send alter", "unknown"},
 		{"kudu-1374", "before", 6, "unknown", "send alter"},

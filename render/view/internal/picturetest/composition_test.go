@@ -234,7 +234,7 @@ func TestEveryRecordingIsComposed(t *testing.T) {
 
 func TestTheChecksOfCompositionCatchABadStage(t *testing.T) {
 	l := lessonNamed(t, "kudu-3266")
-	m := l.toStop(l.model(), 8)
+	m := l.toStop(l.model(), l.stopSaying(t, "reads the question first"))
 	var c composition
 	require.Empty(t, c.add(pictureOf(m, desktop), l.Story.Trace, m.Focus))
 

@@ -94,7 +94,7 @@ func allLessons(t *testing.T) (all []*lesson) {
 	return all
 }
 
-// lessonNamed returns the default variant of a scene, with only its numbered stops.
+// lessonNamed returns the default variant of a scene.
 func lessonNamed(t testing.TB, id string) *lesson {
 	return playOnce(t, sceneNamed(t, id), scenes.Options{})
 }

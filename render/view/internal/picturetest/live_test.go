@@ -180,8 +180,8 @@ func TestAStaleAnswerStandsBesideWhatItContradicts(t *testing.T) {
 }
 
 func TestTheMissingTableStaysMarkedAfterTheStaleLeaderStepsDown(t *testing.T) {
-	const steppedDown, askedAgain = 9, 10
 	l := lessonNamed(t, "kudu-3266")
+	steppedDown, askedAgain := l.stopSaying(t, "steps down, "), l.stopSaying(t, "The client asks again")
 	m := l.model()
 	seek(m, l.Story.Stops[steppedDown-1].Event)
 	assert.Contains(t, pictureOf(m, desktop).words(), "no table-1")

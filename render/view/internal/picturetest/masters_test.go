@@ -65,7 +65,7 @@ func TestAClickOpensAMastersCloseUpWithItsLog(t *testing.T) {
 
 func TestAReportTravelsFromItsServerIntoTheMemory(t *testing.T) {
 	l := lessonNamed(t, "soft-state")
-	m := l.toStop(l.model(), 5)
+	m := l.toStop(l.model(), l.stopSaying(t, "sends a full report"))
 	send, marks := *m.About, m.Marked(pictureOf(m, desktop).Layout)
 	memory := marks[1].Box
 	seek(m, l.Story.Trace.Arrival(send))

@@ -27,9 +27,9 @@ func TestThePaxosLessonsTellTheirPointsWithoutCaptions(t *testing.T) {
 		{"cassandra-two-rings", 1, `node1's ring.*node3's ring`, `node4|key 0`},
 		{"cassandra-two-rings", 3, `node4's ring.*node4`, `node1's ring.*node4.*node4's ring`},
 		{"cassandra-two-rings", 7, `accepted\|alice.*accepted\|bob`, `empty`},
-		{"cassandra-echo-race", 5, `marks.(node4|it).up.*asks.(node2,.node3.and.node4|node4.too)`, `not asked`},
-		{"cassandra-echo-race", 8, `choose.whom.to.ask.*read.the.reply`, `\|up\|`},
-		{"cassandra-echo-race", 11, `asks node2.and.node3.*marks.(node4|it).up.*gives up.*not asked.*timed out`, `next:`},
+		{"cassandra-echo-race", 6, `marks.(node4|it).up.*asks.(node2,.node3.and.node4|node4.too)`, `not asked`},
+		{"cassandra-echo-race", 9, `choose.whom.to.ask.*read.the.reply`, `\|up\|`},
+		{"cassandra-echo-race", 12, `asks node2.and.node3.*marks.(node4|it).up.*gives up.*not asked.*timed out`, `next:`},
 	} {
 		l := lessonNamed(t, c.scene)
 		for _, stage := range []draw.Point{desktop, upright} {

@@ -67,10 +67,10 @@ func TestDecisiveStopsTellTheirPointWithoutTheCaption(t *testing.T) {
 		at("testdata/coordinator", "chooses first",
 			"asks node2 and node3", "believes node4 is down", "not asked", "not read yet: I am up", "bob"),
 		{"kudu-server-dies", 8, []string{"write timed out at tablet 2", "2 rows", "1 of 3"}},
-		{"soft-state", 2, []string{"orders", "lost", "crashed"}},
-		{"soft-state", 4, []string{"cannot create:", "0 of 3 servers known"}},
-		{"soft-state", 5, []string{"full report"}},
-		{"kudu-3266", 8, []string{"Wrong answer:", "stale leads term 1", "no table-1", "Is there a table-1?",
+		{"soft-state", 3, []string{"orders", "lost", "crashed"}},
+		{"soft-state", 5, []string{"cannot create:", "0 of 3 servers known"}},
+		{"soft-state", 6, []string{"full report"}},
+		{"kudu-3266", 9, []string{"Wrong answer:", "stale leads term 1", "no table-1", "Is there a table-1?",
 			"B said", "table-1 is created"}},
 	} {
 		l := lessonNamed(t, c.scene)
@@ -113,7 +113,7 @@ func TestAnEntryMovesIntoItsPlaceInTheLog(t *testing.T) {
 }
 
 func TestALostMessageIsSeenToBeLost(t *testing.T) {
-	l := lessonNamed(t, "paxos-late-proposal")
+	l := lessonNamed(t, "testdata/recovery")
 	m, tr := l.model(), l.Story.Trace
 	for id, e := range tr.Events {
 		if e.Kind != trace.Drop || !strings.HasPrefix(tr.Text(tr.Events[e.Cause].Text), "propose") {

@@ -26,9 +26,9 @@ func TestTheRaftLessonsDrawTheirPoint(t *testing.T) {
 		{"raft-leader-election", 7, []string{"vote? (term 2)", "term 1", "term 2", "needs 2 votes"}},
 		{"raft-leader-election", 8, []string{"voted for B"}},
 		{"raft-leader-election", 11, []string{"1.2 s left"}},
-		{"raft-replication", 4, []string{"its tables:", "orders"}},
+		{"raft-replication", 6, []string{"its tables:", "orders"}},
 		{"raft-commit-rule", 5, []string{"have entry 2"}},
-		{"lease-clock", 5, []string{"2.2 s", "7.2 s", "lease: 1.1 s left by its clock"}},
+		{"lease-clock", 6, []string{"2.2 s", "7.2 s", "lease: 1.1 s left by its clock"}},
 	} {
 		l := lessonNamed(t, c.scene)
 		assert.Subset(t, l.frame(c.stop, desktop).words(), c.words, "%s, stop %d", c.scene, c.stop)
@@ -52,8 +52,8 @@ func markOf(t *testing.T, m *view.Model, stage draw.Point, kind query.SubjectKin
 func TestADroppedEntryStandsInTheColumnThatConflicted(t *testing.T) {
 	l := lessonNamed(t, "raft-partition")
 	for _, stage := range stages {
-		conflict := markOf(t, l.toStop(l.model(), 5), stage, query.IndexSubject)
-		dropped := markOf(t, l.toStop(l.model(), 7), stage, query.EntrySubject)
+		conflict := markOf(t, l.toStop(l.model(), 6), stage, query.IndexSubject)
+		dropped := markOf(t, l.toStop(l.model(), 8), stage, query.EntrySubject)
 		assert.InDelta(t, conflict.Min.X, dropped.Min.X, 4, stage)
 		assert.InDelta(t, conflict.Max.X, dropped.Max.X, 4, stage)
 	}

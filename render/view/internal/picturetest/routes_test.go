@@ -41,7 +41,7 @@ func TestMessagesAndWordsKeepClearOfEachOtherAndOfThirdNodes(t *testing.T) {
 
 func TestTheChecksOfMessagesCatchBadPaths(t *testing.T) {
 	l := lessonNamed(t, "kudu-3266")
-	p := pictureOf(l.toStop(l.model(), 8), desktop)
+	p := pictureOf(l.toStop(l.model(), l.stopSaying(t, "reads the question first")), desktop)
 	require.Len(t, p.Arrows(), 3)
 	require.Empty(t, slices.Concat(p.Crossings(), p.BehindNodes(), p.CoveredHeads()))
 	require.EqualValues(t, []float32{part.PathWidth, part.MessageCorner, part.HeadLength},

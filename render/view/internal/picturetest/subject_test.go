@@ -123,7 +123,7 @@ func TestEveryStopShowsItsSubject(t *testing.T) {
 
 func TestASubjectThatThePictureLacksIsNoticedAndTold(t *testing.T) {
 	l := lessonNamed(t, "soft-state")
-	m := l.toStop(l.model(), 4)
+	m := l.toStop(l.model(), l.stopSaying(t, "refuses to create"))
 	require.Empty(t, unmarked(m, desktop))
 	for node, key := range map[string]string{"M1": "role", "ts-1": "master/M1"} {
 		m.Focus.Subjects = []query.Subject{{Kind: query.CellSubject, Node: l.Story.Trace.Lookup(node),
@@ -170,9 +170,9 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"raft-leader-election 9":  {`vote\? \(term 2\)`, `follows B`},
 		"raft-leader-election 12": {`vote denied.*vote denied`, `needs 2 votes.*needs 2 votes`},
 		"raft-replication 2":      {`create orders.*create orders`, `lacks orders`, `is.created`},
-		"raft-replication 6":      {`lacks invoices`, `vote denied`},
+		"raft-replication 8":      {`lacks invoices`, `vote denied`},
 		"raft-partition 2":        {`only here`, `No.answer`},
-		"raft-partition 5":        {`create drafts`, `dropped`},
+		"raft-partition 6":        {`create drafts`, `dropped`},
 		"kudu-tablets 5":          {`ts-4 leads`},
 		"kudu-1034 6":             {`\d\d failed`},
 		"kudu-1034 9":             {`1 failed|✗`},
@@ -182,14 +182,14 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"kudu-3266 4":             {`stale`, `B is elected`},
 		"kudu-3266 7": {`no table-1`, `Is there a.table-1`,
 			`A has not read it.*the.term.is.2|(unread|not read yet).*the.term.is.2|the term is 2:.A has not read it`, `Wrong answer`},
-		"failover 5":                {`ts-1: full report`, `ts-3: full report`},
-		"soft-state 3":              {`0 of 3`},
+		"failover 3":                {`ts-1: full report`, `ts-3: full report`},
+		"soft-state 4":              {`0 of 3`},
 		"kudu-1353-stuck-alter 8":   {`heartbeat`, `unknown`, `to do\|nothing`},
 		"create-through-failover 5": {`exists`},
 		"paxos-promises 11":         {`ballot 3`, `refuse to accept`},
 		"paxos-promises 15":         {`ballot 4: propose.alice`},
 		"cassandra-two-rings 5":     {`promised ballot 2`, `no node in common`},
-		"cassandra-echo-race 10":    {`timed out`, `1 promise, 2 needed`, `not asked`},
+		"cassandra-echo-race 11":    {`timed out`, `1 promise, 2 needed`, `not asked`},
 	}
 	for _, id := range chapter.CorePath() {
 		l := lessonNamed(t, id)
@@ -197,7 +197,7 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 			if stop.Question == nil {
 				continue
 			}
-			name := fmt.Sprint(id, " ", i+1)
+			name := id + " " + l.Run.StopLink(i+1)
 			showsAnswer := func(s slide.Stop) bool {
 				return s.Event >= stop.Question.Decided && s.Event > l.Story.Stops[i].Event
 			}
