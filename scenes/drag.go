@@ -61,6 +61,9 @@ func (k *Knob) OptionsOf(variant string, at trace.Time) Options {
 	return Options{Variant: variant, Settings: slices.Concat(k.With, k.dragSettings[variant], []trace.Setting{k.Setting(at)})}
 }
 
+// Governs reports whether the knob affects a variant's run without the extra settings of a line "drag".
+func (k *Knob) Governs(variant string) bool { return len(k.dragSettings[variant]) == 0 }
+
 // DragOptions returns the options for running a variant with the knob set to the duration at. They give each kind of
 // message and timer its own random stream, so that runs with the same seed differ only in what the knob delays.
 func (k *Knob) DragOptions(variant string, at trace.Time, seed uint64) Options {

@@ -43,9 +43,24 @@ func TestATalksHandoutHasItsPlanAndItsLessonsNumbersAndQuestions(t *testing.T) {
 	file := talkWithLogs(t, "version 4\nchapter Logs\nlesson raft-partition stops=2,6\n caption 6 : Ours.\n ask 6\n minutes 9\n")
 	status, page, stderr := call("export", file, "--to", "handout", "--out", "-")
 	require.Zero(t, status, stderr)
-	assert.Regexp(t, `(?s)about 9 minutes.*<h1>Logs</h1><h2>A leader in the minority</h2><h3>2\. .*<h3>6\. Ours\.`, page)
-	assert.Regexp(t, `(?s)What becomes of drafts\?.*Questions and answers.*<b>It is removed`, page)
-	assert.Equal(t, 1, strings.Count(page, `class="ask"`), "stop 2 has a question too, which the talk does not ask")
+	assert.Regexp(t, `(?s)about 9 minutes.*<h1>Logs</h1><h2>Part 1: A leader in the minority</h2><h3>2\. .*<h3>6\. Ours\.`, page)
+	assert.Regexp(t, `(?s)What becomes of drafts\?.*Glossary.*<b>log</b>.*Part 1, stop 6: .*<b>[abc]\. It is removed`, page)
+	assert.Equal(t, 2, strings.Count(page, `class="ask"`), "a reader also gets the question of stop 2, which the speaker does not ask")
+}
+
+func TestTheCountsOfACureSayAtWhichDelayTheyWereTaken(t *testing.T) {
+	testsize.NeedsFull(t)
+	for settings, want := range map[string]string{"": "0 ms", " set=client-delay=20ms": "20 ms"} {
+		file := talkWithLogs(t, "version 4\nlesson kudu-3266 stops=8 cures=check-quorum"+settings+"\n")
+		status, page, stderr := call("export", file, "--to", "handout", "--out", "-")
+		require.Zero(t, status, stderr)
+		assert.Contains(t, page, "In the counted runs, the client asks after "+want+".")
+	}
+	// This cure holds the reply back by a setting of its own.
+	file := talkWithLogs(t, "version 4\nlesson cassandra-echo-race stops=1 cures=retry\n")
+	status, page, stderr := call("export", file, "--to", "handout", "--out", "-")
+	require.Zero(t, status, stderr)
+	assert.NotContains(t, page, "In the counted runs")
 }
 
 func TestVersion4NamesTheStopsOfLogsAsThePageDoes(t *testing.T) {
@@ -95,6 +110,7 @@ func TestSlidesHaveAPictureAndAClipOfEachStop(t *testing.T) {
 	notes, err := os.ReadFile(filepath.Join(out, "notes.txt"))
 	require.NoError(t, err)
 	assert.Contains(t, string(notes), "Pause here.")
+	assert.Regexp(t, `Ask: .*\n  a\. .*\n  b\. (?s:.*)Answer: b\. `, string(notes))
 	packed, err := os.ReadFile(filepath.Join(out, "002-stop-2.gif"))
 	require.NoError(t, err)
 	clip, err := gif.DecodeAll(bytes.NewReader(packed))

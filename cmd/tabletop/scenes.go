@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -119,6 +120,7 @@ func describeStops(w io.Writer, sc *scenes.Scene) {
 	}
 	run := lesson.Run
 	fmt.Fprintf(w, "  The stops of the variant %s:\n", run.Variant.ID)
+	fmt.Fprintf(w, "     0  %s (the opening)\n", cmp.Or(sc.Question, sc.Title))
 	for i, stop := range run.Stops {
 		if number := runprint.StopNumber(run, i+1); number != "" || stop.Name != "" {
 			fmt.Fprintf(w, "    %2s  %s%s\n", number, stop.Caption, runprint.StopAside(run, i+1))

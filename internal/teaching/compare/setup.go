@@ -29,6 +29,34 @@ func Setup(sc *scenes.Scene, lesson scenes.Options) (_ scenes.Options, sentence 
 	return o, k.WithText
 }
 
+// CountedAt returns a sentence with the value that a scene's knob has in the counted runs, whose options are o. It belongs
+// beside counts that follow the diagram of a race, because the handle there may stand at another value. It is empty if the
+// variant decides that duration in its own way.
+func CountedAt(sc *scenes.Scene, o scenes.Options) string {
+	k := sc.Knob
+	if k == nil || !k.Governs(o.Variant) {
+		return ""
+	}
+	value := ""
+	for _, v := range sc.Variants {
+		for _, setting := range sc.Settings {
+			if v.ID == o.Variant && setting.Key == k.Key {
+				value = v.Default(setting)
+			}
+		}
+	}
+	for _, set := range o.Settings {
+		if set.Key == k.Key {
+			value = set.Value
+		}
+	}
+	at, err := trace.ParseDuration(value)
+	if err != nil { // The setting has no value, so the engine chooses one.
+		return ""
+	}
+	return "In the counted runs, " + LowerFirst(k.Label) + " " + trace.Duration(at) + "."
+}
+
 // PairSeed returns the seed for showing a changed variant beside the original. That is the lesson's seed, unless the
 // settings that Setup adds make the lesson's run go differently. Then it is the first seed with which the original ends
 // as in the lesson, and both runs give each role, such as the leader, to the same node as the lesson does. If it finds

@@ -3,6 +3,7 @@ package navigator
 import (
 	"cmp"
 	"reflect"
+	"strings"
 
 	"tabletop/internal/teaching/compare"
 	"tabletop/internal/teaching/curestory"
@@ -168,6 +169,10 @@ func (n *Navigator) describeCure() *protocol.Pair {
 	before, after := n.countsOf(n.scene().DefaultVariant), n.countsOf(n.shown.Variant)
 	without, with := c.Tallies(before, after)
 	otherRoles := c.Original.OtherRoles(n.trial.roles)
+	arranged := n.conditionsOfChanges()
+	if drag.Cures(n.scene(), n.shown.Variant) {
+		arranged = strings.TrimSpace(arranged + " " + compare.CountedAt(n.scene(), n.optionsOfChange(n.shown.Variant, 0)))
+	}
 	out := &protocol.Pair{
 		Step:       n.shown.Step + 1,
 		Steps:      c.steps() + 1,
@@ -179,7 +184,7 @@ func (n *Navigator) describeCure() *protocol.Pair {
 		Price:      c.Price(before, after),
 		Assumes:    c.Run.Variant.Assumes,
 		Conditions: cmp.Or(otherRoles, n.conditionsOfChanges()),
-		Arranged:   compare.LowerFirst(n.conditionsOfChanges()),
+		Arranged:   compare.LowerFirst(arranged),
 		OtherRoles: otherRoles,
 		Shown:      "changed",
 		Chosen:     n.shown.Seed != 0,

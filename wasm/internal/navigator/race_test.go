@@ -166,6 +166,7 @@ func TestAnArrangedCountStandsBesideTheLessonsOwn(t *testing.T) {
 	assert.Equal(t, "160 of 200 runs", cure.Original.Share)
 	assert.Equal(t, &protocol.Share{Runs: 200, Bad: 10}, cure.Original.Otherwise)
 	assert.Contains(t, cure.Arranged, "still connected")
+	assert.Contains(t, cure.Arranged, "the client asks after 0 ms")
 	assert.Nil(t, learning(t, "cassandra-echo-race&cure=wait").Place().Cure.Original.Otherwise)
 }
 

@@ -80,9 +80,13 @@ func Cures(sc *scenes.Scene, lesson scenes.Options, changes ...string) (all []Cu
 				return nil, err
 			}
 		}
-		// The sentence about the runs' extra settings comes first, because a slide drops the last sentences of a note
-		// that is too long.
-		cure.Sentence, cure.Note = cure.story.Sentence(), strings.TrimSpace(conditions+" "+cure.story.Price(before, after))
+		// The sentences about the runs' settings come first, because a slide drops the last sentences of a note that is
+		// too long.
+		settings := conditions
+		if cure.race != nil && cure.race.Diagram.Handle != nil {
+			settings += " " + compare.CountedAt(sc, changed)
+		}
+		cure.Sentence, cure.Note = cure.story.Sentence(), strings.TrimSpace(settings+" "+cure.story.Price(before, after))
 		cure.outcomes = outcomesOf(cure.story, before, after)
 		all = append(all, cure)
 	}

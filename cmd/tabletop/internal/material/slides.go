@@ -1,10 +1,8 @@
 package material
 
 import (
-	"bytes"
 	"cmp"
-	_ "embed"
-	"html/template"
+	"fmt"
 	"image/png"
 	"io"
 	"path"
@@ -16,7 +14,6 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/internal/export"
 	"tabletop/internal/teaching/course"
-	"tabletop/render/reference"
 	"tabletop/render/slide"
 	"tabletop/scenes"
 )
@@ -25,44 +22,61 @@ import (
 // proposed fix. A slide with none of these is a card, which holds the author's own text or image.
 type Slide struct {
 	Chapter string // set on the first slide of a chapter
+	Part    int    // the number of the course's part, from 1
 	// Heading is set on the first slide of a lesson, of an incident and of a cure.
 	Heading     string
 	Title, Text string
 	Lines       []trace.LogLine
 	Card        course.Card
 	Number      int // the number of the stop; 0 for any other slide, and for a skipped stop
-	// Question is what the audience is asked at this slide, or nil.
+	// Question is the lesson's question at this slide, or nil.
 	Question *Question
 	name     string // name is used in the names of the slide's files.
 	note     string // note is the speaker's note.
 
+	scene *scenes.Scene // It is nil for a card of the author, and for logs.
 	story *slide.Story
 	stop  int
 	pair  *slide.Pair
 	race  *slide.Sequence
 }
 
-// Question is a question of a lesson, or its decision. The Answer of a decision is the way that the slides take.
+// Question is a question of a lesson, or its decision.
 type Question struct {
-	Text, Answer, Because string
-	Options               []string
-	IsDecision            bool
+	Text, Because string
+	Options       []string
+	IsDecision    bool
+	// right is the index of the right option. For a decision, that is the way that the slides take.
+	right int
+	// isLeftOut says that the speaker does not ask it. Someone who reads the handout still gets it.
+	isLeftOut bool
 }
 
-// prompt returns the line about the question in the speaker's notes, or "" if q is nil.
+// Answer returns the right option, with its letter.
+func (q *Question) Answer() string { return q.lettered(q.right) }
+
+func (q *Question) lettered(option int) string {
+	return fmt.Sprintf("%c. %s", 'a'+option, q.Options[option])
+}
+
+// prompt returns the lines about the question in the speaker's notes, or "" if there is none to ask.
 func (q *Question) prompt() string {
-	switch {
-	case q == nil:
+	if q == nil || q.isLeftOut {
 		return ""
-	case q.IsDecision:
-		return "Ask: " + q.Text + " The next slides show: " + q.Answer
 	}
-	return "Ask: " + q.Text + " Answer: " + q.Answer
+	lines := []string{"Ask: " + q.Text}
+	for i := range q.Options {
+		lines = append(lines, "  "+q.lettered(i))
+	}
+	if q.IsDecision {
+		return strings.Join(append(lines, "The next slides show: "+q.Answer()), "\n")
+	}
+	return strings.Join(append(lines, "Answer: "+q.Answer()), "\n")
 }
 
 // SlidesOf returns all slides of a course. Own has the user's own scenes, which take precedence over built-in ones.
 func SlidesOf(c *course.Packed, own []*scenes.Scene) (all []Slide, err error) {
-	for _, p := range c.Parts {
+	for i, p := range c.Parts {
 		first := len(all)
 		switch {
 		case p.Card != "":
@@ -88,6 +102,9 @@ func SlidesOf(c *course.Packed, own []*scenes.Scene) (all []Slide, err error) {
 		if first < len(all) {
 			all[first].Chapter = p.Chapter
 		}
+		for k := first; k < len(all); k++ {
+			all[k].Part = i + 1
+		}
 	}
 	return all, nil
 }
@@ -98,7 +115,7 @@ func lessonSlides(c *course.Course, p course.Part, own []*scenes.Scene) ([]Slide
 		return nil, err
 	}
 	if sc.Sandbox || sc.IsDrill() {
-		return []Slide{{Title: cmp.Or(p.Titles[""], sc.Title), Text: sc.Story, name: "card", note: p.Notes["0"]}}, nil
+		return []Slide{{Title: cmp.Or(p.Titles[""], sc.Title), Text: sc.Story, name: "card", note: p.Notes["0"], scene: sc}}, nil
 	}
 	lesson, err := Play(sc, scenes.Options{Settings: p.Settings})
 	if err != nil {
@@ -107,8 +124,8 @@ func lessonSlides(c *course.Course, p course.Part, own []*scenes.Scene) ([]Slide
 	lesson.Story.Title = cmp.Or(p.Titles[""], sc.Heading())
 	all := StopSlides(lesson.Story, lesson.Run, p)
 	for i := range all {
-		if c.NamesPrompts && !slices.Contains(p.Asks, lesson.Run.LineOf(all[i].stop)) {
-			all[i].Question = nil
+		if q := all[i].Question; q != nil {
+			q.isLeftOut = c.NamesPrompts && !slices.Contains(p.Asks, lesson.Run.LineOf(all[i].stop))
 		}
 	}
 	race, err := RaceSlides(lesson.Run, p)
@@ -132,6 +149,9 @@ func lessonSlides(c *course.Course, p course.Part, own []*scenes.Scene) ([]Slide
 	}
 	if p.Stops == nil && len(sc.Remember) > 0 {
 		all = append(all, Slide{Title: "What to remember", Text: strings.Join(sc.Remember, " "), name: "card"})
+	}
+	for i := range all {
+		all[i].scene = sc
 	}
 	return all, nil
 }
@@ -203,12 +223,12 @@ func (s *Slide) addNoteAndQuotes(run *scenes.Run) {
 	stop := run.Stops[s.stop-1]
 	s.Text, s.Lines = stop.Note, slices.Concat(s.Lines, stop.Quotes())
 	if d := stop.Decision; d != nil {
-		s.Question = &Question{Text: d.Text, Answer: d.Ways[0].Text, IsDecision: true}
+		s.Question = &Question{Text: d.Text, IsDecision: true}
 		for _, way := range d.Ways {
 			s.Question.Options = append(s.Question.Options, way.Text)
 		}
 	} else if q := stop.Question; q != nil && q.Answer >= 0 {
-		s.Question = &Question{Text: q.Text, Options: q.Options, Answer: q.Options[q.Answer], Because: q.Because}
+		s.Question = &Question{Text: q.Text, Options: q.Options, right: q.Answer, Because: q.Because}
 	}
 }
 
@@ -244,33 +264,4 @@ func (s Slide) WritePicture(w io.Writer, p assets.Palette, captions bool) error 
 		return png.Encode(w, slide.Picture(s.story, at, p))
 	}
 	return png.Encode(w, slide.Stage(s.story, at, p, 2))
-}
-
-//go:embed talk.html
-var talkTemplate string
-
-// WriteTalkHandout writes the slides of a course as a page for print.
-func WriteTalkHandout(w io.Writer, c *course.Packed, all []Slide) error {
-	picture := func(s Slide) (template.URL, error) {
-		var out bytes.Buffer
-		err := s.WritePicture(&out, assets.Light(), false)
-		return dataURL(out.Bytes()), err
-	}
-	page := map[string]any{"Title": cmp.Or(c.Title, "The course"), "Intro": c.Intro, "Plan": Plan(&c.Course), "Slides": all}
-	page["Answered"] = slices.DeleteFunc(slices.Clone(all), func(s Slide) bool { return s.Question == nil || s.Question.IsDecision })
-	if len(all) > 0 && all[0].IsCard() && all[0].Title == c.Title {
-		page["CardHasTitle"] = true
-	}
-	// The URL is safe, because readImage built it.
-	image := func(i *course.CardImage) template.URL { return template.URL(i.URL) }
-	caption := func(s Slide) template.HTML {
-		var references []reference.Reference
-		if s.story != nil {
-			references = s.story.References(s.stop)
-		}
-		return template.HTML(reference.HTML(s.Title, references)) // That function escapes the text.
-	}
-	note := func(s Slide) string { return s.note }
-	talk := template.New("talk").Funcs(template.FuncMap{"picture": picture, "image": image, "caption": caption, "note": note})
-	return template.Must(talk.Parse(printStyles()+talkTemplate)).Execute(w, page)
 }

@@ -73,7 +73,7 @@ func StopNumber(run *scenes.Run, position int) string {
 	return strconv.Itoa(run.Number(position))
 }
 
-// StopAside returns what follows a stop's caption in a list: its name, and whether it is skipped.
+// StopAside returns what follows a stop's caption in a list: its name, whether it is skipped, and whether it asks something.
 func StopAside(run *scenes.Run, position int) string {
 	var words []string
 	if run.Number(position) == 0 {
@@ -81,6 +81,9 @@ func StopAside(run *scenes.Run, position int) string {
 	}
 	if name := run.Stops[position-1].Name; name != "" {
 		words = append(words, "named "+name)
+	}
+	if stop := run.Stops[position-1]; stop.Question != nil || stop.Decision != nil {
+		words = append(words, "asks")
 	}
 	if words == nil {
 		return ""
