@@ -40,7 +40,7 @@ func wordsOfStops(t *testing.T) []stopWords {
 		at("kudu-1353-stuck-alter", "report that to M2", []string{"ts-3: ts-1 leads"}),
 		at("kudu-1353-stuck-alter", "renames the table", []string{"waits: rename orders"}, "OK"),
 		at("testdata/two-maps", "is created", []string{"I lead", "not told"}),
-		at("testdata/recovery", "learns of red", []string{"a quorum"}, "too few"),
+		at("testdata/recovery", "learns of red", []string{"a quorum"}),
 		at("testdata/recovery", "is refused", []string{"refused: already"}),
 		at("cassandra-two-rings", "alice buys", []string{"cut"}),
 		at(rangeMovement, "is joining", []string{"key 0"}),
