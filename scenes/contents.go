@@ -47,8 +47,8 @@ type Contents struct {
 	Cures []string
 }
 
-// Contents returns those of the default variant with some settings. The stops have the numbers that the page shows, also if the run lacks a
-// named stop or misses a skipped one.
+// Contents returns the stops and cures of the default variant under the given settings. It may run the scene, because the
+// page numbers the stops differently if the run lacks a named stop or misses a skipped one.
 func (s *Scene) Contents(settings []trace.Setting) (c Contents) {
 	if s.IsDrill() || s.Sandbox {
 		return c

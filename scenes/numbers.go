@@ -28,13 +28,13 @@ func (r *Run) PathEnd() int { return slices.Max(append(r.Path(), 0)) }
 // Number returns the number of the stop at a position. It is 0 for a skipped stop.
 func (r *Run) Number(position int) int { return 1 + slices.Index(r.Path(), position) }
 
-// Reached returns the number of the last stop that has one, up to a position.
+// Reached returns the number of the stop at a position. For a skipped stop, it returns that of the numbered stop before it.
 func (r *Run) Reached(position int) int {
 	passed, _ := slices.BinarySearch(r.Path(), position+1)
 	return passed
 }
 
-// Position returns the position of the stop with a number.
+// Position takes the number that the page shows for a stop, and returns the stop's position in Stops, counted from 1.
 func (r *Run) Position(number int) (int, error) {
 	path := append([]int{0}, r.Path()...)
 	if number < 0 || number >= len(path) {

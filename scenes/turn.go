@@ -65,8 +65,8 @@ func (r *runner) turn(l line) *Turn {
 	return t
 }
 
-// assignTask makes the last stop that the script has waited for ask the learner for the command t. If named stops follow
-// that stop, the last of them gets t too, and allStops decides which of the two asks.
+// assignTask attaches the learner's task t to the last line "stop" above it. A named stop may stand between the two, but
+// the run may never meet it. So the last named stop gets the task too. If Step halts there, allStops takes it from the other.
 func (r *runner) assignTask(t Turn) {
 	r.stops[len(r.stops)-1].Turn = new(t)
 	if last := len(r.added) - 1; last >= 0 && r.added[last].after == len(r.stops) {

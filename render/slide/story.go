@@ -127,7 +127,8 @@ func (s *Story) Place(text string) (Place, error) {
 	}
 	form := regexp.MustCompile(`^(?:(\d+)|e(\d+)|(\d+(?:\.\d+)?)s)$`).FindStringSubmatch(text)
 	if form == nil {
-		return Place{}, fmt.Errorf("%q: the number or name of a stop, e and the number of an event, or seconds such as 12.345s are expected", text)
+		return Place{}, fmt.Errorf(
+			"%q: the number or name of a stop, e and the number of an event, or seconds such as 12.345s are expected", text)
 	}
 	events := len(s.Trace.Events)
 	switch stop, event, seconds := form[1], form[2], form[3]; {

@@ -43,7 +43,7 @@ type Grader struct {
 	// Lesson is the lesson whose title and id stand beside the grades. It comes from the archive if it was retired.
 	Lesson *scenes.Scene
 
-	// asked has the lesson's questions, and then those of its earlier forms.
+	// asked has the lesson's questions, and then those of its editions in the archive.
 	asked []askedQuestion
 	// positional has the questions that a guess without ids can mean.
 	positional []askedQuestion

@@ -68,7 +68,9 @@ func awaited(run *scenes.Run) (positions []int) {
 	return positions
 }
 
-// stopToShow returns the position of the stop that represents a run whose first stops are like those of the other run.
+// stopToShow returns the position of the stop that shows a run in a comparison. That is the stop that explains the outcome,
+// or else the first by which a client has seen a failure, or else the first at which the two runs differ. The argument alike
+// says how many stops the runs have in common before that.
 func stopToShow(run *scenes.Run, alike int) int {
 	positions := awaited(run)
 	if reason, _ := run.Reason(); reason > 0 || len(positions) == 0 {

@@ -136,7 +136,7 @@ type courseReader struct {
 	stops stopList
 	cures []string
 
-	// These are the title and the line number of a chapter that has no part yet.
+	// A "chapter" line has been read, but no part below it yet. These keep its title and line number for the next part.
 	nextChapter     string
 	nextChapterLine int
 }

@@ -11,7 +11,7 @@ import (
 	"tabletop/scenes"
 )
 
-// lesson reads the rest of a line "lesson".
+// lesson starts a new part from a course file's "lesson" line. Name is the lesson's id, followed by the part's options.
 func (r *courseReader) lesson(name string) {
 	optionsText := ""
 	if r.course.Talk {
@@ -106,7 +106,7 @@ func (r *courseReader) setUp(p *Part, options map[string]string) {
 	}
 }
 
-// set reads "KEY:VALUE,…".
+// set reads the value of a lesson's option set=, which is a list such as "KEY:VALUE,KEY:VALUE".
 func (r *courseReader) set(p *Part, text string) {
 	var settings []trace.Setting
 	for pair := range strings.SplitSeq(text, ",") {

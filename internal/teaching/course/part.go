@@ -17,8 +17,8 @@ import (
 // Part is one item of a course file: a lesson, an incident from logs, or a card (a slide of the author's own). Exactly
 // one of Card, Lesson and Logs is set.
 //
-// A part identifies a stop by scenes.Stop.Line, which is the same in all variants of a lesson, and which a skipped stop
-// has too. The line 0 is a lesson's opening.
+// A part identifies a stop by its line number in the scene's file (scenes.Stop.Line), and the opening by 0. The number on
+// the page would not do, because it differs between variants, and a skipped stop has none.
 type Part struct {
 	Line        int
 	Chapter     string // the title of the chapter that begins with this part, if one does

@@ -70,7 +70,8 @@ export class Results {
   guessed({ scene, file, leaving }, lesson, question, option = -1) {
     if (!lesson.original || file || leaving) return;
 
-    // A guess without ids has the number from release 4c574812, which counted the skipped stops and not the named ones.
+    // Release 4c574812 stored a guess with only a stop number, which counted the skipped stops and not the named ones.
+    // This is the number that such a guess has for this question.
     const earlier = 1 + lesson.stops.filter((s) => !s.name).findIndex((s) => s.question === question.id);
     /** @param {Guess} g */
     const isSame = (g) => g.scene === scene && (g.question_id ? g.question_id === question.id : g.stop === earlier);

@@ -35,10 +35,12 @@ export class Quiz {
     const isAsked = ({ position: stop }) => !view.learn || stop in view.guesses ||
       (!lesson.stops[stop - 1].decides && (stop === state.position || view.path.includes(stop)));
     const isCurrent = (q) => q.position <= state.position && state.position <= Math.max(q.position, this.answerStop(q, lesson));
-    const answerIsLeftOut = (q) => q.position !== view.prompt?.stop && this.path.includes(q.position) && this.answerStop(q, lesson) > this.path.at(-1);
+    const answerIsLeftOut = (q) =>
+      q.position !== view.prompt?.stop && this.path.includes(q.position) && this.answerStop(q, lesson) > this.path.at(-1);
     const raceTakesRoom = view.learn && (view.race || (view.decision?.race && view.decision.open));
     const questions = state.questions.map((q) => ({ ...q, position: 1 + lesson.stops.findIndex((s) => s.question === q.id) }));
-    const asked = lesson.trace || raceTakesRoom ? [] : questions.filter((q) => isCurrent(q) && isAsked(q) && !answerIsLeftOut(q) && !view.unasked.includes(q.position));
+    const isShown = (q) => isCurrent(q) && isAsked(q) && !answerIsLeftOut(q) && !view.unasked.includes(q.position);
+    const asked = lesson.trace || raceTakesRoom ? [] : questions.filter(isShown);
     // which counts from 0, as traces do
     const decided = (q) => state.event > q.event;
     const shown = JSON.stringify([lesson.version, learning(), state.position, asked.map((q) => [q.position, decided(q)])]);
@@ -50,7 +52,11 @@ export class Quiz {
       else this.posed.add(q.position);
     }
     const held = this.box.contains(document.activeElement);
-    fill(this.box, ...asked.flatMap((q) => (decided(q) ? this.answer(q, lesson) : q.position < state.position ? this.waiting(q, lesson, state.position) : this.question(q))));
+    const contentOf = (q) => {
+      if (decided(q)) return this.answer(q, lesson);
+      return q.position < state.position ? this.waiting(q, lesson, state.position) : this.question(q);
+    };
+    fill(this.box, ...asked.flatMap(contentOf));
     if (held && !this.box.contains(document.activeElement)) (learning() ? document.getElementById("stage") : this.pane).focus();
   }
 
@@ -71,7 +77,10 @@ export class Quiz {
     if (!decided && this.told.has(q.position)) this.toast.hide(); // it is asked again
     this.told[decided ? "add" : "delete"](q.position);
     const { version } = this;
-    if (news && currentLayout() === "present" && !learning()) this.toast.sayWhile((state) => state.version === version && state.position <= step, `${q.text} ${q.options[q.answer].text} ${verdict(q, this.guesses[q.position])}`);
+    if (news && currentLayout() === "present" && !learning()) {
+      const sentences = `${q.text} ${q.options[q.answer].text} ${verdict(q, this.guesses[q.position])}`;
+      this.toast.sayWhile((state) => state.version === version && state.position <= step, sentences);
+    }
   }
 
   // reveal brings what is asked into view, where the lesson's text leaves it no room. A page that scrolls stays where it is,
