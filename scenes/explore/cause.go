@@ -46,7 +46,7 @@ func staleRing(coordinator string, unknown []string) cause {
 	return cause{name: "a stale ring", lesson: "cassandra-two-rings",
 		adds: fmt.Sprintf("When %s was asked, its ring lacked %s.", coordinator, prose.And(unknown)), remember: []string{
 			"Each coordinator takes the replicas of a key from its own ring.",
-			"Two quorums are sure to share a node only if all agree on who the replicas are."}}
+			"Two quorums of the same replicas always share a node. Quorums of different replicas may not."}}
 }
 
 func blockingLeader() cause {
