@@ -202,9 +202,16 @@ func (r request) asked() string {
 	case len(peers) == 1:
 		return nameOf(r.t, peers[0])
 	case vocab.TraitsOf(r.t).Catalog:
-		return "the masters"
+		return allMasters
 	}
-	return "the cluster"
+	return wholeCluster
+}
+
+const allMasters, wholeCluster = "the masters", "the cluster"
+
+// AsPlainRaft rewords a sentence about a request for a scene in which Kudu's masters are a plain Raft group.
+func AsPlainRaft(sentence string) string {
+	return strings.ReplaceAll(sentence, allMasters, wholeCluster)
 }
 
 // wording holds the parts of a sentence that depend on the request's verb. Either order or question is set.
@@ -344,7 +351,7 @@ func (r request) failure(w wording) string {
 // refusals has the reasons for the refusals that the buttons and menus can lead to.
 var refusals = map[string]string{
 	vocab.ResultDropped:            ": the leader is handing over",
-	vocab.ResultConfigurationError: ": no master that the client asked is the leader",
+	vocab.ResultConfigurationError: ": no node that the client asked is the leader",
 	vocab.ResultTooFewServers:      ": the master knows too few live tablet servers",
 	"EVEN_REPLICATION_FACTOR":      ": the number of replicas must be odd",
 	"TOO_MANY_TABLETS":             ": that would be too many tablets",

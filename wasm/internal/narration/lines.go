@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/reference"
 	"tabletop/wasm/internal/protocol"
 )
@@ -18,7 +19,11 @@ type wording struct {
 	namesTables bool // whether "tablet 2" alone would be ambiguous
 	// keepsSecrets leaves out the troubles that stop no request, because they could give a challenge away.
 	keepsSecrets bool
+	plainRaft    bool // see Options.PlainRaft
 }
+
+// speaksOfMasters reports whether the main group is called the masters, and what it stores the catalog.
+func (w wording) speaksOfMasters() bool { return vocab.TraitsOf(w.trace).Catalog && !w.plainRaft }
 
 // story is the facts that share one sentence, in the order of their tablets.
 type story []*fact

@@ -29,6 +29,8 @@ type Options struct {
 	First trace.EventID
 	// OutcomesOnly makes Step skip the messages that lead to a new leader or to an answer, as a lesson's stops do.
 	OutcomesOnly bool
+	// PlainRaft tells Kudu's masters as a plain Raft group, for a scene that has introduced neither masters nor the catalog.
+	PlainRaft bool
 }
 
 // Narrator follows one live run.
@@ -187,7 +189,7 @@ func (n *Narrator) Edition(here trace.EventID) int {
 }
 
 func (n *Narrator) wordingOf(b *bulletin) wording {
-	return wording{trace: n.trace, namesTables: b.hasManyTables, keepsSecrets: n.options.OutcomesOnly}
+	return wording{trace: n.trace, namesTables: b.hasManyTables, keepsSecrets: n.options.OutcomesOnly, plainRaft: n.options.PlainRaft}
 }
 
 // NewsAt returns the narration at an instant, or nil if there is nothing to tell. The alarms are the findings that show
@@ -210,7 +212,7 @@ func (n *Narrator) newsOf(b *bulletin, here trace.EventID, alarms []check.Findin
 	for _, finding := range alarms {
 		event, text := inspect.Alarm(n.trace, finding, alarms)
 		if b.move <= event && event <= here && int(event)+1 != out.Main.Event {
-			out.Aside = &protocol.Sentence{Event: int(event) + 1, Text: text, Wrong: true}
+			out.Aside = &protocol.Sentence{Event: int(event) + 1, Text: w.request(text), Wrong: true}
 		}
 	}
 	return out

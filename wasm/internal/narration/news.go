@@ -304,7 +304,8 @@ func (n *Narrator) holdHeadline() {
 		case it.kind == request:
 			w.heldUntil = n.step.at + answerTime
 		default:
-			w.heldUntil = n.step.at + trace.Time(ReadingMicros(wording{trace: n.trace}.sentence(story{it.fact})))
+			text := wording{trace: n.trace, plainRaft: n.options.PlainRaft}.sentence(story{it.fact})
+			w.heldUntil = n.step.at + trace.Time(ReadingMicros(text))
 		}
 	}
 }

@@ -8,7 +8,6 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
-	"tabletop/engine/trace/vocab"
 	"tabletop/internal/text/prose"
 )
 
@@ -49,7 +48,7 @@ func (w wording) groups(groups []groupName) string {
 	switch {
 	case groups[0].isKey():
 		return w.keys(groups)
-	case !groups[0].isTablet() && vocab.TraitsOf(w.trace).Catalog:
+	case !groups[0].isTablet() && w.speaksOfMasters():
 		return "the masters"
 	case !groups[0].isTablet():
 		return "the cluster"
@@ -70,7 +69,7 @@ func (w wording) groups(groups []groupName) string {
 
 // groupsThat begins a sentence with the names of some groups, followed by a verb in the matching number.
 func (w wording) groupsThat(groups []groupName, singular, plural string) string {
-	areMasters := !groups[0].isTablet() && vocab.TraitsOf(w.trace).Catalog
+	areMasters := !groups[0].isTablet() && w.speaksOfMasters()
 	return capitalized(w.groups(groups)) + " " + inflect(len(groups) > 1 || areMasters, singular, plural)
 }
 

@@ -23,7 +23,7 @@ func (w wording) sentence(s story) string {
 			return inspect.RetrySentence(w.trace, f.event, f.peer)
 		}
 		text, _ := inspect.RequestSentence(w.trace, f.event, w.alarms)
-		return strings.TrimSpace(text + " " + cmp.Or(w.outbidding(f.outbids), w.whyItWaits(f), w.detours(f.event)))
+		return strings.TrimSpace(w.request(text) + " " + cmp.Or(w.outbidding(f.outbids), w.whyItWaits(f), w.detours(f.event)))
 	case detour:
 		return w.detours(f.event)
 	case hintsDelivered:
@@ -89,6 +89,14 @@ func (w wording) sentence(s story) string {
 		return node + " is now a full member of the ring."
 	}
 	return inspect.Happened(w.trace, f.event)
+}
+
+// request returns package inspect's sentence about a request, in the words of the scene.
+func (w wording) request(sentence string) string {
+	if w.plainRaft {
+		return inspect.AsPlainRaft(sentence)
+	}
+	return sentence
 }
 
 func (w wording) fault(f *fact) string {

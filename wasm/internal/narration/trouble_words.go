@@ -81,7 +81,7 @@ func (w wording) stoppage(t trouble) string {
 		return w.cost(t.costs)
 	case t.groups[0].isTablet(), t.groups[0].isKey():
 		return "No write to " + w.groups(t.groups) + " can succeed."
-	case vocab.TraitsOf(w.trace).Catalog:
+	case w.speaksOfMasters():
 		return "The catalog cannot change."
 	}
 	return "No write can succeed."
@@ -107,7 +107,7 @@ func (w wording) weakness(t trouble, state string) string {
 		return state + ", so the masters lack a voter, and " + w.groups(tablets) + lack + "."
 	}
 	voter, served := "member", "all writes"
-	if vocab.TraitsOf(w.trace).Catalog {
+	if w.speaksOfMasters() {
 		voter, served = "master", "the catalog"
 	}
 	if t.spare > 0 {

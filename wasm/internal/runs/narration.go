@@ -6,6 +6,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/narration"
@@ -23,6 +24,7 @@ func (b *LiveBranch) narratorFor(running *live.Run) *narration.Narrator {
 	return narration.New(running, narration.Options{
 		First:        trace.EventID(min(b.from.Events, len(b.script.Trace.Events))),
 		OutcomesOnly: b.script.Scene.Challenge != nil,
+		PlainRaft:    b.script.Scene.Omitted()&query.OmitCatalog != 0,
 	})
 }
 

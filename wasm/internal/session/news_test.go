@@ -90,6 +90,34 @@ func TestLearnSpeaksPlainlyInEverySandboxAndChallenge(t *testing.T) {
 	}
 }
 
+// A lesson on Raft runs on Kudu's masters, but has introduced neither them nor their catalog.
+func TestASceneWithoutCatalogIsToldAsAPlainRaftGroup(t *testing.T) {
+	const wordsOfKudu = `(?i)master|catalog`
+	told := func(id string) string {
+		v := viewer{learning(t, id), t}
+		v.do(protocol.Intent{Type: "seek", Step: new(2)})
+		from, all := v.Place().Event, []string{}
+		for _, line := range []string{"crash B", "crash C", "create-table t within=2s", "restart B", "restart C", "pause A", "resume A"} {
+			v.script(line, "4s")
+			for _, trouble := range v.Place().Live.Troubles {
+				all = append(all, trouble.Text, trouble.Outlook)
+			}
+		}
+		v.review()
+		return strings.Join(append(all, v.news(from+1)...), "\n")
+	}
+	plain := told("raft-partition")
+	assert.NotRegexp(t, wordsOfKudu, plain)
+	assert.Contains(t, plain, "The cluster has no majority")
+	assert.Contains(t, plain, "No write can succeed.")
+	assert.Contains(t, plain, "asks the cluster")
+
+	kudu := told("kudu-3266")
+	assert.Contains(t, kudu, "The masters have no majority")
+	assert.Contains(t, kudu, "The catalog cannot change.")
+	assert.Contains(t, kudu, "asks the masters")
+}
+
 func TestTheNewsGoesBackWithTheCursor(t *testing.T) {
 	v := viewer{learning(t, "kudu-live"), t}
 	assert.Nil(t, v.Place().News, "the opening text stays until something is done")
