@@ -199,6 +199,26 @@ func TestALessonOpensOnItsQuestionAndEndsOnWhatHappened(t *testing.T) {
 	p.quiet()
 }
 
+func TestOnAPhoneTheTitleStandsAboveThePosition(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ address, title, position string }{
+		{"#scene=kudu-3266&at=5", "The stale leader", "Stop 5 of"},
+		{"#scene=kudu-422-masters&cure=two-masters&step=1", "Why three masters?", "One of two masters is down"},
+	} {
+		p := learner(t, c.address, 390, 664)
+		p.sees("#position", c.position)
+		p.sees("#title", c.title)
+		p.holds(`(() => {
+			const [bar, title, position, details] = ["bar", "title", "position", "details"]
+				.map((id) => document.getElementById(id).getBoundingClientRect());
+			return bar.height === 44 && bar.top <= title.top && title.bottom <= position.top + 0.5 && position.bottom <= bar.bottom &&
+				title.width > 120 && title.right <= details.left;
+		})()`)
+		p.holds(`(e => e.scrollHeight <= e.clientHeight + 1)(document.querySelector("#position"))`)
+		p.quiet()
+	}
+}
+
 func TestOnAPhoneTheStageKeepsItsSize(t *testing.T) {
 	t.Parallel()
 	const stageSize = `(r => r.width + "x" + r.height)(document.querySelector("#stage").getBoundingClientRect())`
