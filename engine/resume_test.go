@@ -95,17 +95,35 @@ func TestMistakesInAResume(t *testing.T) {
 	c.script(t, "1s", "pause A")
 	before := c.last()
 	for text, want := range map[string]string{
-		"resume A first=nobody":     `unknown node "nobody": want one of A, B, C, client`,
-		"resume A first=A":          "A is the node that is resumed",
-		"resume A first=paused":     "A is the node that is resumed",
-		"resume A first=":           "want resume NODE… [first=SENDER]",
-		"resume A client":           "is not paused",
-		"resume B first=client":     "B is not paused",
-		"resume A first=old-leader": "no leader has been followed",
+		"resume A first=nobody":         `unknown node "nobody": want one of A, B, C, client`,
+		"resume A first=A":              "A is the node that is resumed",
+		"resume A first=paused":         "A is the node that is resumed",
+		"resume A first=":               "want resume NODE… [first=SENDER]",
+		"resume A late=soon":            "want a duration of up to 10m",
+		"resume A late=11m":             "want a duration of up to 10m",
+		"resume late=1s":                "want resume NODE…",
+		"resume A first=client late=1s": "want resume NODE…",
+		"resume A late=1s first=client": "want resume NODE…",
+		"resume A client":               "is not paused",
+		"resume B first=client":         "B is not paused",
+		"resume A first=old-leader":     "no leader has been followed",
 	} {
 		command, err := ParseCommand(text)
 		require.NoError(t, err)
 		assert.ErrorContains(t, c.Do(command), want)
 	}
 	assert.Equal(t, before, c.last())
+}
+
+func TestALateProcessReadsNothingUntilItsDelayIsOver(t *testing.T) {
+	answersAfter := func(resume string, waits ...string) map[string]string {
+		c := newCluster(t, 1, trace.Setting{Key: "machine", Value: "idle"})
+		c.script(t, "lead A", "1s", "pause A", "open-table t masters=A", "10ms", resume)
+		c.script(t, waits...)
+		return c.answers()
+	}
+	assert.Equal(t, "NotFound", answersAfter("resume A", "400ms")["open t"])
+	assert.Empty(t, answersAfter("resume A late=500ms", "400ms")["open t"])
+	assert.Equal(t, "NotFound", answersAfter("resume A late=500ms", "600ms")["open t"])
+	assert.Empty(t, answersAfter("resume A late=500ms", "100ms", "pause A", "1s")["open t"], "a new pause holds")
 }

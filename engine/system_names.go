@@ -50,7 +50,7 @@ func raftMessages() []string {
 func kuduMessages() []string {
 	names := append(raftMessages(), vocab.HandshakeLabel, "wrong uuid", "just restarted", "leader is alive",
 		// These messages pass between clients and the cluster.
-		vocab.DiscoveryLabel, vocab.LeaderLabel, "FOLLOWER", "LEARNER", vocab.NotYetLabel, "create *", "open *", "alter *",
+		vocab.DiscoveryLabel, vocab.LeaderLabel, vocab.FollowerLabel, "LEARNER", vocab.NotYetLabel, "create *", "open *", "alter *",
 		"rename *", "delete *",
 		"list", "list masters", "created *", "altered *", "is *", "what is *", "where is *", "write *", "scan *",
 		"add-master *", "remove-master *",

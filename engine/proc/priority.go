@@ -38,7 +38,7 @@ func (p *Process) ResumeFirst(sender trace.NodeID, cause trace.EventID) bool {
 	if p.state != trace.Paused {
 		return false
 	}
-	scheduled := p.resume(sender, cause)
+	scheduled := p.resume(sender, 0, cause)
 	first := &priority{sender: sender}
 	var waiting []*netsim.Message
 	for _, s := range p.sockets {

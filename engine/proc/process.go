@@ -18,6 +18,7 @@ import (
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
+	"tabletop/engine/trace/vocab"
 )
 
 // Program is what a process runs. Its methods are called while the process is running, one at a time.
@@ -190,23 +191,32 @@ func (p *Process) pause(text string, cause trace.EventID) bool {
 // scheduled anew, in an order of its own: threads in the middle of a job, and reactors, which then read their
 // connections' backlog and run their overdue timers.
 func (p *Process) Resume(cause trace.EventID) bool {
+	return p.ResumeLate(0, cause)
+}
+
+// ResumeLate is like Resume, on a machine that is so busy that the process gets a processor only after a delay.
+func (p *Process) ResumeLate(delay trace.Time, cause trace.EventID) bool {
 	if p.state != trace.Paused {
 		return false
 	}
-	p.wakeReactors(p.resume(0, cause))
+	p.wakeReactors(p.resume(0, delay, cause))
 	return true
 }
 
 // resume lets the jobs under way go on, and leaves the reactors asleep. It returns when the process gets a processor.
-func (p *Process) resume(first trace.NodeID, cause trace.EventID) trace.Time {
+func (p *Process) resume(first trace.NodeID, delay trace.Time, cause trace.EventID) trace.Time {
 	p.state = trace.Running
-	at := p.record.EmitText(trace.Event{At: p.Now(), Kind: trace.Resume, Node: p.ID, Peer: first, Cause: cause}, "")
+	var text string
+	if delay > 0 {
+		text = vocab.LateResume
+	}
+	at := p.record.EmitText(trace.Event{At: p.Now(), Kind: trace.Resume, Node: p.ID, Peer: first, Cause: cause}, text)
 	p.record.SetProcess(p.ID, p.state)
 	p.restartClock()
 	if p.options.LoseSockets {
 		p.loseSockets(at)
 	}
-	turn := p.Now() + p.options.Machine.Turn.Draw(p.waking)
+	turn := p.Now() + delay + p.options.Machine.Turn.Draw(p.waking)
 	for i := range p.busy {
 		j := &p.busy[i]
 		j.done = turn + p.options.Machine.Wake.Draw(p.waking) + j.left

@@ -66,7 +66,7 @@ func (c *Cluster) changeProcesses(row *fault.Verb, nodes []trace.NodeID, act pro
 	return nil
 }
 
-const firstOption = "first="
+const firstOption, lateOption = "first=", "late="
 
 // cutFirst splits the arguments of "resume" into the nodes to resume and the SENDER of a final option first=SENDER. The
 // sender is "" if that option is absent.
@@ -78,18 +78,38 @@ func cutFirst(args []string) (nodes []string, sender string) {
 	return args, ""
 }
 
+// cutLate takes a final option late=DURATION from the arguments of "resume". The delay is 0 if that option is absent.
+func cutLate(args []string) (nodes []string, delay trace.Time, err error) {
+	const longest = 600_000_000
+	last := len(args) - 1
+	text, isLate := strings.CutPrefix(args[last], lateOption)
+	if !isLate || last == 0 {
+		return args, 0, nil
+	}
+	if delay, err = trace.ParseDuration(text); err != nil || delay <= 0 || delay > longest {
+		return nil, 0, fmt.Errorf("%s: want a duration of up to 10m, as in late=2s", args[last])
+	}
+	return args[:last], delay, nil
+}
+
 func (c *Cluster) checkResume(row *fault.Verb, args []string) error {
+	args, delay, err := cutLate(args)
+	if err != nil {
+		return err
+	}
 	nodes, sender := cutFirst(args)
-	isOption := func(arg string) bool { return strings.HasPrefix(arg, firstOption) }
+	isOption := func(arg string) bool {
+		return strings.HasPrefix(arg, firstOption) || strings.HasPrefix(arg, lateOption)
+	}
 	switch {
-	case len(nodes) == 0 || slices.ContainsFunc(nodes, isOption):
+	case len(nodes) == 0 || slices.ContainsFunc(nodes, isOption) || delay > 0 && sender != "":
 		return fmt.Errorf("want %s %s", row.Name, row.Args.Usage)
 	case slices.Contains(nodes, sender):
 		return errOwnSender(sender)
 	case sender == "" || c.HasRole(sender):
 		return nil
 	}
-	_, err := c.Resolve(sender)
+	_, err = c.Resolve(sender)
 	return err
 }
 
@@ -98,13 +118,18 @@ func errOwnSender(name string) error {
 }
 
 func (c *Cluster) resume(row *fault.Verb, args []string, cause trace.EventID) error {
+	args, delay, err := cutLate(args)
+	if err != nil {
+		return err
+	}
 	names, first := cutFirst(args)
 	nodes, err := c.resolveAll(names)
 	if err != nil {
 		return err
 	}
 	if first == "" {
-		return c.changeProcesses(row, nodes, (*proc.Process).Resume, cause)
+		resume := func(p *proc.Process, cause trace.EventID) bool { return p.ResumeLate(delay, cause) }
+		return c.changeProcesses(row, nodes, resume, cause)
 	}
 	sender, err := c.Resolve(first)
 	if err != nil {

@@ -65,8 +65,9 @@ var table = []*Verb{
 	},
 	{
 		Name: Resume, Target: Process, Label: "Resume",
-		Args:  Args{Usage: "NODE… [first=SENDER]", Nodes: 1, MoreNodes: true, Options: true},
-		Help:  "let a paused process go on (SIGCONT); first= says whose messages it reads before all others",
+		Args: Args{Usage: "NODE… [first=SENDER] [late=DURATION]", Nodes: 1, MoreNodes: true, Options: true},
+		Help: "let a paused process go on (SIGCONT); either first= says whose messages it reads before all others, " +
+			"or late= how long a busy machine keeps it waiting for a processor",
 		Needs: []trace.Process{trace.Paused}, Otherwise: "is not paused",
 		Says:          "{1} is resumed, and goes on where it was.",
 		SaysOfSeveral: "{1} are resumed, and go on where they were.",

@@ -13,7 +13,8 @@ const (
 	HandshakeLabel = "negotiate"
 	IdentityLabel  = "who are you?" // The answer to this request is a uuid.
 	DiscoveryLabel = "who leads?"
-	LeaderLabel    = "LEADER" // a master's answer to a client that asks who leads, if it believes that it does
+	LeaderLabel    = "LEADER"   // a master's answer to a client that asks who leads, if it believes that it does
+	FollowerLabel  = "FOLLOWER" // the answer if it does not
 )
 
 // NotYetLabel is the label of the answer that tells a polling client that its change is not done.
@@ -90,3 +91,9 @@ func RequestOf(t *trace.Trace, send trace.EventID) trace.EventID {
 func endsConnection(refusal string) bool {
 	return label.ParseRefusal(refusal).Reason == label.NoConnection
 }
+
+// These are texts of events that are no messages.
+const (
+	LateResume        = "late"                // a Resume after which the process gets a processor only after a delay
+	HeartbeatTimedOut = "heartbeat timed out" // the Timer of a tablet server whose heartbeat has got no answer
+)

@@ -34,7 +34,7 @@ func (m *Master) answer(in *netsim.Message, r wire.Reply, cause trace.EventID) {
 // connect answers who asks for the leader: one is named so only when it is ready to serve.
 func (m *Master) connect(in *netsim.Message, at trace.EventID) {
 	r := wire.Reply{Leader: m.Serves(), Masters: m.memory.raft.Config().Voters}
-	name := "FOLLOWER"
+	name := vocab.FollowerLabel
 	if r.Leader {
 		name = vocab.LeaderLabel
 	}
