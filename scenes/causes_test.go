@@ -60,7 +60,7 @@ var statedCauses = []statedCause{
 		edit:    [2]string{"crash M1\nwait 100ms\nmark back\nrestart M1\nwait for ready M1 since back", "pause M1\nwait 100ms\nresume M1"},
 	},
 	{
-		lesson: "failover", variant: "early-request", cause: "servers send heartbeats only to the leader",
+		lesson: "failover", cause: "servers send heartbeats only to the leader",
 		bare:    "lead M1\nwait 3s\nmark paused\npause M1\nwait for ready leader since paused\nwait 15s\ncreate-table invoices\nwait 8s",
 		failure: "answered create invoices REPLICATION_FACTOR_TOO_HIGH", setting: "tserver-heartbeats=all",
 	},

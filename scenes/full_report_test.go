@@ -29,16 +29,17 @@ func TestAFullReportIsDatedByTheLatest(t *testing.T) {
 func TestOnlyFollowersThatReadReportsKnowTheTabletsLeaderWhenElected(t *testing.T) {
 	sc, err := scenes.Find("kudu-1353-stuck-alter")
 	require.NoError(t, err)
-	const elected = 6
-	for variant, knows := range map[string]bool{"followers-read": true, "heartbeat-all": false} {
-		run, err := sc.Run(scenes.Options{Variant: variant, Details: true})
+	const elected = 5
+	for heartbeats, knows := range map[string]bool{"all-read": true, "all": false} {
+		settings := []trace.Setting{{Key: "tserver-heartbeats", Value: heartbeats}}
+		run, err := sc.Run(scenes.Options{Variant: "followers-read", Settings: settings, Details: true})
 		require.NoError(t, err)
 		at := run.Trace.Cursor()
-		at.Seek(run.Stops[elected].Event)
+		at.SeekTime(run.Trace.TimeOf(run.Stops[elected].Event) + 1_000_000)
 		m := new(query.Index).At(at).ReplicaMap(run.Trace.Lookup("M1"), run.Trace.MainGroup())
 		_, term := m.FullReports()
-		assert.EqualValues(t, 1, term, "%s: no new full report has helped", variant)
-		assert.Equal(t, knows, m.Tablets[0].MappedLeader != "", variant)
+		assert.EqualValues(t, 1, term, "%s: no new full report has helped", heartbeats)
+		assert.Equal(t, knows, m.Tablets[0].MappedLeader != "", heartbeats)
 	}
 }
 

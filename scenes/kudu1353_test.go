@@ -1,7 +1,6 @@
 package scenes
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -30,17 +29,14 @@ func TestWhatEachProposalOfKUDU1353Does(t *testing.T) {
 		// The picker finds the leader in the consensus state; what only reports tell is filled by the alter's own.
 		{"hard-state", check.Clean, []string{"cell M1 disk tablet/* RUNNING t*", "sent M1 alter schema"},
 			[]string{"received M1 full report"}},
-		// The dirty entry was acknowledged to each master, and the follower did not read it: not enough alone.
-		{"heartbeat-all", check.Timeout, []string{"cell ts-1 dirty/M1 nothing", "received M1 heartbeat from ts-1", "cell M1 replicas/* unknown"},
-			[]string{"received M1 full report", "sent M1 alter schema"}},
 		// The list holds servers, and it is replicas that are missing: not enough alone.
 		{"persist-tservers", check.Timeout, []string{"cell M1 server/ts-1 *replica", "cell M1 replicas/* unknown"},
 			[]string{"received M1 full report", "sent M1 alter schema"}},
-		{"shipped", check.Clean, []string{"received M1 full report from ts-1", "cell M1 reported/* v2", "sent M1 alter schema"}, nil},
+		{"shipped", check.Clean, []string{"received M1 full report from ts-1", "sent M1 alter schema"}, nil},
 	} {
 		t.Run(c.variant, func(t *testing.T) {
 			// The lesson goes on to end the stuck alter by force, which would hide what each proposal does by itself.
-			s := continued(t, "kudu-1353-stuck-alter", "mark told", "wait 2s")
+			s := continued(t, "kudu-1353-stuck-alter", "alter-table orders rename-to purchases within=15s", "wait 17s")
 			r, _, err := s.runner(Options{Variant: c.variant}, false)
 			require.NoError(t, err)
 			require.NoError(t, r.play())
@@ -62,7 +58,7 @@ func TestWhatEachProposalOfKUDU1353Does(t *testing.T) {
 func TestTheAlterIsStuckBecauseNothingRefillsTheMap(t *testing.T) {
 	t.Parallel()
 	source := string(read("kudu-1353-stuck-alter.scene"))
-	const whileM2Leads = "[no-missed-report] wait 4s\n"
+	const whileM2Leads = "mark calm\n"
 	require.Equal(t, 1, strings.Count(source, whileM2Leads))
 
 	for _, c := range []struct {
@@ -88,23 +84,17 @@ func TestTheAlterIsStuckBecauseNothingRefillsTheMap(t *testing.T) {
 				rename := lastOperation(r)
 				require.Equal(t, "rename orders purchases", rename.Op)
 				assert.Equal(t, c.result, rename.Result, "seed %d", seed+1)
-				assert.Equal(t, "M1", r.Trace.Node(r.Trace.Events[r.Stops[reloadStop-1].Event].Node).ID, "seed %d", seed+1)
+				assert.True(t, r.Stops[reloadStop-1].Occurred, "seed %d: M1 leads again", seed+1)
 			}
 		})
 	}
 }
 
 // reloadStop is the stop of the variant no-missed-report at which M1 has reloaded the catalog.
-const reloadStop = 5
+const reloadStop = 6
 
-func TestALearnerCanChooseToSeeTheReloadEmptyTheMap(t *testing.T) {
+func TestTheReloadEmptiesAMapThatIsRight(t *testing.T) {
 	sc := find(t, "kudu-1353-stuck-alter")
-	decision, _ := run(t, sc, Options{}).Decision()
-	require.NotNil(t, decision)
-	require.True(t, decision.Has("no-missed-report"))
-	assert.True(t, slices.ContainsFunc(sc.Variants, func(v Variant) bool { return v.ID == "no-missed-report" }),
-		"a way is listed although it has a line end")
-
 	for seed := range seedsOf(3, 100) {
 		r := run(t, sc, Options{Variant: "no-missed-report", Seed: seed + 1, Details: true})
 		require.True(t, r.AsDocumented, "seed %d", seed+1)
@@ -125,9 +115,9 @@ func TestALearnerCanChooseToSeeTheReloadEmptyTheMap(t *testing.T) {
 // judgeLine judges a condition of the script's language at the end of a run, messages since M1 leads again.
 func (r *runner) judgeLine(t *testing.T, text string) condition.Verdict {
 	p := &parser{scene: r.scene, cluster: r.cluster}
-	p.scene.script = append(p.scene.script, line{mark: "asked"})
+	p.scene.script = append(p.scene.script, line{mark: "killed"})
 	if text[:4] != "cell" {
-		text += " since asked"
+		text += " since killed"
 	}
 	all, err := p.conditions(text)
 	require.NoError(t, err)

@@ -20,7 +20,7 @@ var stopName = regexp.MustCompile(`^[a-z]{2,}(-[a-z0-9]+)*$`)
 
 // belowNamedStop lists the keywords that are allowed below a named stop. The other keywords would change how a run is
 // judged.
-var belowNamedStop = []string{"caption", "note", "watch", "show", "point", "quote", "skip"}
+var belowNamedStop = []string{"caption", "note", "watch", "show", "loop", "point", "quote", "skip"}
 
 // namedStop reads "NAME CONDITION [and CONDITION]…".
 func (p *parser) namedStop(l *line, text string) (err error) {

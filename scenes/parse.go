@@ -13,6 +13,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/internal/text/proofread"
 )
 
@@ -35,8 +36,9 @@ type parser struct {
 	present, lasts []string
 	openKnob       *Knob // what caption, with and real lines belong to, before the last stop
 
-	section string // that is being read
-	reading int    // the line that is being read
+	section  string // that is being read
+	reading  int    // the line that is being read
+	lastLoop *query.Loop
 	// excused are the mistakes that are known already: the parser reads past them, to find the others.
 	excused map[proofread.Mistake]bool
 }
@@ -136,6 +138,8 @@ func (p *parser) complete(at int) error {
 		return p.errorf(at, "the scene has no variant")
 	case len(p.scene.script) == 0 && !p.scene.Sandbox:
 		return p.errorf(at, "the script is empty: want a command, a wait, a stop or an expectation")
+	case p.scene.theme.Client != "" && !slices.Contains(p.scene.Clients, p.scene.theme.Client):
+		return p.errorf(p.lines["follow"], "follow %s: want one of the clients in the section cluster", p.scene.theme.Client)
 	}
 	return cmp.Or(p.captioned(), p.completeChallenge(), p.completeKnob(), p.completeDecision(), p.completeQuantities(),
 		p.completeTeaching())
@@ -186,7 +190,7 @@ func (p *parser) header(at int, text string) error {
 	field := map[string]*string{"id": &p.scene.ID, "title": &p.scene.Title, "system": &p.scene.System,
 		"source": &p.scene.Source, "story": &p.scene.Story, "recording": &p.scene.Recording,
 		"question": &p.scene.Question, "next": &p.scene.Next, "today": &p.scene.Today,
-		"opens": &p.scene.Opens, "cure": &p.scene.cure}[key]
+		"opens": &p.scene.Opens, "cure": &p.scene.cure, "follow": &p.scene.theme.Client}[key]
 	switch {
 	case value == "":
 		return p.errorf(at, "%q has no value", key)
@@ -222,7 +226,7 @@ func (p *parser) header(at int, text string) error {
 		}
 		p.scene.Seed = seed
 	default:
-		return p.errorf(at, "unknown key %q: want id, title, system, source, question, story, remember, next, leads-to, happened, today, opens, cure, without, recording, seed, mode or kind", key)
+		return p.errorf(at, "unknown key %q: want id, title, system, source, question, story, remember, next, leads-to, happened, today, opens, cure, follow, without, recording, seed, mode or kind", key)
 	}
 	return nil
 }

@@ -48,10 +48,8 @@ func TestWhatTheLessonsPredict(t *testing.T) {
 			"mark asked", "restart M2\nwait 3s\nfail-tasks M1\nalter-table orders rename-to purchases\nwait 200ms\n" +
 				"crash M1\nwait 25s",
 			"answered rename orders purchases OK and not answered rename orders purchases OK by M1", 100},
-		{"failover", "heartbeat-leader-only", "a leader without tablet servers creates no table",
-			"mark asked", "may-time-out create-table early within=8s\nwait 9s", "not answered create early OK", 100},
-		{"failover", "parallel", "today a new leader places a table right after its election",
-			"mark asked", "create-table early\nwait 1s", "answered create early OK", 100},
+		{"failover", "today", "today a new leader places a table right after its election",
+			"mark paused", "pause M1\nwait for ready leader since paused\ncreate-table early\nwait 1s", "answered create early OK", 100},
 		{"kudu-1374", "before", "no deadline is long enough",
 			"mark killed", "crash first\nheal\nwait 5m", "cell leader disk table/orders *ALTERING", 100},
 		{"create-through-failover", "default", "a tablet of which no server was told is replaced after 30 s",

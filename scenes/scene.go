@@ -66,6 +66,7 @@ type Scene struct {
 	unlisted       []Variant
 	omit           query.Omitted
 	names          *query.Names
+	theme          query.Theme
 	numberings     []numbering
 	custom         *engine.System // given to ParseWith
 }

@@ -68,7 +68,7 @@ func TestEveryVariantOfEverySceneEndsAsItSays(t *testing.T) {
 func TestAStopIsAboutTheNodeItJudges(t *testing.T) {
 	for id, want := range map[string]string{
 		"alter-delete-through-failover": "M1 M1 M1 M3 M3 M3 M2 M2 M3 M2",
-		"kudu-1353-stuck-alter":         "M1 M1 M2",
+		"kudu-1353-stuck-alter":         "M1 M1 M1",
 		"kudu-3266":                     "A A A A A A A A A A A B",
 	} {
 		r := run(t, find(t, id), Options{})

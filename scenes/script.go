@@ -80,6 +80,7 @@ type stop struct {
 	note       []paragraph
 	watch      []paragraph
 	shows      []show
+	loops      []loop
 	points     []stopsubject.Point
 	dims       [][]string // the variants of each line "dim"
 	previews   [][]string // the variants of each line "preview"
@@ -100,7 +101,7 @@ type paragraph struct {
 // The keywords of a script. They are not commands and no error message lists them, so the proofreader gets them from
 // here.
 const (
-	belowStop   = "caption note watch show point dim ask option because reason instead skip decide way solved failed quote preview"
+	belowStop   = "caption note watch show point dim ask option because reason instead skip decide way solved failed quote preview loop"
 	scriptWords = belowStop + " wait until mark let stop named-stop expect count bad end your-turn may-time-out " +
 		"knob with real cost race racer lease-ends danger outcome good never for repeat " +
 		"and not within since after to from by or of leader otherwise only lanes inbox " + otherFollower
@@ -164,7 +165,7 @@ func (p *parser) addLine(l line, key, rest string) error {
 // isOlderVerb reports whether a custom system has a verb that is spelled like one of the script's newer keywords. The
 // verb takes precedence, so that scenes written before the keyword existed keep their meaning.
 func (p *parser) isOlderVerb(word string) bool {
-	const newerWords = "skip decide way race outcome repeat danger seed drag named-stop solved failed quote preview"
+	const newerWords = "skip decide way race outcome repeat danger seed drag named-stop solved failed quote preview loop"
 	isNewer := slices.Contains(strings.Fields(newerWords), word)
 	return isNewer && p.scene.custom != nil && p.cluster.HasVerb(word)
 }
@@ -181,6 +182,9 @@ func (p *parser) prose(l line, key, text string) error {
 	}
 	if key == "show" {
 		return p.show(l, text)
+	}
+	if key == "loop" {
+		return p.at(l, key, p.loop(l, text))
 	}
 	if err := p.placeholders(text); err != nil {
 		return p.errorf(l.at, "%s: %s", key, err)

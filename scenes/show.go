@@ -1,6 +1,8 @@
 package scenes
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,6 +16,12 @@ type show struct {
 	variants []string
 	query.Show
 	lanes, inbox bool
+}
+
+// loop is a line "loop", which shows a program's current line in some variants or in all.
+type loop struct {
+	variants []string
+	*query.Loop
 }
 
 const mostShown = 9 // the maximum number of nodes in one line "show"
@@ -36,6 +44,8 @@ type shown struct {
 	dim, inbox           bool
 	omit                 query.Omitted
 	names                *query.Names
+	theme                *query.Theme
+	loop                 *query.Loop
 	waiting              *[]trace.WaitingRequest
 	unmentioned          *[]trace.NodeID
 	answers              *[]trace.EventID
@@ -50,6 +60,7 @@ func (s Stop) Focus() query.Focus {
 		Diagram: s.shown.diagram, Tablet: s.shown.tablet, ValuesStyle: s.shown.style, View: s.shown.view, CloseUp: s.shown.closeUp,
 		Nodes: s.shown.nodes[:s.shown.count], Subjects: s.shown.subjects[:s.shown.subjectCount],
 		Dim: s.shown.dim, Inbox: s.shown.inbox, Omit: s.shown.omit, Names: s.shown.names, Moved: s.shown.moved,
+		Theme: s.shown.theme, Loop: s.shown.loop,
 	}
 	if s.shown.moreSubjects != nil {
 		f.Subjects = slices.Concat(f.Subjects, *s.shown.moreSubjects)
@@ -83,7 +94,7 @@ func (r *Run) noteMoves() {
 func (s *Stop) setFocus(f query.Focus, lanes bool) {
 	s.shown = shown{
 		diagram: f.Diagram, tablet: f.Tablet, style: f.ValuesStyle, view: f.View, closeUp: f.CloseUp,
-		drawn: s.Event, lanes: lanes, dim: f.Dim, inbox: f.Inbox, omit: f.Omit, names: f.Names,
+		drawn: s.Event, lanes: lanes, dim: f.Dim, inbox: f.Inbox, omit: f.Omit, names: f.Names, theme: f.Theme, loop: f.Loop,
 	}
 	if len(f.Waiting) > 0 {
 		s.shown.waiting = new(f.Waiting)
@@ -117,15 +128,25 @@ func (p *parser) show(l line, text string) error {
 	return nil
 }
 
+func (p *parser) loop(l line, text string) error {
+	if p.last == nil {
+		return errors.New("there is no stop above it")
+	}
+	parsed, err := query.ParseLoop(text, p.lastLoop)
+	p.lastLoop = cmp.Or(parsed, p.lastLoop)
+	p.last.loops = append(p.last.loops, loop{l.variants, parsed})
+	return err
+}
+
 // without parses a line "without", which lists the details that the lesson's pictures leave out.
 func (p *parser) without(at int, text string) error {
 	for word := range strings.FieldsSeq(text) {
 		omit, ok := map[string]query.Omitted{
 			"timeouts": query.OmitTimeouts, "versions": query.OmitVersions, "ring": query.OmitRing,
-			"votes": query.OmitVotes, "servers": query.OmitServers, "catalog": query.OmitCatalog,
+			"votes": query.OmitVotes, "servers": query.OmitServers, "catalog": query.OmitCatalog, "unread": query.OmitUnread,
 		}[word]
 		if !ok {
-			return p.errorf(at, "without %q: want timeouts, versions, ring, votes, servers or catalog", word)
+			return p.errorf(at, "without %q: want timeouts, versions, ring, votes, servers, catalog or unread", word)
 		}
 		p.scene.omit |= omit
 	}
@@ -148,7 +169,12 @@ func (s *Scene) focus(at *stop, variant string, resolve func(string) (trace.Node
 			f.Inbox = show.inbox
 		}
 	}
-	f.Omit, f.Names = s.omit, s.names
+	f.Omit, f.Names, f.Theme = s.omit, s.names, &s.theme
+	for _, l := range at.loops {
+		if (line{variants: l.variants}).in(variant) {
+			f.Loop = l.Loop
+		}
+	}
 	f.Dim = slices.ContainsFunc(at.dims, func(variants []string) bool { return (line{variants: variants}).in(variant) })
 	if len(f.Nodes) > 0 {
 		return f, lanes

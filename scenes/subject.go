@@ -38,6 +38,7 @@ func (p *parser) point(l line, text string) error {
 		return fmt.Errorf("there is no mark %q above", at.Since)
 	}
 	p.last.points = append(p.last.points, at)
+	p.scene.theme.Subjects = append(p.scene.theme.Subjects, at.Kinds()...)
 	for _, v := range p.scene.Variants {
 		if len(p.last.pointsIn(v.ID)) > mostSubjects {
 			return fmt.Errorf("want at most %d below a stop", mostSubjects)

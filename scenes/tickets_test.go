@@ -35,29 +35,27 @@ var stepsOfTickets = map[string][]ticketStep{
 	},
 	// These steps are the beginnings of the ticket's bullets.
 	"kudu-3266-test": {
-		{"A is the leader and B & C are followers", "2", "A is the leader, and B and C are followers"},
-		{"A gets paused", "3", "pauses A"},
-		{"B becomes the leader", "4", "B becomes the leader"},
+		{"A is the leader and B & C are followers", "1", "A leads"},
+		{"A gets paused", "2", "pauses A"},
+		{"B becomes the leader", "3", "B is elected"},
 		{"Create table request", "5", "B and C are a majority, so table-1 is created"},
-		{"Now A is resumed", "6", "tells A to resume"},
-		{"While A is coming back up, B is paused", "6", "pauses B before A is running again"},
-		{"C becomes candidate", "7", "C becomes a candidate, and asks A for its vote"},
-		{"C becomes candidate", "8", "But A refuses"},
-		{"Open table request", "9", "there is no table-1"},
-		{"Moments later B resumes", "10", "B is back, and its news makes A step down"},
+		{"Now A is resumed", "6", "resumes A"},
+		{"While A is coming back up, B is paused", "7", "does not wait for A. Its next round pauses B"},
+		{"C becomes candidate", "8", "C wants to lead"},
+		{"C becomes candidate", "10", "and refuses"},
+		{"Open table request", "12", "there is no table-1"},
+		{"Moments later B resumes", "13", "A steps down"},
 	},
 	"kudu-1353-stuck-alter": {
-		{"1: master 1 is elected for term 1", "1", "M1 leads term 1"},
-		{"1: master 2 is elected for term 2", "2", "gets M2 elected in term 2"},
-		{"1: master 1 steps down", "2", "M1 steps down"},
-		{"2: the servers register with both", "3", "registered with both M1 and M2"},
-		{"3: the tablet's leader is reported to master 2", "4", "report that to M2"},
-		{"4: master 2 is killed, master 1 is elected for term 3", "7", "M2 has crashed, and M1 is elected again, in term 3"},
-		{"5 and 6: master 1 cannot send the alter", "8", "does not know where to send it"},
-		{"7: the reports are empty", "9", "no changes to report"},
-		{"7: master 1 asks for no full report", "10", "M1 does not ask for a full report"},
-		{"8: the alter makes no progress", "11", "The alter has never left M1"},
-		{"8: until the tablet's leader changes", "12", "the alter is finally sent"},
+		{"1: master 2 is elected", "4", "gets M2 elected"},
+		{"2: the servers register with both", "4", "registered with both masters"},
+		{"3: the tablet's leader is reported to master 2", "5", "Only M2 reads its report"},
+		{"4: master 2 is killed, master 1 is elected again", "6", "M2 has crashed, and M1 is elected again"},
+		{"5 and 6: master 1 cannot send the alter", "10", "nowhere to send the alter"},
+		{"7: the reports are empty", "8", "no changes to report"},
+		{"7: master 1 asks for no full report", "9", "M1 asks for no full report"},
+		{"8: the alter makes no progress", "11", "the alter never left"},
+		{"8: until the tablet's leader changes", "12", "the alter leaves"},
 	},
 }
 
@@ -112,7 +110,7 @@ func TestInTheRealTestTheVoteIsRefusedBeforeTheStaleAnswer(t *testing.T) {
 	var happened []string
 	for _, e := range r.Trace.Events[r.Stops[4].Event+1:] {
 		what := map[trace.Kind]string{
-			trace.Pause: "is paused", trace.Resume: "wakes", trace.PreCampaign: "campaigns", trace.VoteDenied: "refuses",
+			trace.Pause: "is paused", trace.Resume: "is resumed", trace.PreCampaign: "campaigns", trace.VoteDenied: "refuses",
 			trace.Return: "is told " + r.Trace.Text(e.Text), trace.StepDown: "steps down",
 		}[e.Kind]
 		if what == "" {
@@ -122,7 +120,9 @@ func TestInTheRealTestTheVoteIsRefusedBeforeTheStaleAnswer(t *testing.T) {
 			happened = append(happened, what)
 		}
 	}
-	want := []string{"B is paused", "C campaigns", "A wakes", "A refuses", "client is told NotFound", "B wakes", "A steps down"}
+	want := []string{
+		"A is resumed", "B is paused", "C campaigns", "A refuses", "client is told NotFound", "B is resumed", "A steps down",
+	}
 	assert.Equal(t, want, slices.DeleteFunc(happened, func(what string) bool { return what == "client is told OK" }))
 }
 
@@ -190,9 +190,8 @@ func TestQuotedLogLinesAreThoseOfTheTicket(t *testing.T) {
 	log, err := os.ReadFile(folder + "ticket.log")
 	require.NoError(t, err)
 
-	quotes := slices.Concat(quotesOf(t, "kudu-3266"), quotesOf(t, "kudu-3266-test"))
-	quotes = slices.DeleteFunc(quotes, func(q trace.LogLine) bool { return q.File != "ticket.log" })
-	require.Len(t, quotes, 7)
+	quotes := quotesOf(t, "kudu-3266")
+	require.Len(t, quotes, 2)
 	for _, q := range quotes {
 		line := strings.Split(string(log), "\n")[q.Line-1]
 		assert.Contains(t, line, q.Stamp)
@@ -204,23 +203,10 @@ func TestQuotedLogLinesAreThoseOfTheTicket(t *testing.T) {
 	}
 }
 
-func TestQuotedLinesOfTheTestAndTheFixAreThoseOfTheTicket(t *testing.T) {
-	lines := strings.Split(ticketOf3266(t), "\n")
-	lineOf := func(text string) int {
-		return slices.IndexFunc(lines, func(line string) bool { return strings.Contains(line, text) })
-	}
-	// The ticket has the test from its line 598 on, and the whole message of the commit.
-	before := map[string]int{
-		"dynamic_multi_master-test.cc": lineOf("Pausing and resuming individual masters") - 598,
-		"KUDU-3266":                    -1,
-		"commit-ac09d62":               lineOf("[test] KUDU-3266 Fix flakiness") - 1,
-	}
-	for _, q := range quotesOf(t, "kudu-3266-test") {
-		if q.File != "ticket.log" {
-			require.Contains(t, before, q.File)
-			assertQuotes(t, lines[before[q.File]+q.Line], q)
-		}
-	}
+func TestTheRealTestQuotesTheTicketsError(t *testing.T) {
+	const failure = "Not found: Unable to open table: the table does not exist"
+	assert.Contains(t, find(t, "kudu-3266-test").Text, "“"+failure+"”")
+	assert.Contains(t, ticketOf3266(t), failure)
 }
 
 func TestAQuoteNamesItsSource(t *testing.T) {
@@ -239,6 +225,6 @@ func TestTheStaleLeaderLeadsToTheRealTestAndThatToTheRecordings(t *testing.T) {
 	assert.Equal(t, []string{"kudu-3266-log", "kudu-3266-recorded"}, leadsOf("kudu-3266-test"))
 }
 
-func TestFailoverTakesUnderFourMinutes(t *testing.T) {
-	assert.Less(t, find(t, "failover").Minutes(), 4)
+func TestFailoverTakesAtMostFiveMinutesWithItsCure(t *testing.T) {
+	assert.LessOrEqual(t, find(t, "failover").Minutes(), 5)
 }

@@ -101,6 +101,10 @@ func (m *Model) layOut(size draw.Point, c choices) Layout {
 	if l.ofLogs = m.logs() != nil; m.hasChart() {
 		area = m.placeChart(&l, area)
 	}
+	if m.Focus.Loop != nil {
+		l.loop = draw.Box(area.Min.X, area.Min.Y, area.Dx(), part.ProgramHeight)
+		area.Min.Y = l.loop.Max.Y + paint.WordGap
+	}
 	footnote := c.unfocused || m.Name != "" || m.lens() || m.inOtherClusters(c.cluster) > 0
 	if m.isKudu(c.cluster) {
 		m.layOutKudu(&l, area, footnote)

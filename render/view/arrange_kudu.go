@@ -84,6 +84,8 @@ func (m *Model) kuduRequest(r kudulayout.Request, c choices) kudulayout.Request 
 	if r.CloseUp == nil && m.comparesDisks(r.Masters) {
 		r.CloseUp, r.DisksOnly = r.Masters, true
 	}
+	// Schema versions need a further line above the servers, which leaves no height to spare.
+	r.IsAboutMemory = m.Opened == 0 && m.Focus.ListsOnlyTheme() && m.Focus.Omit&query.OmitVersions != 0
 	r.Clients, r.Crowd = m.clientsOnStage(c, kudulayout.MostClients)
 	writer := m.request().History.WritingClient()
 	r.Writing = writer != 0
@@ -96,6 +98,9 @@ func (m *Model) kuduRequest(r kudulayout.Request, c choices) kudulayout.Request 
 
 func (m *Model) layOutKudu(l *Layout, area draw.Rect, footnote bool) {
 	r := kudulayout.Request{Area: area, Masters: m.nodesOf(l.cluster, trace.Master), Footnote: footnote, Rank: m.rank}
+	if !l.loop.Empty() {
+		r.Lent = area.Min.Y - l.loop.Min.Y
+	}
 	l.kudu = kudulayout.New(m.kuduRequest(r, l.choices))
 	if arranged := m.matrixOf(*l); arranged != nil {
 		for _, row := range arranged.Rows {

@@ -96,6 +96,9 @@ func (m *Model) paint(l *draw.List, layout Layout) {
 		k.named = highlight.Named(f, &k.board, picture, m.Lit)
 	}
 	m.writeFootnote(layout)
+	if loop := m.Focus.Loop; loop != nil && !layout.loop.Empty() {
+		k.pen.Program(layout.loop, loop.Title, loop.Lines, loop.Current-1)
+	}
 	if layout.chart != nil {
 		// The stops of a recorded lesson are not in its trace. Its questions would be answered by the chart's future.
 		layout.chart.Paint(&k.pen, f.Moment().At, f.Trace().Header.Lesson == nil)

@@ -54,7 +54,7 @@ func (m *Model) Hit(layout Layout, at draw.Point) Target {
 func isSent(s query.Subject) bool { return s.Kind == query.MessageSubject && s.Event > trace.NoEvent }
 
 func (l *Layout) hits(p Place, at draw.Point) bool {
-	box := l.box(p)
+	box := l.Box(p)
 	if box.Empty() {
 		return paint.Distance(p.At, at) <= max(p.Radius+4, hitRadius)
 	}

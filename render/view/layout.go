@@ -52,6 +52,7 @@ type Layout struct {
 
 	ofLogs  bool         // ofLogs is true if it is for a picture that is drawn from a chronicle.
 	chart   *chart.Chart // chart is nil unless one stands below that picture.
+	loop    draw.Rect    // loop is empty unless a program's loop stands above the picture.
 	foot    draw.Rect
 	leftOut int // members that have no place
 }
@@ -133,8 +134,8 @@ func sideOf(s grouplayout.Spot) Side {
 	return Below
 }
 
-// box returns the area of a node that is drawn as a box, and an empty one for a round node.
-func (l *Layout) box(p Place) draw.Rect {
+// Box returns the area of a node that is drawn as a box, and an empty one for a round node.
+func (l *Layout) Box(p Place) draw.Rect {
 	switch {
 	case l.kudu == nil:
 		return l.group.Spot(p.Node).Box
@@ -158,4 +159,15 @@ func (l Layout) Glide(from Layout, part float32) Layout {
 		l.Places[i].At, l.Places[i].Radius = s.At, s.Radius
 	}
 	return l
+}
+
+// MainCard returns where a stage of the given size has the card of the Kudu master that the focus is most about. It reports
+// false if there is no such card.
+func (m *Model) MainCard(stage draw.Point) (draw.Rect, bool) {
+	l, scale := m.Fit(stage)
+	if l.kudu == nil || len(m.Focus.Nodes) == 0 || l.kudu.Master(m.Focus.Nodes[0]) == nil {
+		return draw.Rect{}, false
+	}
+	box := l.kudu.Master(m.Focus.Nodes[0]).Box
+	return draw.Box(box.Min.X*scale, box.Min.Y*scale, box.Dx()*scale, box.Dy()*scale), true
 }

@@ -99,6 +99,9 @@ func (m *Model) showsTime(layout Layout) bool {
 	if slices.ContainsFunc(m.Focus.Subjects, func(s query.Subject) bool { return slices.Contains(timed, s.Kind) }) {
 		return true
 	}
+	if slices.ContainsFunc(m.kept.frame.Clients, func(c viewmodel.Client) bool { return c.WaitsDuringStep() }) {
+		return true
+	}
 	switch m.Focus.Diagram {
 	case query.ElectionDiagram, query.ClocksDiagram, query.TimelineDiagram:
 		return true

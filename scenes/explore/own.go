@@ -34,7 +34,7 @@ func readScript(sc *scenes.Scene, variant string) (own ownScript) {
 		switch words[0] {
 		case "stop", "named-stop":
 			stopKept = wanted
-		case "caption", "note", "watch", "show", "point", "dim", "quote":
+		case "caption", "note", "watch", "show", "loop", "point", "dim", "quote":
 			wanted, indent = wanted && stopKept, "  "
 		case "knob": // The knob belongs to the original lesson, and so does the caption below it.
 			wanted, stopKept = false, false

@@ -79,6 +79,8 @@ type Focus struct {
 	Inbox bool
 	Omit  Omitted
 	Names *Names
+	Theme *Theme
+	Loop  *Loop // Loop is nil unless the stop shows the line that a program has reached.
 	// Moved is how many events later a lesson's stop is shown than the event that it is about. It is usually 0. A stop
 	// is moved if it shares its event with another stop, or follows a stop whose event never happened.
 	Moved trace.EventID
@@ -88,6 +90,12 @@ type Focus struct {
 type ValuesStyle struct {
 	Only       bool // Only hides a node if the focus names other nodes of its kind, but not the node itself.
 	WithLeader bool // WithLeader marks the leader, without its term.
+}
+
+// ListsOnlyTheme reports whether the focus is a lesson's close-up of Kudu's masters, and the lesson points at some of their
+// cells. The disk and the memory then list only the kinds of cell that the lesson points at.
+func (f Focus) ListsOnlyTheme() bool {
+	return f.CloseUp && f.Diagram == MapDiagram && f.Theme.Has(CellSubject)
 }
 
 // Opening returns the focus to show before a lesson's first stop, given that stop's focus. It has the same layout, but

@@ -108,7 +108,7 @@ func (s Subject) Sends(e trace.EventID) bool {
 }
 
 // Omitted is a set of elements that the picture leaves out, because a lesson does not need them.
-type Omitted uint8
+type Omitted uint16
 
 // The elements that can be left out.
 const (
@@ -120,6 +120,7 @@ const (
 	OmitVotes                           // The messages of elections, unless a stop is about them.
 	OmitServers                         // All tablet servers.
 	OmitCatalog                         // Everything specific to Kudu. The masters are drawn as plain raft members.
+	OmitUnread                          // The stack of unread messages beside a node, unless a stop points at its inbox.
 )
 
 // Started returns the last of the Start and Crash events at time 0, with which a simulation sets up its processes. It

@@ -48,8 +48,8 @@ func TestEachRetiredLessonIsInTheArchiveOnly(t *testing.T) {
 func TestProgressGoesOnAtTheSameSentence(t *testing.T) {
 	for id, want := range map[string][]int{
 		"kudu-3266":  {1, 2, 3, 4, 5, 6, 7, 8, 9, 10},
-		"soft-state": {1, 3, 4, 5, 6, 7, 8, 9, 10},
-		"failover":   {0, 0, 0, 2, 3, 3, 4, 4, 5, 6},
+		"soft-state": {1, 3, 4, 5, 5, 5, 5, 5, 5},
+		"failover":   {0, 0, 0, 0, 0, 0, 0, 0, 0, 8},
 	} {
 		sc, err := scenes.Find(id)
 		require.NoError(t, err)

@@ -59,14 +59,13 @@ func knobs() map[string]struct {
 		badFirst  bool
 	}
 	return map[string]knob{
-		"kudu-3266":             {"answers from its old memory", "gives no stale answer", true},
-		"cassandra-echo-race":   {"the order times out", "it asks node4 too", false},
-		"kudu-server-dies":      {"lose their majority", "replaced in time", true},
-		"soft-state":            {"knows too few servers", "the table is created", true},
-		"kudu-1353-stuck-alter": {"It has to wait", "sent at once", true},
-		"raft-leader-election":  {"neither wins", "gets the vote and wins", true},
-		"etcd-slow-disk":        {"is elected", "still leads", false},
-		"lease-clock":           {"The answer is stale", "gives no answer", false},
+		"kudu-3266":            {"answers from its old memory", "gives no stale answer", true},
+		"cassandra-echo-race":  {"the order times out", "it asks node4 too", false},
+		"kudu-server-dies":     {"lose their majority", "replaced in time", true},
+		"soft-state":           {"knows too few servers", "the table is created", true},
+		"raft-leader-election": {"neither wins", "gets the vote and wins", true},
+		"etcd-slow-disk":       {"is elected", "still leads", false},
+		"lease-clock":          {"The answer is stale", "gives no answer", false},
 	}
 }
 
@@ -211,13 +210,13 @@ func TestACureIsShownWhereItActsAndSaysWhy(t *testing.T) {
 		{"kudu-3266", "clock-lease", 8, 8, "A's lease ran out"},
 		{"kudu-3266", "check-quorum", 0, 8, "does not help"},
 		{"kudu-3266", "no-prevote", 5, 8, "all the same"},
-		{"kudu-1353-stuck-alter", "full-report", 9, 10, "full reports tell M1"},
-		{"kudu-1353-stuck-alter", "hard-state", 8, 9, "loaded from disk"},
+		{"kudu-1353-stuck-alter", "full-report", 8, 9, "full reports tell M1"},
+		{"kudu-1353-stuck-alter", "hard-state", 8, 8, "loaded from disk"},
 		{"cassandra-echo-race", "wait", 10, 11, "waits for the echo"},
 		{"etcd-slow-disk", "long-timeout", 6, 6, "outlasts the stall"},
 		{"recover-dead-master", "copy", 6, 7, "no longer has the oldest entries"},
 		{"raft-partition", "check-quorum", 7, 7, "steps down while it is still cut off"},
-		{"failover", "serial", 0, 5, "asks the paused M1 first"},
+		{"failover", "today", 1, 4, "knew the servers already"},
 	} {
 		sc := find(t, c.scene)
 		p := compare.NewPair(run(t, sc, scenes.Options{}), run(t, sc, scenes.Options{Variant: c.variant}))

@@ -66,16 +66,15 @@ func claims() map[string][]effect {
 		"etcd-flaky-link pre-vote":               {lower, lower},
 		"raft-livelock check-quorum":             {lower, lower},
 		"etcd-slow-disk long-timeout":            {lower, higher},
-		"kudu-1353-stuck-alter full-report":      {lower, lower},
-		"kudu-1353-stuck-alter hard-state":       {lower, lower},
-		"kudu-1353-stuck-alter heartbeat-all":    {same, higher},
+		"kudu-1353-stuck-alter full-report":      {lower},
+		"kudu-1353-stuck-alter hard-state":       {lower},
+		"kudu-1353-stuck-alter no-missed-report": {same},
 		"kudu-1353-stuck-alter persist-tservers": {same},
-		"kudu-1353-stuck-alter shipped":          {lower, lower, higher},
+		"kudu-1353-stuck-alter shipped":          {lower, higher},
 		"kudu-1353-stuck-alter followers-read":   {lower, higher},
 		"kudu-1374 after":                        {lower, lower},
 		"first-start one-down":                   {same, higher},
-		"failover serial":                        {same, higher},
-		"failover early-request":                 {higher, higher},
+		"failover today":                         {lower, lower},
 		"kudu-422-masters two-masters":           {higher},
 		"create-through-failover today":          {higher},
 		"create-through-failover result-cache":   {same},
@@ -134,7 +133,7 @@ func TestChangesShareTheirBaselineAndTimesTheirScale(t *testing.T) {
 	sc := find(t, "kudu-1353-stuck-alter")
 	before, original := count(t, sc, scenes.Options{}, 24), run(t, sc, scenes.Options{})
 	var baselines []int64
-	for _, id := range []string{"heartbeat-all", "shipped"} {
+	for _, id := range []string{"followers-read", "shipped"} {
 		o := scenes.Options{Variant: id}
 		pair, after := compare.NewPair(original, run(t, sc, o)), count(t, sc, o, 24)
 		prices, _ := pair.Prices(before, after)
@@ -153,7 +152,7 @@ func TestChangesShareTheirBaselineAndTimesTheirScale(t *testing.T) {
 }
 
 func TestATimeThatEndsWithGivingUpSaysSo(t *testing.T) {
-	changes := map[string]string{"kudu-1353-stuck-alter": "full-report", "kudu-1374": "after", "raft-livelock": "check-quorum"}
+	changes := map[string]string{"kudu-1374": "after", "raft-livelock": "check-quorum"}
 	for id, variant := range changes {
 		sc, o := find(t, id), scenes.Options{Variant: variant}
 		pair := compare.NewPair(run(t, sc, scenes.Options{}), run(t, sc, o))

@@ -161,7 +161,7 @@ func TestTheRacesInSentences(t *testing.T) {
 // Links can name any seed and any variant, in which a racer may never happen or other nodes have the roles.
 func TestAnyRunOfARaceIsDrawnOnAnyStage(t *testing.T) {
 	var races []*drag.Race
-	for _, id := range []string{"kudu-3266", "cassandra-echo-race", "soft-state", "lease-clock", "etcd-slow-disk", "kudu-1353-stuck-alter"} {
+	for _, id := range []string{"kudu-3266", "cassandra-echo-race", "soft-state", "lease-clock", "etcd-slow-disk"} {
 		races = append(races, raceOf(t, id))
 	}
 	testsize.Check(t, func(t *rapid.T) {

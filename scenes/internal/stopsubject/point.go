@@ -33,6 +33,16 @@ type Point struct {
 	Condition *condition.Condition
 }
 
+// Kinds returns the point's kind, shelf and name as a subject. It returns two if the point may be on either shelf.
+func (p Point) Kinds() (all []query.Subject) {
+	for _, shelf := range []trace.Shelf{trace.Disk, trace.Memory} {
+		if p.Shelf == "" || p.Shelf == shelf.String() {
+			all = append(all, query.Subject{Kind: p.Kind, Shelf: shelf, Name: p.Name})
+		}
+	}
+	return all
+}
+
 // Forms lists what may follow the keyword "point", for error messages.
 const Forms = "NODE, message FROM TO NAME [since MARK], entry NODE NAME, cell NODE [disk|memory] KEY, " +
 	"disk NODE, memory NODE, inbox NODE, full-reports NODE, answer CLIENT, link NODE NODE, race NODE, racer 1|2, " +

@@ -22,17 +22,20 @@ func (d *Display) RoomBeside(id string, size draw.Point) draw.Point {
 		return draw.Point{}
 	}
 	_, layout, scale := d.OnStage()
-	var middle draw.Point // A node that is not drawn gets the corner of the stage.
+	var middle draw.Point  // A node that is not drawn gets the corner of the stage.
+	var others []draw.Rect // On another node's card, the control would seem to belong to that node.
 	for _, place := range layout.Places {
 		if place.Node == n {
 			middle = draw.Point{X: place.At.X * scale, Y: place.At.Y * scale}
+		} else if card := layout.Box(place); !card.Empty() {
+			others = append(others, draw.Box(card.Min.X*scale, card.Min.Y*scale, card.Dx()*scale, card.Dy()*scale))
 		}
 	}
 	var picture draw.List
 	d.drawStage(&picture)
 	node := nameNear(&picture, d.run.Trace.Node(n).Name, middle)
 	nearby := around(node, reach+margin+max(size.X, size.Y))
-	taken := slices.DeleteFunc(append(inkOf(&picture), around(middle, clickRadius)),
+	taken := slices.DeleteFunc(slices.Concat(inkOf(&picture), others, []draw.Rect{around(middle, clickRadius)}),
 		func(ink draw.Rect) bool { return ink.Intersect(nearby).Empty() })
 
 	best, least := node, float32(math.MaxFloat32)

@@ -131,7 +131,7 @@ func TestStepAndBackPassOverASkippedStop(t *testing.T) {
 	do(t, n, back)
 	assert.Zero(t, n.State().Position)
 
-	n = learning(t, "soft-state&variant=ask-later") // Its last two stops are skipped.
+	n = learning(t, "kudu-3266&variant=news-first") // Its last stop is skipped.
 	do(t, n, protocol.Intent{Type: "seek", Step: new(n.State().Steps)}, step)
 	assert.True(t, n.State().AtEnd)
 	do(t, n, back)

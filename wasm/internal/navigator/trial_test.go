@@ -61,7 +61,7 @@ func TestOnlyASimulatedLessonHasAKnobOrACure(t *testing.T) {
 }
 
 func TestACountDoesNotDenyTheRareFailureAboveIt(t *testing.T) {
-	n := learning(t, "kudu-3266-test")
+	n := learning(t, "kudu-3266-test&seed=318")
 	do(t, n, protocol.Intent{Type: "cure", Variant: "retry", On: true})
 	cure := n.Place().Cure
 	assert.Equal(t, "this one, and none in 0 other runs", cure.Original.Share)

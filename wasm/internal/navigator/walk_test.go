@@ -113,7 +113,7 @@ func TestWhereStepLeadsInAnEnding(t *testing.T) {
 		{"a room's vote", present, "kudu-3266", "check-quorum", "cure retry, cure read-index, cure clock-lease, cure no-prevote"},
 		{"a room and a named cure", present, "kudu-1353-stuck-alter", "full-report", "cure hard-state"},
 		{"a released link", desktop, "kudu-3266&cure=no-prevote&run=7", "", "cure read-index, cure clock-lease"},
-		{"the last event", desktop, "kudu-1353-stuck-alter&at=e4201", "", "changes, cure hard-state"},
+		{"the last event", desktop, "kudu-1353-stuck-alter&at=e4736", "", "changes, cure hard-state"},
 		{"another proposal", desktop, "kudu-1353-stuck-alter", "full-report", "cure hard-state"},
 		{"a released knob", desktop, "kudu-1353-stuck-alter&knob=300ms", "", ""},
 		{"nothing to cure", desktop, "raft-partition&at=9", "", ""},

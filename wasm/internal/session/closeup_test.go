@@ -24,10 +24,10 @@ func TestASandboxKeepsACloseUpOpenUntilItIsClickedAgain(t *testing.T) {
 }
 
 func TestAPreviewIsLabelledAndGoneWithTheFirstStep(t *testing.T) {
-	s := learning(t, "soft-state")
-	assert.Subset(t, drawnWords(s), []string{"lost", "Preview. Step starts at the beginning."})
+	s := learning(t, "failover")
+	assert.Subset(t, drawnWords(s), []string{"paused", "Preview. Step starts at the beginning."})
 	do(t, s, protocol.Intent{Type: "step", Unit: "stop", Animate: true})
-	assert.NotContains(t, drawnWords(s), "lost")
+	assert.NotContains(t, drawnWords(s), "paused")
 }
 
 func TestAScreenReaderIsToldOfTheInstantThatIsDrawn(t *testing.T) {

@@ -16,6 +16,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/internal/testkit/capturetest"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/render/draw"
@@ -75,7 +76,7 @@ func TestSentencesThatWentWrongAreBound(t *testing.T) {
 	for scene, phrases := range map[string][]string{
 		"cassandra-echo-race":   {"reply", "sells the bicycle", "out of date"},
 		"kudu-3266":             {"heartbeats", "their timeouts", "the question"},
-		"kudu-1353-stuck-alter": {"a report", "the tablet's leader"},
+		"kudu-1353-stuck-alter": {"a report", "the map"},
 	} {
 		assert.Subset(t, phrasesOfStops(learning(t, scene)), phrases, scene)
 	}
@@ -112,10 +113,10 @@ func TestTheStopsOfKudusLogsShowWhatTheySay(t *testing.T) {
 func TestTheCheckOfSentencesNoticesWhatIsWrong(t *testing.T) {
 	text := sceneText(t, "kudu-1353-stuck-alter")
 	for _, c := range []struct{ old, wrong, want string }{
-		{`"the alter" message M2 any alter schema`, `"the alter" message M3 any alter schema`, "“the alter” is never drawn"},
+		{`"the alter" message M1 any alter schema since changing`, `"the alter" message M3 any alter schema`, "“the alter” is never drawn"},
 		{`"gives up" answer`, `"gives in" answer`, "“gives in” is in no sentence"},
-		// The servers report again once they have the alter, long after the first report has filled in the leader.
-		{`"a report" message any M1 report since moved`, `"a report" message ts-1 M1 report since moved`, "before its cause"},
+		// This server reports only after another one has filled in the leader.
+		{`"a report" message third M1 report since late`, `"a report" message ts-1 M1 report since late`, "before its cause"},
 	} {
 		require.Contains(t, text, c.old)
 		s := learning(t, "soft-state")
@@ -213,7 +214,7 @@ func valuesOf(s *Session, subjects []query.Subject) []trace.Cell {
 		}
 		for _, cell := range m.Cursor.Node(subject.Node).Cells {
 			drawn := query.Subject{Kind: query.CellSubject, Node: subject.Node, Shelf: cell.Shelf, Name: s.Trace().Text(cell.Key)}
-			if subject.Includes(drawn) {
+			if subject.Includes(drawn) && s.Trace().Text(cell.Text) != vocab.Unknown { // An unknown value is drawn as an empty slot.
 				values[i] = cell
 			}
 		}

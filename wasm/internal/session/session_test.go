@@ -75,7 +75,7 @@ func TestAStopIsAboutANode(t *testing.T) {
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "kudu-1353-stuck-alter"}))
 	assert.Empty(t, s.State().About)
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(4)}))
-	assert.Equal(t, "M2", s.State().About)
+	assert.Equal(t, "M1", s.State().About)
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "failover"}))
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(4)}))
 	assert.Equal(t, "M2", s.State().About, "the new leader, and not the paused M1")

@@ -13,7 +13,7 @@ import (
 // softState looks at a master that was elected and knows almost nothing: the page says what is missing, where the rest is
 // from, and what is needed now.
 func softState(t *testing.T, browser context.Context, base string) {
-	const at = "#scene=kudu-1353-stuck-alter&at=8" // M1 has just found no leader to send the alter to.
+	const at = "#scene=kudu-1353-stuck-alter&at=10" // M1 has just found no leader to send the alter to.
 	type looks struct {
 		name string
 		w, h int64

@@ -37,6 +37,12 @@ func Draw(b *canvas.Board, c *viewmodel.Client, place Place, rows []Row) part.Sh
 		name, rows, place.Crowd = "Client", ofLines, 0
 	}
 	card := part.Client{Names: []string{name}, Life: depict.Process(c.Process)}
+	if waited := c.Waited(); waited > 0 {
+		card.Waited, card.IsServed = paint.Elapsed(waited), c.Return != trace.NoEvent && !c.Failed()
+		if isFinal := card.IsServed || c.Frame.AtStop(); isFinal { // A caption may give the same time.
+			card.Waited = trace.Duration(waited)
+		}
+	}
 	if c.Frame.Finding() {
 		card.Life, rows = part.Runs, nil
 	}

@@ -76,7 +76,7 @@ func (c *Picture) Paint() {
 		}
 	}
 	messages.PlanArrows()
-	messages.PlanRacers(c.Plan.Paths())
+	messages.PlanRacers(c.Plan.Paths(), nil)
 	messages.DrawCuts()
 	messages.DrawMessages()
 }

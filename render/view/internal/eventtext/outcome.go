@@ -121,5 +121,6 @@ func tooFewServers(t *trace.Trace, end trace.EventID, table string) []string {
 		return []string{table + " " + short, short}
 	}
 	known := fmt.Sprintf("%d of %d servers", refusal.LiveServers, refusal.NeededServers)
-	return []string{"cannot create: " + known + " known", "cannot create: " + known, known + " known", short}
+	return []string{"cannot create: " + known + " known", "cannot create: " + known, known + " known",
+		fmt.Sprintf("knows %d of %d", refusal.LiveServers, refusal.NeededServers)}
 }

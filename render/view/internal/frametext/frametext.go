@@ -20,6 +20,9 @@ func Sentences(f *viewmodel.Frame, routes *route.Routes) (all []string) {
 	if f.Chronicled() {
 		all = chronicled(f.Moment())
 	}
+	if loop := f.Focus.Loop; loop != nil && loop.Current > 0 {
+		all = append(all, loop.Title+", at the line: "+loop.Lines[loop.Current-1]+".")
+	}
 	for i := range f.Nodes {
 		if n := &f.Nodes[i]; n.Logged == nil {
 			all = append(all, node(n))
@@ -28,6 +31,9 @@ func Sentences(f *viewmodel.Frame, routes *route.Routes) (all []string) {
 	for i := range f.Clients {
 		if c := &f.Clients[i]; c.Invoke != trace.NoEvent && !c.Stranger() && (f.Logs == nil || f.AllMessages) {
 			all = append(all, client(c))
+			if waited := c.Waited(); waited > 0 {
+				all = append(all, "It has waited "+paint.Elapsed(waited)+" for that.")
+			}
 		}
 		all = append(all, writers(&f.Clients[i])...)
 	}

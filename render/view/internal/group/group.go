@@ -62,7 +62,7 @@ func (g *Picture) Paint() {
 		g.drawClient(&g.Frame.Clients[i])
 	}
 	g.traffic.PlanArrows()
-	g.traffic.PlanRacers(g.Plan.Paths())
+	g.traffic.PlanRacers(g.Plan.Paths(), nil)
 	g.pointAtCoordinator()
 	g.traffic.DrawCuts()
 	switch {

@@ -2,6 +2,7 @@ package kudu
 
 import (
 	"cmp"
+	"strconv"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
@@ -49,7 +50,7 @@ func (k *Picture) answersOf(c content.Client) (rows []clientcard.Row) {
 		isLatest := earlier.Return == c.Return
 		isContradicted := i+1 < len(c.Earlier) && c.Earlier[i+1].Wrong() || c.HasOutcome && c.Wrong()
 		for _, row := range k.rowsOf(earlier) {
-			row.Needed = earlier.Wrong() || isContradicted || k.World.IsContradicted(earlier)
+			row.Needed = isLatest || earlier.Wrong() || isContradicted || k.World.IsContradicted(earlier)
 			if !isLatest {
 				row.Subjects = nil
 			}
@@ -61,6 +62,9 @@ func (k *Picture) answersOf(c content.Client) (rows []clientcard.Row) {
 	}
 	if c.HasOutcome {
 		rows = append(rows, k.rowsOf(c.Client)...)
+		if last := &rows[len(rows)-1]; c.Return != trace.NoEvent && c.Earlier != nil {
+			last.Needed = true // Without it, the card would end in an answer that has since been put right.
+		}
 	}
 	for i := range rows {
 		if c.Faded && rows[i].Tone != part.Alarm {
@@ -88,7 +92,14 @@ func (k *Picture) rowsOf(c *viewmodel.Client) (rows []clientcard.Row) {
 	case k.World.IsConfirmation(c):
 		wordings = []string{eventtext.Says(c)}
 	}
-	return []clientcard.Row{clientcard.Answer(c, failed, wordings...)}
+	answer := clientcard.Answer(c, failed, wordings...)
+	if tries, _ := c.FailedTries(); c.Followed() && c.Failed() && !c.Wrong() && answer.Heading != "" {
+		answer.Heading = eventtext.Name(t, t.Events[c.Return].Peer) + " refused"
+		if tries > 1 {
+			answer.Heading += " ×" + strconv.Itoa(tries)
+		}
+	}
+	return []clientcard.Row{answer}
 }
 
 // withLocations adds the locations of tablets that a client has cached.

@@ -31,6 +31,15 @@ func unknownTo(m content.Master) part.Value {
 	return item
 }
 
+func (s *shelf) isOfTheme() bool { return s.Frame.Focus.ListsOnlyTheme() }
+
+// lists reports whether a close-up has a section for a family of cells. A lesson's close-up has only those that the lesson
+// points at somewhere.
+func (s *shelf) lists(kind trace.Shelf, family vocab.Family) bool {
+	return !s.isOfTheme() || s.Frame.Focus.Theme.HasCells(kind, family) ||
+		slices.ContainsFunc(s.World.Masters, func(m content.Master) bool { return m.PointsAt(kind, family) })
+}
+
 func (s *shelf) addDiskSections(m content.Master) {
 	d := m.Disk
 	if d.Wiped && !m.Runs() {
@@ -44,7 +53,7 @@ func (s *shelf) addDiskSections(m content.Master) {
 	s.addStoredTables(d)
 	comparesVoters := s.Frame.Focus.Diagram == query.MembersDiagram
 	if !comparesVoters {
-		if !s.repeatsTablets() {
+		if !s.repeatsTablets() && s.lists(trace.Disk, vocab.Tablet) {
 			s.addStoredTablets(d.Tables)
 		}
 		s.addDetailsOfTables(d.Tables)
@@ -136,6 +145,9 @@ func (s *shelf) addStoredTables(d content.Disk) {
 	if len(s.top) == 0 {
 		s.add(emptySlot("none"))
 	}
+	if s.isOfTheme() {
+		s.addSection("the catalog: tables", "catalog")
+	}
 	s.addSection("tables")
 }
 
@@ -151,13 +163,19 @@ func (s *shelf) addStoredTablets(tables []content.Table) {
 			case len(table.Tablets) <= 2:
 				item.Icon = part.Crown
 			}
-			if mark := s.tabletMark(t); t.Leader != "" && mark.Number > 0 {
-				item.Index, item.Tone = strconv.Itoa(mark.Number), mark.Tone()
-			} else {
+			switch mark := s.tabletMark(t); {
+			case t.Leader == "" || mark.Number == 0:
 				item.About = mark
+			case s.isOfTheme() && s.hasOneTablet():
+				item.Tone = mark.Tone()
+			default:
+				item.Index, item.Tone = strconv.Itoa(mark.Number), mark.Tone()
 			}
 			s.add(item, s.cell(vocab.Tablet.Key(t.Tablet)))
 		}
+	}
+	if s.isOfTheme() && s.hasOneTablet() {
+		s.addSection("its tablet")
 	}
 	s.addSection("tablets")
 }
@@ -184,18 +202,21 @@ func (s *shelf) addMemorySections(m content.Master) {
 		return
 	}
 	// A lesson about an alter needs the room for the steps by which a master gets the change to a tablet.
-	followsAlter := s.Frame.Focus.CloseUp && s.Frame.History.Altered
-	isSubject := func(prefix vocab.Family) bool { return m.PointsAt(trace.Memory, prefix) }
-	if !followsAlter || isSubject(vocab.Table) {
+	yieldsToAlter := s.Frame.Focus.CloseUp && s.Frame.History.Altered && !m.PointsAt(trace.Memory, vocab.Server)
+	if s.lists(trace.Memory, vocab.Table) {
 		s.addLoadedTables(m)
 	}
-	if m.Memory.FullReports != nil {
+	if m.Memory.FullReports != nil && (!s.isOfTheme() || s.Frame.Focus.Theme.Has(query.FullReportsSubject)) {
 		s.addRegistrations(m)
-	} else if !followsAlter || isSubject(vocab.Server) {
+	} else if s.lists(trace.Memory, vocab.Server) && !yieldsToAlter {
 		s.addLiveServers(m.Memory.Servers)
 	}
-	s.addKnownLeaders(m)
-	s.addKnownVersions(m)
+	if s.lists(trace.Memory, vocab.Replicas) || s.lists(trace.Memory, vocab.Tablet) {
+		s.addKnownLeaders(m)
+	}
+	if s.lists(trace.Memory, vocab.Reported) || s.lists(trace.Memory, vocab.KeyRebuilt) {
+		s.addKnownVersions(m)
+	}
 	if m.ListsTasks || m.Stuck != nil {
 		s.addTaskSection(m)
 	}
@@ -238,7 +259,7 @@ func (s *shelf) addLiveServers(servers []content.Server) {
 		item.MinWidth = part.Value{Words: server.Name, State: part.Held, Tight: true}.Width()
 		s.add(item, s.cell(vocab.Server.Key(server.Name)))
 	}
-	s.addSection(fmt.Sprintf("live servers: %d known", alive), "live servers", "servers")
+	s.addSection(fmt.Sprintf("live servers: %d known", alive), fmt.Sprintf("live servers: %d", alive), fmt.Sprintf("servers: %d", alive))
 }
 
 // addRegistrations lists the servers that have registered with a master of Kudu 0.7, which asks each of them for a full
@@ -250,16 +271,15 @@ func (s *shelf) addRegistrations(m content.Master) {
 		headings = []string{fmt.Sprintf("registered in term %d", record.Term), "registered"}
 	}
 	if record.Count > 0 && record.OneTerm && m.Leads() && record.Term < uint64(m.Term) { // That is why it asks for no report.
-		long := fmt.Sprintf("%s (now %d)", headings[0], m.Term)
-		headings = slices.Insert(headings, 0, long, fmt.Sprintf("from term %d (now %d)", record.Term, m.Term))
+		headings = []string{fmt.Sprintf("still registered, from term %d", record.Term), "still registered", "registered"}
 	}
 	if s.arrangement >= tabled && s.width < wideShelf { // There is no room for the names.
 		count := emptySlot("none")
 		if record.Count > 0 {
-			count = reported(fmt.Sprintf("%d known", record.Count))
+			count = reported(fmt.Sprintf("%d of %d", record.Count, len(m.Memory.Servers)))
 		}
 		s.add(count, s.cell(vocab.Server.Key("*")), subject)
-		s.addSection("servers")
+		s.addSection(append(headings[1:], "servers")...)
 		return
 	}
 	for _, server := range m.Memory.Servers {
@@ -273,27 +293,49 @@ func (s *shelf) addRegistrations(m content.Master) {
 	s.addRow(headings...)
 }
 
-// addAbout adds an item with the mark of its tablet. If there is only one tablet, a narrow memory can do without the mark.
+// briefly gives an item short words if it is too wide, or if it has to share a narrow line with its heading.
+func (s *shelf) briefly(item part.Value, short string) part.Value {
+	if s.arrangement == tabled && s.width < wideShelf {
+		item.Words = short
+	}
+	return s.shortened(item, short)
+}
+
+// addAbout adds an item with the mark of its tablet, unless there is only one tablet.
 func (s *shelf) addAbout(t content.Tablet, item part.Value, subjects ...query.Subject) {
-	const narrow = 150
-	if s.arrangement != tabled || s.width >= narrow || len(s.Frame.State.AllTablets().All) > 1 {
+	if !s.hasOneTablet() {
 		item.About = s.tabletMark(t)
 	}
 	s.add(item, subjects...)
 }
 
+func (k *Picture) hasOneTablet() bool { return len(k.Frame.State.AllTablets().All) == 1 }
+
 func (s *shelf) addKnownLeaders(m content.Master) {
 	for _, t := range m.Memory.Leaders {
-		item := reported(t.Leader)
-		if t.Leader == "" {
+		item := s.shortened(reported(t.Leader+" leads"), t.Leader)
+		switch {
+		case t.Leader == "" && t.Pending: // The tablet is still being created, so nothing is missing yet.
+			item = emptySlot("")
+		case t.Leader == "" && m.Memory.MapsLeaders:
 			item = unknownTo(m)
-		} else if !m.Memory.MapsLeaders {
+			item.Words = "empty"
+		case t.Leader == "":
+			item = unknownTo(m)
+		case !m.Memory.MapsLeaders:
 			item = part.Kept(t.Leader)
+		}
+		if t.Outdated {
+			item.Tone, item.Icon = part.Alarm, part.Cross
+			item = s.briefly(item, t.Leader)
 		}
 		s.addAbout(t, item, s.cell(vocab.Replicas.Key(t.Tablet)), s.cell(vocab.Tablet.Key(t.Tablet)))
 	}
 	if len(s.top) == 0 && m.Memory.MapsLeaders {
 		s.add(emptySlot(""))
+	}
+	if m.Memory.MapsLeaders {
+		s.addSection("map of tablet leaders", "map of leaders", "map")
 	}
 	s.addSection("who leads the tablet", "tablet leader", "leader")
 }
@@ -316,7 +358,7 @@ func (s *shelf) addKnownVersions(m content.Master) {
 
 func (s *shelf) addTaskSection(m content.Master) {
 	if m.Stuck != nil {
-		item := part.Value{Words: obstacleOf(m.Stuck), State: part.Held, Tone: part.Alarm}
+		item := s.briefly(part.Value{Words: obstacleOf(m.Stuck), State: part.Held, Tone: part.Alarm}, "stuck")
 		s.add(item, s.cell(vocab.Tasks.Key(m.Stuck.What)))
 		s.addSection("to do: "+string(m.Stuck.Verb()), "to do")
 		return

@@ -161,7 +161,7 @@ func (s *shelf) addChanges(changes []query.Entry) {
 func (s *shelf) addLacks(names []string, ink part.Tone) {
 	for _, name := range names {
 		item := s.tableItem("no " + name)
-		item.State, item.Tone = part.Absent, ink
+		item.State, item.Tone, item.Short = part.Absent, ink, "missing"
 		s.add(item, s.cell(vocab.Table.Key(name)))
 	}
 }

@@ -46,7 +46,10 @@ func (k *Picture) drawElection() {
 
 // tallyReplacesOwnVote reports whether the vote count is written in place of the label of the candidate's own vote.
 // That is done when a client with a write workload occupies the free space, where the count would seem to be its own.
-func (k *Picture) tallyReplacesOwnVote() bool { return k.Layout.Writing }
+// Below an upright close-up, the only free space is under another master.
+func (k *Picture) tallyReplacesOwnVote() bool {
+	return k.Layout.Writing || k.Layout.Upright && k.Frame.Focus.ListsOnlyTheme()
+}
 
 // placeVerdict positions the tally next to the candidate's own ballot, or next to the first master if there is no
 // candidate.

@@ -2,6 +2,7 @@ package kudu
 
 import (
 	"slices"
+	"strconv"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -18,15 +19,15 @@ const (
 	inboxRow     = 26
 	lowInboxRow  = 19
 	inboxPadding = 8
-	// mostInboxRows is how many messages an open inbox lists. A last row stands for any others.
+	// mostInboxRows is how many kinds of message an open inbox lists. A last row stands for any others.
 	mostInboxRows = 5
 )
 
-// opensInbox reports whether the stop points at the inbox of a node that is still paused. The unread messages are then
+// opensInbox reports whether the stop points at the inbox of a node that does not run yet. The unread messages are then
 // listed, instead of being drawn as a small stack.
 func (k *Picture) opensInbox(n *viewmodel.Node) bool {
 	isItsInbox := func(s query.Subject) bool { return s.Kind == query.InboxSubject && s.Node == n.ID }
-	return n != nil && n.Process == trace.Paused && n.HasBacklog() && slices.ContainsFunc(k.Frame.Subjects(), isItsInbox)
+	return n != nil && n.IsAsleep() && n.HasBacklog() && slices.ContainsFunc(k.Frame.Subjects(), isItsInbox)
 }
 
 // drawOpenInbox lists beside a master the messages that wait for it, in the order of their arrival. It reports
@@ -38,7 +39,7 @@ func (k *Picture) drawOpenInbox(n *viewmodel.Node) bool {
 
 	width := titleStyle.Width(title)
 	for _, row := range rows {
-		width = max(width, part.Strong(part.Accent).Width(row)+2*inboxPadding)
+		width = max(width, part.Strong(part.Accent).Width(row)+inboxPadding)
 	}
 	width = paint.Ceil(width)
 	master := k.Layout.Master(n.ID).Box
@@ -65,16 +66,31 @@ func (k *Picture) drawOpenInbox(n *viewmodel.Node) bool {
 	return true
 }
 
+// inboxRows returns a row for each kind of message from each sender, with their number if there are several.
 func inboxRows(t *trace.Trace, unread []trace.EventID) (rows []string) {
-	for _, send := range unread[:min(len(unread), mostInboxRows)] {
+	counts := map[string]int{}
+	for _, send := range unread {
 		words := payload.PlainLabel(t.Text(t.Events[send].Text))
-		if vocab.RoutineOf(t, send) == vocab.Handshake {
+		switch {
+		case vocab.RoutineOf(t, send) == vocab.Handshake:
 			words = paint.Quoted("Connect?")
+		case isPreVote(t, send):
+			words = preVoteWords(t, send)
 		}
-		rows = append(rows, eventtext.Name(t, t.Events[send].Node)+": "+words)
+		row := eventtext.Name(t, t.Events[send].Node) + ": " + words
+		if counts[row]++; counts[row] == 1 {
+			rows = append(rows, row)
+		}
 	}
-	if more := len(unread) - len(rows); more > 0 {
-		rows = append(rows, "and "+trace.Counted(more, "other message"))
+	others := len(unread)
+	rows = rows[:min(len(rows), mostInboxRows)]
+	for i, row := range rows {
+		if others -= counts[row]; counts[row] > 1 {
+			rows[i] += " ×" + strconv.Itoa(counts[row])
+		}
+	}
+	if others > 0 {
+		rows = append(rows, "and "+trace.Counted(others, "other message"))
 	}
 	return rows
 }

@@ -41,7 +41,8 @@ type Picture struct {
 	pen        *part.Pen
 	traffic    *traffic.Painter
 	annotated  []query.Subject // the subjects whose annotations have already been drawn
-	tasksDrawn []trace.NodeID  // the masters whose memories show a stuck task
+	shared     []sharedLabel
+	tasksDrawn []trace.NodeID // the masters whose memories show a stuck task
 }
 
 // Paint draws the whole picture, except for the highlights of the stop's subjects, which package highlight adds
@@ -70,9 +71,10 @@ func (k *Picture) Paint() {
 		k.drawClient(c)
 	}
 	k.drawStuckLookups()
+	k.shareLabels()
 	k.aimReports()
 	k.traffic.PlanArrows()
-	k.traffic.PlanRacers(k.Layout.Paths())
+	k.traffic.PlanRacers(k.Layout.Paths(), k.slotOfServer)
 	k.drawCopyWays()
 	flows.DrawArrows(k.Board)
 	k.drawCountdowns()
@@ -92,6 +94,7 @@ func (k *Picture) Paint() {
 		k.drawUnreadOfMasters()
 	}
 	k.traffic.DrawMessages()
+	k.registerSharedLabels()
 	if k.placesMessagesFirst() && !k.Frame.Finding() {
 		for i := range k.Layout.Masters {
 			k.annotateShelves(&k.Layout.Masters[i])

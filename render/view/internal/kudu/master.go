@@ -101,6 +101,8 @@ func (k *Picture) troubles(m content.Master) []annotation.Annotation {
 		tag = annotation.Of(part.Says(trouble.Words, part.Plain), "paused")
 	case isAway:
 		tag = annotation.Of(trouble, "paused")
+	case m.IsWaking():
+		tag = annotation.Of(part.Trouble("waking", part.Plain))
 	case k.World.Links.CutOff(k.Frame.State, m.ID):
 		tag, inferred = annotation.Of(part.Trouble("cut off", part.Alarm)), k.Frame.FaultsInferred()
 	case m.Restarted() && m.StartedEmpty():
@@ -137,6 +139,10 @@ func (k *Picture) role(m content.Master) (tags []annotation.Annotation) {
 		tags = append(tags, annotation.Of(part.Fact("has no vote", part.Alarm), "no vote"))
 	case m.Stale() && m.Logged != nil:
 		tags = append(tags, annotation.Of(depict.Stale()), annotation.Of(part.Fact(termWords, part.Plain)))
+	case m.Stale() && k.Frame.Focus.Theme.HasMessage(vocab.PreVote.String()): // The lesson compares the term with a proposed one.
+		stale := annotation.Of(depict.Stale(), termWords)
+		stale.Words += ": " + termWords
+		tags = append(tags, stale)
 	case m.Stale():
 		tags = append(tags, annotation.Of(depict.Stale()), term)
 	case m.TermKnown && m.Term > 0 && (!m.Closed || leadsDuringElection):
@@ -213,7 +219,10 @@ func (k *Picture) drawDeadEnd(m content.Master) {
 	if !k.Board.PointsAt(task) || from.Empty() || k.Layout.Upright {
 		return
 	}
-	words := part.Value{About: k.mark(k.Board.TabletName(m.Stuck.Tablet())), Words: string(m.Stuck.Verb()) + " to whom?"}
+	words := part.Value{Words: string(m.Stuck.Verb()) + " to whom?"}
+	if !k.hasOneTablet() {
+		words.About = k.mark(k.Board.TabletName(m.Stuck.Tablet()))
+	}
 	message := part.Message{Lines: []part.Value{words}, Tone: part.Alarm}
 	size, y := message.Size(), paint.Centre(from).Y
 	box := draw.Box(k.Layout.Master(m.ID).Box.Max.X+shaft, y-size.Y/2, size.X, size.Y)

@@ -17,6 +17,7 @@ import (
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/payload"
+	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/viewmodel"
 )
 
@@ -29,10 +30,17 @@ func (k *Picture) payload(m *viewmodel.Message) (carried payload.Payload) {
 	lines, aboutTablets := k.linesOf(m)
 	words, quoted := eventtext.StopsWords(k.Frame, m.Send)
 	switch {
+	case k.standsForOtherServers(m) && (!quoted || strings.Contains(words, k.Frame.Node(m.Event.Node).Name)):
+		lines = part.Words(eventtext.ReportName(k.Frame.Trace(), m.Send)+"s", room)
 	case !aboutTablets || quoted:
 		lines = part.Words(eventtext.AuthorsWords(k.Frame, m.Send, k.wordsOf(m)), room)
 	case words != "":
 		lines = append(lines, part.Value{Words: words})
+	}
+	if k.hasOneTablet() { // A message cannot be about any other tablet.
+		for i := range lines {
+			lines[i].About, lines[i].Tablets = nil, nil
+		}
 	}
 	carried.Lines = lines
 	isInbox := func(s query.Subject) bool { return s.Kind == query.InboxSubject && s.Node == m.Event.Peer }
@@ -52,10 +60,50 @@ func (k *Picture) payload(m *viewmodel.Message) (carried payload.Payload) {
 
 // aimReports lets each report end at the value that it changes.
 func (k *Picture) aimReports() {
-	for i := range k.Routes.Trips {
-		trip := &k.Routes.Trips[i]
-		if trip.Form == viewmodel.Report && trip.HasArrow() && trip.Line == nil && !k.Frame.Crowded {
-			k.Routes.Aim(trip, draw.Rect{}, k.slotOf(trip.Message))
+	for range 2 { // A path is not moved across another, so the first report may have to wait until the others have made way.
+		for i := range k.Routes.Trips {
+			trip := &k.Routes.Trips[i]
+			if trip.Form == viewmodel.Report && trip.HasArrow() && trip.Line == nil && !k.Frame.Crowded {
+				k.Routes.Aim(trip, draw.Rect{}, k.slotOf(trip.Message))
+			}
+		}
+	}
+}
+
+// shareLabels leaves a label on only the first of the reports to which the same words of a stop refer, if a lesson's close-up
+// leaves little space. The paths from the servers then lie so close together that the labels would hide them.
+func (k *Picture) shareLabels() {
+	const roomy = 130
+	if k.Layout.Space.Dx() >= roomy || !k.Frame.Focus.ListsOnlyTheme() || !k.Frame.AtStop() {
+		return
+	}
+	labelled := map[string]query.Subject{}
+	for _, s := range k.Frame.Subjects() {
+		i := slices.IndexFunc(k.Routes.Trips, func(trip route.Trip) bool { return s.Sends(trip.Send) })
+		if i < 0 || s.Phrase == "" || k.Routes.Trips[i].Form != viewmodel.Report {
+			continue
+		}
+		if first, found := labelled[s.Phrase]; found {
+			k.Routes.Trips[i].Wordless, k.shared = true, append(k.shared, sharedLabel{of: first, with: s})
+		} else {
+			labelled[s.Phrase] = s
+		}
+	}
+}
+
+// sharedLabel says that the label of one report also stands for another.
+type sharedLabel struct{ of, with query.Subject }
+
+// standsForOtherServers reports whether a report's label is shared with that of another server.
+func (k *Picture) standsForOtherServers(m *viewmodel.Message) bool {
+	return slices.ContainsFunc(k.shared, func(s sharedLabel) bool { return s.of.Sends(m.Send) && s.with.Node != m.Event.Node })
+}
+
+// registerSharedLabels tells the canvas where the reports without a label of their own are drawn.
+func (k *Picture) registerSharedLabels() {
+	for _, s := range k.shared {
+		if label, drawn := k.Board.Where(s.of); drawn {
+			k.Board.Drew(s.with, label)
 		}
 	}
 }
@@ -63,7 +111,7 @@ func (k *Picture) aimReports() {
 // slotOf returns the place in a master's memory that a report fills: the one that the stop points at, or else that of
 // the report's server.
 func (k *Picture) slotOf(report *viewmodel.Message) draw.Rect {
-	master, server := report.Event.Peer, k.Frame.Trace().Node(report.Event.Node).Name
+	master := report.Event.Peer
 	if k.Layout.Master(master).Size != layout.CloseUp {
 		return draw.Rect{}
 	}
@@ -73,8 +121,13 @@ func (k *Picture) slotOf(report *viewmodel.Message) draw.Rect {
 			return box
 		}
 	}
+	return k.slotOfServer(report.Event.Node, master)
+}
+
+// slotOfServer returns the place of a server in a master's memory, or an empty box if the picture has none.
+func (k *Picture) slotOfServer(server, master trace.NodeID) draw.Rect {
 	memory := shelf{node: master, kind: trace.Memory}
-	return k.Board.Only(memory.cell(vocab.Server.Key(server)))
+	return k.Board.Only(memory.cell(vocab.Server.Key(k.Frame.Trace().Node(server).Name)))
 }
 
 func (k *Picture) wordsOf(m *viewmodel.Message) string {
@@ -90,12 +143,16 @@ func (k *Picture) wordsOf(m *viewmodel.Message) string {
 		words = said.Entry.Name
 	case asked.Verb == label.Open && m.Form == viewmodel.Call && m.OfClient:
 		words = "Is there a " + paint.Clip(asked.Target(), 20) + "?"
+	case isPreVote(t, m.Send) && k.Frame.IsSubject(m.Send):
+		words = preVoteWords(t, m.Send) + "?"
 	case refusal.Reason == label.HigherTerm:
 		words = "the term is " + strconv.FormatUint(refusal.Term, 10)
 	case t.Text(m.Event.Text) == vocab.DeniedLeaderAlive && ledWhenSending(k.Frame, m):
 		words = "No, I lead"
 	case t.Text(m.Event.Text) == vocab.LeaderLabel:
 		words = "I lead"
+	case t.Text(m.Event.Text) == vocab.FollowerLabel:
+		words = "not me"
 	case t.Text(m.Event.Text) == vocab.DeniedLeaderAlive: // This is only the voter's belief. The leader may have crashed.
 		words = "I trust the leader"
 	case m.Form == viewmodel.Report:
@@ -104,6 +161,15 @@ func (k *Picture) wordsOf(m *viewmodel.Message) string {
 		words = "heartbeat (" + paint.TermWords(uint64(m.Event.Term)) + ")"
 	}
 	return words
+}
+
+func isPreVote(t *trace.Trace, send trace.EventID) bool {
+	return t.Events[send].Kind == trace.Request && vocab.KindOf(t, &t.Events[send]) == vocab.PreVote
+}
+
+// preVoteWords names the term that a pre-vote proposes, which is one more than its sender has.
+func preVoteWords(t *trace.Trace, send trace.EventID) string {
+	return "pre-vote for " + paint.TermWords(uint64(t.Events[send].Term))
 }
 
 // ledWhenSending reports whether the sender of a message leads, and has done so since before it sent the message.

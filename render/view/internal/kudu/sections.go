@@ -62,6 +62,8 @@ func (s *shelf) arrangeSections(area draw.Rect, collect func()) (pitch float32) 
 	isWide := area.Dx() >= wideShelf || s.Frame.FollowsChange()
 	if isWide && area.Dx() > 2*area.Dy() {
 		first = tabled
+	} else if s.Layout.Upright && s.isOfTheme() { // A phone's stage is lower at some stops, and the items should stay in place.
+		first = flowed
 	}
 	for s.arrangement = first; s.arrangement <= crowded; s.arrangement++ {
 		s.sections, s.width = nil, area.Dx()

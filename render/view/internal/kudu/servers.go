@@ -1,6 +1,7 @@
 package kudu
 
 import (
+	"fmt"
 	"slices"
 
 	"tabletop/engine/trace"
@@ -10,6 +11,7 @@ import (
 	"tabletop/render/view/internal/depict"
 	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/kudu/content"
+	"tabletop/render/view/internal/kudu/matrix"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/part"
 )
@@ -38,6 +40,9 @@ func (k *Picture) drawServers() {
 	for _, server := range k.Layout.Servers {
 		n, row := server.Node, cards[server.Node]
 		k.Board.Drew(query.Subject{Kind: query.NodeSubject, Node: n}, row)
+		if wait, waits := content.UnansweredOf(k.Frame, n); waits && withReplicas {
+			k.drawUnanswered(n, wait)
+		}
 		isSubject := slices.ContainsFunc(k.Frame.Focus.Subjects, func(s query.Subject) bool { return s.Node == n })
 		if !isSubject && k.Frame.Playback == nil || !withReplicas {
 			continue
@@ -50,6 +55,29 @@ func (k *Picture) drawServers() {
 			k.Board.Drew(query.Subject{Kind: query.CellSubject, Node: n, Shelf: trace.Disk, Name: key}, replica)
 		}
 	}
+}
+
+// drawUnanswered draws in a server's row how much longer it will wait for the answer to a heartbeat.
+func (k *Picture) drawUnanswered(server trace.NodeID, wait content.Unanswered) {
+	const gap, gauge, narrowest, widest = 10, 3, 30, 64
+	at := slices.IndexFunc(k.Matrix.Rows, func(row matrix.Row) bool { return row.Server == server })
+	row, left := k.Matrix.Rows[at], float32(0)
+	for _, replica := range k.Matrix.Replicas(server) {
+		left = max(left, replica.Max.X+gap)
+	}
+	left = max(left, row.Box.Min.X+gap)
+	box := draw.Box(left, paint.Centre(row.Box).Y-(part.TightLine+gauge)/2, min(widest, row.Head.Min.X-gauge-left), part.TightLine+gauge)
+	if box.Dx() < narrowest { // The words have no room, so the gauge lies along the row's lower edge.
+		k.pen.Gauge(draw.Box(row.Box.Min.X+gap, row.Box.Max.Y-gauge/2, row.Box.Dx()-2*gap, gauge), wait.Left, part.Alarm)
+		return
+	}
+	words := []string{fmt.Sprintf("try %d of %d", wait.Try, wait.Tries), fmt.Sprintf("try %d", wait.Try)}
+	if wait.Left == 0 {
+		words = []string{"timed out", "timeout", "late"}
+	}
+	k.pen.Write(draw.Box(box.Min.X, box.Min.Y, box.Dx(), part.TightLine), part.Strong(part.Alarm), words...)
+	k.pen.Gauge(draw.Box(box.Min.X, box.Max.Y-gauge, box.Dx(), gauge), wait.Left, part.Alarm)
+	k.Board.Drew(query.Subject{Kind: query.TimeoutSubject, Node: server}, part.Shape{Box: box, Tone: part.Alarm, Loud: true})
 }
 
 // drawClosedServers draws the servers without their replicas, and returns their shapes. In place of the replicas it

@@ -20,13 +20,16 @@ func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
 	} else if place.Size == layout.MemoryOnly && m.Runs() && !m.Leads() && len(k.troubles(m)) == 0 {
 		k.sayMemoryIsLeftOut(place)
 	}
+	if place.Size == layout.Folded && place.Disk.Empty() && k.Frame.Focus.ListsOnlyTheme() {
+		k.sumUpFoldedDisk(m, place.Box)
+	}
 	if place.Disk.Empty() || !m.Started {
 		return
 	}
 	disk, memory := depict.Disk(m.Disk.Wiped), depict.Memory(m.Process == trace.Crashed)
 	if place.Size == layout.CloseUp && !place.Memory.Empty() {
-		disk.Titles, disk.Subtitle = []string{"Disk: hard state", "Disk"}, "survives a crash"
-		memory.Titles, memory.Subtitle = []string{"Memory: soft state", "Memory"}, "lost in a crash"
+		disk.Titles, disk.Subtitle = []string{"Disk: hard state", "Disk: hard", "Disk"}, "survives a crash"
+		memory.Titles, memory.Subtitle = []string{"Memory: soft state", "Memory: soft", "Memory"}, "lost in a crash"
 	}
 	s := &shelf{Picture: k, node: m.ID, kind: trace.Disk}
 	if k.Layout.View == query.CatalogView {
@@ -47,6 +50,23 @@ func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
 	if _, hasSections := s.draw(box, memory, func() { s.addMemorySections(m) }, func() { s.addMemory(m) }); hasSections {
 		k.tasksDrawn = append(k.tasksDrawn, m.ID)
 	}
+}
+
+// sumUpFoldedDisk says at the bottom of a narrow card whether the master has the same catalog as the one in close-up. An
+// empty card would suggest that it has none.
+func (k *Picture) sumUpFoldedDisk(m content.Master, card draw.Rect) {
+	const height, inset, leastCard = 44, 3, 110
+	if !m.BesideOpenDisk || card.Dy() < leastCard {
+		return
+	}
+	words := "differs"
+	if m.SameDiskAs != nil {
+		words = "as " + m.SameDiskAs.Name
+	}
+	box := draw.Box(card.Min.X+inset, card.Max.Y-inset-height, card.Dx()-2*inset, height)
+	k.pen.Shelf(box, depict.Disk(m.Disk.Wiped), part.NoTitle)
+	k.pen.Icon(part.Disk, draw.Point{X: paint.Centre(box).X, Y: box.Min.Y + height/4 + 2}, part.LabelSize, part.Quiet)
+	k.pen.Write(draw.Box(box.Min.X, box.Min.Y+height/2, box.Dx(), part.LineHeight), part.Label(part.Quiet).Centred(), words, "")
 }
 
 // drawMemoryAlone draws the memory of a master whose disk the logs do not show.

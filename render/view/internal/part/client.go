@@ -12,6 +12,9 @@ type Client struct {
 	Names []string // Names are the wordings of its name, the longest first.
 	Life  Life
 	Told  []Told // If not all fit, the earlier ones are left out, and first those that are not Needed.
+	// Waited is how long the client has waited, or "". It is drawn as a problem unless IsServed is true.
+	Waited   string
+	IsServed bool
 }
 
 // Told is one answer that a client has got, the request that it waits for, or what it remembers.
@@ -171,7 +174,8 @@ func (p *Pen) Client(box, room draw.Rect, c Client) (card Shape, answers []Shape
 	}
 	var told []placedTold
 	hasLaptop := Name(tone).Width(c.Names[len(c.Names)-1])+laptopSize+6 <= head.Dx()
-	if room.Max.Y > box.Max.Y {
+	grows := room.Max.Y > box.Max.Y
+	if grows {
 		top := box.Min.Y + ClientHead - clientGap
 		corner := draw.Point{X: box.Min.X + clientPadding, Y: top}
 		told = c.below(draw.Rect{Min: corner, Max: room.Max.Add(-clientPadding, -clientPadding)})
@@ -184,9 +188,16 @@ func (p *Pen) Client(box, room draw.Rect, c Client) (card Shape, answers []Shape
 		if hasLaptop {
 			head.Max.X += laptopSize + 6
 		}
+		if c.Waited != "" {
+			head.Max.X = max(head.Max.X, head.Min.X+c.stopwatch().Width())
+		}
 		told = c.beside(draw.Rect{Min: head.Max.Add(6, clientGap-box.Dy()), Max: box.Max.Add(-clientGap, -clientGap)})
 	}
 	card = p.Card(box, c.Life)
+	if c.Waited != "" {
+		head = p.stopwatch(head, c, grows)
+		hasLaptop = hasLaptop && Name(tone).Width(c.Names[len(c.Names)-1])+laptopSize+6 <= head.Dx()
+	}
 	if hasLaptop {
 		p.icon(laptop, draw.Point{X: head.Min.X + laptopSize/2, Y: paint.Centre(head).Y}, laptopSize, tone.palette().ink)
 		head.Min.X += laptopSize + 6
@@ -197,6 +208,30 @@ func (p *Pen) Client(box, room draw.Rect, c Client) (card Shape, answers []Shape
 		answers[t.index] = p.told(t)
 	}
 	return card, answers
+}
+
+func (c Client) stopwatch() Value {
+	watch := Value{Icon: Clock, Words: c.Waited, Tone: Alarm, State: Held}
+	if c.IsServed {
+		watch.Tone = Plain
+	}
+	watch.MinWidth = Value{Icon: Clock, Words: "00.00 s", Tone: Alarm, State: Held}.Width() // It must not jitter.
+	return watch
+}
+
+// stopwatch draws a client's wait into the head of its card, beside the name or below it. It returns what is left for the name.
+func (p *Pen) stopwatch(head draw.Rect, c Client, isBeside bool) (rest draw.Rect) {
+	watch := c.stopwatch()
+	if isBeside {
+		box := draw.Box(head.Max.X-2-watch.Width(), paint.Centre(head).Y-ValueHeight/2-1, watch.Width(), ValueHeight)
+		p.Value(box, watch)
+		head.Max.X = box.Min.X - 2
+		return head
+	}
+	middle := paint.Round(paint.Centre(head).Y)
+	p.Value(draw.Box(head.Min.X, middle+1, watch.Width(), min(LineHeight, head.Dy()/2-3)), watch)
+	head.Min.Y, head.Max.Y = middle-LineHeight, middle
+	return head
 }
 
 func (p *Pen) told(t placedTold) Shape {

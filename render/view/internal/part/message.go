@@ -47,7 +47,7 @@ func (m Message) pitch() float32 {
 // pillSize returns the size of the label without its note.
 func (m Message) pillSize() (size draw.Point) {
 	for _, line := range m.Lines {
-		line.Tone = Accent // Any tone but the plain ones has the weight of a message's words.
+		line.Tone, line.inMessage = Accent, true // Any tone but the plain ones has the weight of a message's words.
 		size.X = max(size.X, line.Width())
 	}
 	size.X += 2 * messagePadding
@@ -94,7 +94,7 @@ func (p *Pen) Message(box draw.Rect, m Message) Shape {
 	}
 	top := paint.Centre(pill).Y - float32(len(m.Lines))*m.pitch()/2
 	for i, line := range m.Lines {
-		line.Tone, line.State = Accent, Bare
+		line.Tone, line.State, line.inMessage = Accent, Bare, true
 		p.contents(draw.Box(inside.Min.X, top+float32(i)*m.pitch(), inside.Dx(), m.pitch()), line, ink, line.About == nil)
 	}
 	return Shape{Box: pill, corner: corner, Tone: m.Tone, Number: m.Number, Loud: true}

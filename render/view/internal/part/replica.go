@@ -19,6 +19,15 @@ type Replica struct {
 	Blank bool
 	// Loud gives a replica that serves a solid colour, because it is the subject.
 	Loud bool
+
+	hasHash bool
+}
+
+func (r Replica) words() string {
+	if r.hasHash {
+		return "#" + strconv.Itoa(r.Number)
+	}
+	return strconv.Itoa(r.Number)
 }
 
 // ReplicaState says how a replica stands.
@@ -61,7 +70,7 @@ func replicaCorner(box draw.Rect) float32 { return min(valueCorner+1, min(box.Dx
 func (p *Pen) Replica(box draw.Rect, r Replica) Shape {
 	style, ink := p.surface(r.Tone(), Held)
 	style.Width = wire
-	words, shape := strconv.Itoa(r.Number), shapeOf(box, replicaCorner(box), r.Tone(), Absent)
+	words, shape := r.words(), shapeOf(box, replicaCorner(box), r.Tone(), Absent)
 	switch r.State {
 	case Serves:
 		shape.dashed = false

@@ -32,6 +32,8 @@ type Value struct {
 	Stretch  bool // Stretch lets the value grow to fill its line.
 	Tight    bool // Tight reduces the padding.
 	MinWidth float32
+
+	inMessage bool // In a message, a bare numeral would be taken for its place in an order. A tablet is then written as #1.
 }
 
 // ValueHeight is the usual height of a value.
@@ -72,11 +74,13 @@ func (v Value) Width() float32 {
 }
 
 func (v Value) besideWords() (width float32) {
-	width = float32(len(v.Tablets)) * (ReplicaSize + valueGap)
+	for _, r := range v.Tablets {
+		width += v.markWidth(r) + valueGap
+	}
 	if v.About != nil && v.Words == "" {
-		width += ReplicaSize
+		width += v.markWidth(*v.About)
 	} else if v.About != nil {
-		width += ReplicaSize + valueGap
+		width += v.markWidth(*v.About) + valueGap
 	}
 	if v.Icon != NoIcon {
 		width += iconSize + 2
@@ -85,6 +89,13 @@ func (v Value) besideWords() (width float32) {
 		width += Label(Quiet).Width(v.Index) + 2*valueGap + 1
 	}
 	return width
+}
+
+func (v Value) markWidth(r Replica) float32 {
+	if r.hasHash = v.inMessage; !r.hasHash || r.Number == 0 {
+		return ReplicaSize
+	}
+	return paint.Ceil(Name(Plain).Sized(LabelSize).Width(r.words())) + 6
 }
 
 func (v Value) padding() float32 {
@@ -143,7 +154,9 @@ func (p *Pen) contents(line draw.Rect, v Value, ink draw.Token, centred bool) {
 		return box
 	}
 	tablet := func(r Replica) {
-		p.Replica(paint.Around(paint.Centre(next(ReplicaSize, valueGap)), ReplicaSize, min(ReplicaSize, line.Dy())), r)
+		width := v.markWidth(r)
+		r.hasHash = v.inMessage
+		p.Replica(paint.Around(paint.Centre(next(width, valueGap)), width, min(ReplicaSize, line.Dy())), r)
 	}
 	if v.About != nil {
 		tablet(*v.About)

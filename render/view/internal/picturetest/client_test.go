@@ -177,7 +177,7 @@ func TestAClientsCardKeepsWhatTheLearnerHasSeen(t *testing.T) {
 		l := lessonNamed(t, c.scene)
 		assert.Equal(t, c.want, quotedAnswers(l, c.stop, l.Story.Trace.Lookup("client")), c.scene)
 	}
-	// The stops with M1's answers are skipped.
+	// The stop with M1's answer is skipped.
 	l := lessonNamed(t, "failover")
-	assert.Empty(t, quotedAnswers(l, l.stopSaying(t, "sends the new leader a full report"), l.Story.Trace.Lookup("client")))
+	assert.Empty(t, quotedAnswers(l, l.stopSaying(t, "heartbeats go only to the leader"), l.Story.Trace.Lookup("client")))
 }

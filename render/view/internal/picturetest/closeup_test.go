@@ -36,8 +36,8 @@ func TestACloseUpDrawsWhatTheCaptionDependsOn(t *testing.T) {
 	}{
 		{"soft-state", "default", 4, "live servers: 0 known", "ts-1 is alive"},
 		{"soft-state", "default", 7, "ts-3 is alive", "lost"},
-		{"kudu-1353-stuck-alter", "default", 10, "registered in term 1 (now 3)", "send alter"},
-		{"kudu-1353-stuck-alter", "followers-read", 8, "send alter", "unknown"},
+		{"kudu-1353-stuck-alter", "default", 9, "still registered, from term 1", "send alter"},
+		{"kudu-1353-stuck-alter", "followers-read", 7, "ts-1 leads", "empty"},
 		{"kudu-1374", "before", 6, "unknown", "send alter"},
 		{"kudu-422-masters", "default", 5, "tablets", "voters (2 needed)"},
 		{"kudu-422-masters", "default", 6, "voters (2 needed)", "memory"},

@@ -77,7 +77,7 @@ func TestACopyOfATabletTravelsLikeAReport(t *testing.T) {
 	assert.Contains(t, stageWords(during), "|copying|", "the grid marks the new replica instead")
 	before.Focus.View, during.Focus.View = "", ""
 	assert.NotContains(t, stageWords(before), "|copy|")
-	assert.Regexp(t, `\|copy\|\d`, stageWords(during))
+	assert.Regexp(t, `\|copy\|#\d`, stageWords(during))
 }
 
 // At every stop, each master's memory must show all tables and servers that the engine has in that memory.

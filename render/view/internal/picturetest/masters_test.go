@@ -64,10 +64,10 @@ func TestAClickOpensAMastersCloseUpWithItsLog(t *testing.T) {
 }
 
 func TestAReportTravelsFromItsServerIntoTheMemory(t *testing.T) {
-	l := lessonNamed(t, "soft-state")
-	m := l.toStop(l.model(), l.stopSaying(t, "sends a full report"))
-	send, marks := *m.About, m.Marked(pictureOf(m, desktop).Layout)
-	memory := marks[1].Box
+	l := lessonNamed(t, "kudu-1353-stuck-alter")
+	m := l.toStop(l.model(), l.stopSaying(t, "one full report"))
+	send, marks := m.Focus.Subjects[0].Event, m.Marked(pictureOf(m, desktop).Layout)
+	memory := marks[len(marks)-1].Box.Grow(22) // The label is wider than the slot of its server.
 	seek(m, l.Story.Trace.Arrival(send))
 	early, late := wordsAt(m, send, 0.05, "ts-1: full report"), wordsAt(m, send, 0.999, "ts-1: full report")
 	require.Len(t, early, 1)

@@ -69,7 +69,8 @@ func TestDecisiveStopsTellTheirPointWithoutTheCaption(t *testing.T) {
 		{"kudu-server-dies", 8, []string{"write timed out at tablet 2", "2 rows", "1 of 3"}},
 		{"soft-state", 3, []string{"orders", "lost", "crashed"}},
 		{"soft-state", 5, []string{"cannot create:", "0 of 3 servers known"}},
-		{"soft-state", 6, []string{"full report"}},
+		{"soft-state", 6, []string{"Who are you?", "0 of 3 servers known"}},
+		{"soft-state", 7, []string{"Full report", "ts-3 is alive"}},
 		{"kudu-3266", 9, []string{"Wrong answer:", "stale leads term 1", "no table-1", "Is there a table-1?",
 			"B said", "table-1 is created"}},
 	} {

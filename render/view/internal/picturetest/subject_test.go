@@ -99,6 +99,8 @@ func (p *picture) unmarked(m *view.Model) (all []string) {
 			all = append(all, fmt.Sprintf("%s: its mark holds %q", view.SubjectText(t, s), words))
 		case !p.outlines(box) && !isOwnMark, !p.onStage(box):
 			all = append(all, view.SubjectText(t, s)+": not marked on the stage")
+		case s.Kind == query.MessageSubject && p.wordsIn(box) == "full reports":
+			// On a phone, one label stands for the reports of several servers.
 		case s.Words != "" && !strings.Contains(strings.Join(p.words(), " "), s.Words):
 			all = append(all, view.SubjectText(t, s)+": without its words")
 		}
@@ -182,9 +184,9 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"kudu-3266 4":             {`stale`, `B is elected`},
 		"kudu-3266 7": {`no table-1`, `Is there a.table-1`,
 			`A has not read it.*the.term.is.2|(unread|not read yet).*the.term.is.2|the term is 2:.A has not read it`, `Wrong answer`},
-		"failover 3":                {`ts-1: full report`, `ts-3: full report`},
+		"failover 3":                {`M2 refused`, `live servers: 0`},
 		"soft-state 4":              {`0 of 3`},
-		"kudu-1353-stuck-alter 8":   {`heartbeat`, `unknown`, `to do\|nothing`},
+		"kudu-1353-stuck-alter 7":   {`no.changes`, `empty`},
 		"create-through-failover 5": {`exists`},
 		"paxos-promises 11":         {`ballot 3`, `refuse to accept`},
 		"paxos-promises 15":         {`ballot 4: propose.alice`},

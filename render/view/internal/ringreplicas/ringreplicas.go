@@ -60,7 +60,7 @@ func (r *Picture) Paint() {
 		}
 	}
 	messages.PlanArrows()
-	messages.PlanRacers(r.Plan.Paths())
+	messages.PlanRacers(r.Plan.Paths(), nil)
 	r.drawLegend()
 	r.labelQuorums(quorums)
 	messages.DrawCuts()

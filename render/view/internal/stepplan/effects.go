@@ -97,10 +97,18 @@ func (p *planner) effectOf(s span) effect {
 	return x
 }
 
-// loses reports whether some events destroy the disk or the memory that holds an item.
+// loses reports whether some events destroy the disk or the memory that holds an item, or reset the item to unknown.
 func (p *planner) loses(s span, item query.Subject) bool {
 	if item.Kind != query.CellSubject && item.Kind != query.EntrySubject {
 		return false
+	}
+	resets := func(c trace.Change) bool {
+		return c.Field == trace.FieldCell && p.cell(c) == item && p.trace.Text(trace.StringID(c.Value)) == vocab.Unknown
+	}
+	for id := s.first; id <= s.last; id++ {
+		if slices.ContainsFunc(p.trace.Changes(id), resets) {
+			return true
+		}
 	}
 	return slices.ContainsFunc(p.trace.Events[s.first:s.last+1], func(e trace.Event) bool {
 		return e.Node == item.Node && (e.Kind == trace.Wipe || e.Kind == trace.Crash && item.Shelf == trace.Memory)

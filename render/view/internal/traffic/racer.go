@@ -3,6 +3,7 @@ package traffic
 import (
 	"slices"
 
+	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
@@ -19,8 +20,9 @@ type racer struct {
 }
 
 // PlanRacers reserves the arrows of the racers that the stop points at, unless the picture has a place of its own for
-// them. The arrows are dotted all the way, and both labels look alike, so that neither seems to be ahead.
-func (t *Painter) PlanRacers(paths *route.Router) {
+// them. The arrows are dotted all the way, and both labels look alike, so that neither seems to be ahead. If target is not
+// nil, it returns the value that a message would change in its receiver, or an empty box.
+func (t *Painter) PlanRacers(paths *route.Router, target func(from, to trace.NodeID) draw.Rect) {
 	for _, s := range t.Frame.Subjects() {
 		_, isDrawn := t.Board.Where(s)
 		if s.Kind != query.RacerSubject || isDrawn || !t.Frame.OnStage(s.Node) {
@@ -35,6 +37,9 @@ func (t *Painter) PlanRacers(paths *route.Router) {
 		}
 		// Of a racer's several messages, one is enough if the others would cross an arrow.
 		way := paths.Way(s.Peer, s.Node, false)
+		if target != nil {
+			way = paths.Aimed(s.Peer, s.Node, false, draw.Rect{}, target(s.Peer, s.Node))
+		}
 		if len(t.racers[i].ways) == 0 || !slices.ContainsFunc(t.ways, way.Crosses) {
 			t.racers[i].ways = append(t.racers[i].ways, way)
 			t.plan(arrow{way: way, tone: part.Accent})

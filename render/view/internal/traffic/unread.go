@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/paint"
@@ -20,7 +21,9 @@ var InboxWidth = part.InboxSize.X
 func (t *Painter) DrawUnread(n *viewmodel.Node, left draw.Point, mostHeight float32) draw.Rect {
 	p, height := t.Board.Pen, min(mostHeight, part.InboxSize.Y)
 	box := draw.Box(left.X, left.Y-height/2, InboxWidth*height/part.InboxSize.Y, height)
-	if !n.HasBacklog() || !p.Free(box) {
+	isLeftOut := t.Frame.Focus.Omit&query.OmitUnread != 0 && !t.Frame.AllMessages &&
+		!t.Board.About(query.Subject{Kind: query.InboxSubject, Node: n.ID})
+	if !n.HasBacklog() || isLeftOut || !p.Free(box) {
 		return draw.Rect{}
 	}
 	p.Inbox(box, len(n.Unread))

@@ -77,7 +77,7 @@ func (c *Client) HasWorkload() bool {
 func (c *Client) IsIdle() bool {
 	f := c.Frame
 	isOfLesson := !f.Unscripted() && !f.AllMessages && !f.Finding()
-	if !isOfLesson || f.Lens || !slices.Contains(f.Focus.Unmentioned, c.ID) {
+	if !isOfLesson || f.Lens || c.Followed() || !slices.Contains(f.Focus.Unmentioned, c.ID) {
 		return false
 	}
 	hasMessage := slices.ContainsFunc(f.Messages, func(m Message) bool { return m.Event.Node == c.ID || m.Event.Peer == c.ID })

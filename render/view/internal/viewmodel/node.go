@@ -210,6 +210,19 @@ func (n *Node) HasBacklog() bool {
 	return n.Process == trace.Paused || resumed && slices.Min(n.Unread) < since
 }
 
+// IsWaking reports whether the node has been resumed on a busy machine, and has not yet run.
+func (n *Node) IsWaking() bool {
+	t, since := n.Frame.Trace(), n.State.Process.Source
+	if !n.State.Process.Known() || t.Events[since].Kind != trace.Resume || t.Text(t.Events[since].Text) != vocab.LateResume {
+		return false
+	}
+	hasRun := func(e trace.Event) bool { return e.Node == n.ID && e.Kind != trace.Arrive }
+	return !slices.ContainsFunc(t.Events[since+1:max(since, n.Frame.State.Event())+1], hasRun)
+}
+
+// IsAsleep reports whether the node is paused, or has not run since.
+func (n *Node) IsAsleep() bool { return n.Process == trace.Paused || n.IsWaking() }
+
 // StartedEmpty reports whether the node's disk was wiped before its present process began.
 func (n *Node) StartedEmpty() bool {
 	events, start := n.Frame.Trace().Events, n.State.Process.Source

@@ -16,6 +16,11 @@ func (w *World) earlierAnswers(c Client) []*viewmodel.Client {
 	switch {
 	case c.Process == trace.Crashed, c.Invoke == trace.NoEvent, hasOnlyRoomForOutcome:
 		return nil
+	case c.Followed() && c.HasOutcome && c.refusals() > 0: // One answer stands for all that were the same.
+		if before, found := c.Before(); found && !c.Failed() {
+			return []*viewmodel.Client{&before}
+		}
+		return nil
 	case f.Unscripted() || f.History.HasWriters() || f.Focus.Answers == nil:
 		if told := c.lastConfirmed(); told != nil && w.confirmationMatters(c, told) {
 			return c.beforeOutcome([]*viewmodel.Client{told})
@@ -44,6 +49,14 @@ func (w *World) earlierAnswers(c Client) []*viewmodel.Client {
 		return nil
 	}
 	return seen[first:]
+}
+
+func (c Client) refusals() int {
+	count, _ := c.FailedTries()
+	if c.Wrong() {
+		return 0
+	}
+	return count
 }
 
 // isRetryOf reports whether a client has made the same request again after it had failed.

@@ -68,6 +68,9 @@ func (w *World) readClient(c *viewmodel.Client) Client {
 	if f.Playback != nil && !waits && c.Return <= f.Since {
 		client.HasOutcome = client.HasOutcome && slices.ContainsFunc(f.Focus.Subjects, isRecalled)
 	}
+	if c.Followed() && (c.Failed() || c.Waited() > 0) {
+		client.HasOutcome = true
+	}
 	client.Earlier = w.earlierAnswers(client)
 	client.Faded = isBystander(c) && !c.Wrong() && !slices.ContainsFunc(client.Earlier, w.IsContradicted)
 	if c.Wrong() && client.Earlier != nil { // The card needs its room for the two answers that contradict each other.

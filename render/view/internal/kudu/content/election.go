@@ -63,6 +63,14 @@ const electionRecalled trace.Time = 10_000_000
 // client's request or servers' reports. The campaign is then omitted while there is a working leader, because its votes
 // would seem to belong to those messages.
 func readElection(f *viewmodel.Frame, messagesShown bool) (e Election) {
+	// The tally would take the place of an open inbox, and would count a pre-vote that a stop explains as a vote.
+	replacesTally := func(s query.Subject) bool {
+		isPreVote := s.Kind == query.MessageSubject && vocab.KindOf(f.Trace(), &f.Trace().Events[s.Event]) == vocab.PreVote
+		return isPreVote || s.Kind == query.InboxSubject
+	}
+	if f.Focus.Omit&query.OmitVotes != 0 && slices.ContainsFunc(f.Focus.Subjects, replacesTally) {
+		return e
+	}
 	campaign := lastCampaign(f)
 	config := f.State.LatestConfig(f.Group)
 	e.Voters, e.Able = len(config.Voters), len(config.Voters)

@@ -47,6 +47,8 @@ type Tablet struct {
 	Pending bool   // The tablet is not running yet.
 	Leader  string // Leader is empty if no leader is recorded.
 	Version vocab.Version
+	// Outdated is true if a memory names a leader, and another replica leads the tablet by now.
+	Outdated bool
 
 	record string // record is the tablet's whole row on disk, including its replicas. It is used to compare two disks.
 }
@@ -70,7 +72,7 @@ func (r masterReader) read() Master {
 	if tasks := ReadTasks(r.Node); tasks.Stuck > 0 && r.Leads() {
 		m.Stuck = &tasks.Latest
 	} else {
-		m.Tasks, m.ListsTasks = tasksInFocus(r.Node, r.isCloseUp() && r.Frame.History.Altered)
+		m.Tasks, m.ListsTasks = tasksInFocus(r.Node, r.isCloseUp() && r.Frame.History.Altered && !r.known.MapsLeaders)
 	}
 	// Where the picture lists the master's tasks, it must not add one that the master has given up.
 	if m.Stuck == nil && !m.ListsTasks && r.Leads() {

@@ -70,16 +70,12 @@ func (r masterReader) readMemory() Memory {
 	isAboutLeaders := aboutCell(f, r.ID, string(vocab.Replicas)) || (&Master{Node: r.Node}).PointsAt(trace.Memory, vocab.Tablet)
 	withLeaders := r.known.MapsLeaders && (hasLed || mapped) || isAboutLeaders
 	showsVersions := r.versions && !r.known.MapsLeaders
-	// Two masters in close-up are there to be compared, and only what reports have told them may differ.
-	isCompared := r.isCloseUp() && len(r.CloseUp) > 1 && !r.known.MapsLeaders
-	hasVersions := showsVersions && (hasLed || reported)
-	// Once a new leader's reports have been shown, they must not seem to be lost again.
-	hasTakenOver := r.isCloseUp() && r.Leads() && !r.known.MapsLeaders && r.succeedsRunningMaster()
-	withReports := hasVersions || aboutReports(f, r.ID) || isCompared || hasTakenOver
+	isOfLesson := r.isCloseUp() && f.Focus.Theme.HasCells(trace.Memory, vocab.Reported)
+	withReports := showsVersions && (hasLed || reported) || aboutReports(f, r.ID) || isOfLesson
 	for _, t := range tablets {
 		tablet := Tablet{TabletName: t.TabletName, Pending: t.State != vocab.Running, Leader: t.Leader, Version: t.Reported}
 		if r.known.MapsLeaders {
-			tablet.Leader = t.MappedLeader
+			tablet.Leader, tablet.Outdated = t.MappedLeader, r.hasOtherLeader(t)
 		}
 		if withLeaders {
 			m.Leaders = append(m.Leaders, tablet)
@@ -91,23 +87,25 @@ func (r masterReader) readMemory() Memory {
 	for _, s := range r.known.Servers {
 		m.Servers = append(m.Servers, r.server(s))
 	}
-	hasRoomForRecord := r.known.NotesFullReports && r.isCloseUp() && f.History.Altered
+	hasRoomForRecord := r.known.NotesFullReports && r.isCloseUp() && (f.History.Altered || f.Focus.Theme.Has(query.FullReportsSubject))
 	if remembersReports || hasRoomForRecord || about(f, r.ID, query.FullReportsSubject) {
 		m.FullReports = r.fullReports()
 	}
 	return m
 }
 
-// succeedsRunningMaster reports whether another master still has the tables in memory that it loaded when it led.
-func (r masterReader) succeedsRunningMaster() bool {
-	for _, other := range r.Frame.Nodes[:r.Frame.Members] {
-		for range query.Cells(r.Frame.Trace(), other.State, trace.Memory, vocab.Table) {
-			if other.ID != r.ID {
-				return true
+// hasOtherLeader reports whether a tablet is led by another server than the one in the master's map.
+func (r masterReader) hasOtherLeader(t query.Tablet) bool {
+	f, leaders := r.Frame, 0
+	for _, n := range f.Nodes[f.Members:] {
+		if role, _, known := f.State.Role(n.ID, t.Group); known && role == trace.Leader {
+			if n.Name == t.MappedLeader {
+				return false
 			}
+			leaders++
 		}
 	}
-	return false
+	return t.MappedLeader != "" && leaders > 0
 }
 
 func (r masterReader) server(s query.Server) Server {

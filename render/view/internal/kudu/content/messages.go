@@ -157,10 +157,10 @@ func isRoutine(t *trace.Trace, send trace.EventID) bool {
 }
 
 // inboxes returns the messages to draw when a stop points at a node's inbox: the last one that the node has read, and
-// the next one that waits.
+// the next one that waits. The inbox of a paused node is drawn as a list instead.
 func inboxes(f *viewmodel.Frame) (sends []trace.EventID) {
 	for _, s := range f.Subjects() {
-		if s.Kind == query.InboxSubject {
+		if n := f.Node(s.Node); s.Kind == query.InboxSubject && (n == nil || !n.IsAsleep()) {
 			in, _ := f.State.Inbox(s.Node)
 			sends = slices.Concat(sends, in.Read[max(0, len(in.Read)-1):], in.Waiting[:min(1, len(in.Waiting))])
 		}

@@ -152,7 +152,7 @@ func foldedRow(box draw.Rect) Master {
 
 // closeUpColumns lays out the masters from left to right, or returns nil if the area has no close-up.
 func closeUpColumns(r Request, area draw.Rect) (all []Master) {
-	const folded, least, wide, high = 49, 100, 230, 210
+	const folded, least, wide, high, narrowDisk = 49, 100, 230, 210, 0.41
 	left := area.Min.X
 	for i, width := range share(r, area.Dx(), folded, least) {
 		box := between(left, area.Min.Y, left+width, area.Max.Y)
@@ -164,8 +164,12 @@ func closeUpColumns(r Request, area draw.Rect) (all []Master) {
 		case width >= wide || r.DisksOnly:
 			shelves := paint.Inset(box, padding)
 			shelves.Min.Y = m.figureAbove()
-			m.divide(shelves, diskShare(r.DisksOnly))
-		case box.Dy() < high: // The memory has more sections than the disk.
+			share := diskShare(r.DisksOnly)
+			if r.IsAboutMemory {
+				share = narrowDisk
+			}
+			m.divide(shelves, share)
+		case box.Dy() < high || r.IsAboutMemory: // The memory has more sections than the disk.
 			m.Disk.Min.Y = m.figureAbove()
 			m.Disk.Max.Y = paint.Round(m.Disk.Min.Y + 0.42*(m.Memory.Max.Y-m.Disk.Min.Y))
 			m.Memory.Min.Y = m.Disk.Max.Y + 3

@@ -23,6 +23,10 @@ const MostClients = 2
 
 // Request says what is to be laid out.
 type Request struct {
+	// Lent is the height that something above has taken from Area. The free space gives it up before the masters do.
+	Lent float32
+	// IsAboutMemory is true for the close-up of a lesson that lists only what it points at, most of which is in the memory.
+	IsAboutMemory    bool
 	Area             draw.Rect
 	Masters, Clients []trace.NodeID
 	Servers, Tablets int  // the numbers of tablet servers and tablets to leave space for
@@ -259,6 +263,8 @@ func peerRoom(r Request, upright bool) float32 {
 	case len(r.Masters) < 2:
 		return 0
 	case upright && r.Servers == 0: // The space below the masters is free, and has more room for labels.
+		return 0
+	case upright && r.IsAboutMemory: // The masters talk below their boxes, which need the height.
 		return 0
 	case upright && r.Area.Dy() < low:
 		return above / 3

@@ -4,6 +4,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/part"
 	"tabletop/render/view/internal/route"
 )
 
@@ -20,13 +21,13 @@ func (l *Layout) upright(r Request) {
 	area.Min.Y += peerRoom(r, true)
 	l.peersInside = peerRoom(r, true) == 0
 	clients := float32(len(r.Clients)) * (clientRowHeight(r) + padding)
-	height := min(highestAlone, max(area.Dy()-200, min(roomy, area.Dy()-160)))
+	height := min(highestAlone, max(area.Dy()+r.Lent-200, min(roomy, area.Dy()-160)))
 	switch {
 	case len(r.Masters) == 0:
 		height = 0
 	case r.Servers > 0:
 		beside := func(rows int) float32 {
-			return area.Dy() - clients - ballotStrip - matrixHeadings - leastRow*float32(rows)
+			return area.Dy() + r.spareHeading() - clients - ballotStrip - matrixHeadings - leastRow*float32(rows)
 		}
 		height = max(lowest, min(roomy, beside(max(3, min(r.Servers, 4)))), min(highest, beside(min(r.Servers, 5))))
 		height = max(min(height, ample), height-float32(r.Servers)*(labelledRow-leastRow))
@@ -43,6 +44,8 @@ func (l *Layout) upright(r Request) {
 	left := area.Min.X + max(124, area.Dx()*0.34)
 	if len(r.Masters) == 0 {
 		left = area.Min.X + 40
+	} else if r.IsAboutMemory { // Further right, one server's path would run straight up across the others.
+		left = area.Min.X + 108
 	} else if r.Tablets > 8 {
 		left = area.Min.X + 104
 	}
@@ -54,11 +57,11 @@ func (l *Layout) upright(r Request) {
 // serversBesideSpace puts the tablet servers to the right of the free space. They take some of the strip below the
 // masters if each then gets a row of its own.
 func (l *Layout) serversBesideSpace(r Request, area draw.Rect) {
-	strip := l.Space.Dy() - matrixHeadings - leastRow*float32(r.Servers)
+	strip := l.Space.Dy() + r.spareHeading() - matrixHeadings - leastRow*float32(r.Servers)
 	if strip < 0 || strip > ballotStrip {
 		strip = ballotStrip
 	}
-	l.Matrix = between(l.Space.Max.X, l.Space.Min.Y+strip, area.Max.X, l.Space.Max.Y)
+	l.Matrix = between(l.Space.Max.X, l.Space.Min.Y+strip, area.Max.X, l.Space.Max.Y+r.spareHeading())
 }
 
 // clientRowHeight returns the height of a client's card below the servers. A low stage has room for only one line in it.
@@ -73,7 +76,7 @@ func clientRowHeight(r Request) float32 {
 func (l *Layout) clientsBelowServers(r Request, area draw.Rect) {
 	height := clientRowHeight(r)
 	for i, n := range r.Clients {
-		top := l.Matrix.Max.Y + padding + float32(i)*(height+padding)
+		top := l.Matrix.Max.Y - r.spareHeading() + padding + float32(i)*(height+padding)
 		l.Clients = append(l.Clients, clientRow(n, between(l.Space.Max.X, top, area.Max.X, top+height)))
 	}
 }
@@ -125,4 +128,13 @@ func masterColumn(box draw.Rect) Master {
 	m.Disk = between(box.Min.X+inset, top, box.Max.X-inset, top+height)
 	m.Memory = between(box.Min.X+inset, m.Disk.Max.Y+inset, box.Max.X-inset, box.Max.Y-inset)
 	return m
+}
+
+// spareHeading returns the height that the masters take from the line below the tablet servers. A lesson about their memory
+// writes no counts there.
+func (r Request) spareHeading() float32 {
+	if r.IsAboutMemory {
+		return part.TightLine
+	}
+	return 0
 }

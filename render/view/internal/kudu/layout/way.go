@@ -133,7 +133,8 @@ func (l *Layout) Paths() *route.Router {
 	if l.Writing && !l.Upright && len(l.Clients) == 1 && len(l.Servers) > 1 {
 		r.Dividers = []route.Divider{l.dividerBehind(l.Clients[0])}
 	}
-	if l.Upright && l.peersInside { // The masters' paths keep to the upper part, above those of the clients.
+	// The masters' paths keep to the upper part, above those of the clients.
+	if l.Upright && l.peersInside && (len(l.Servers) == 0 || len(l.CloseUps()) == 0) {
 		r.Reach = min(r.Reach, 0.4*l.Space.Dy())
 	}
 	if l.Upright {
