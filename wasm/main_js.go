@@ -111,6 +111,10 @@ func (p *page) object() js.Value {
 	object.Set("lessonPicture", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		return pixelsOf(p.session.LessonPicture(args[0].String(), float32(args[1].Float()), p.palette))
 	}))
+	object.Set("outcomePicture", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		size := draw.Point{X: float32(args[1].Float()), Y: float32(args[2].Float())}
+		return pixelsOf(p.navigator.OutcomePicture(args[0].Bool(), size, float32(args[3].Float()), p.palette))
+	}))
 	example := sync.OnceValues(frontexample.Play)
 	object.Set("exampleFrame", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		played, err := example()

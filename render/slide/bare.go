@@ -38,6 +38,6 @@ func (s *Sequence) Bare(size draw.Point) *draw.List {
 // Bare draws one card of a Pair.
 func (s Side) Bare(size draw.Point) *draw.List {
 	l := &draw.List{}
-	s.draw(l, draw.Rect{Max: size})
+	s.draw(l, draw.Rect{Max: size}, len(s.Answers))
 	return l
 }

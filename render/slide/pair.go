@@ -15,7 +15,7 @@ type Pair struct {
 
 // Side is the card of one variant in a Pair. It says how one run ends, what the variant costs, and which seeds go wrong.
 type Side struct {
-	// Still is a picture of the run, which stands in place of Told and Answers. Its Story is nil for none.
+	// Still is a picture of the run, which stands in place of the dots. Its Story is nil for none.
 	Still
 	Title, Heading string
 	// Told says who got the Answers.
@@ -45,24 +45,34 @@ type Cost struct {
 
 // The measures of a Side's card.
 const (
-	cardPadding   = 26
-	cardLargeText = 24
-	cardLine      = 34  // the height of a line with a label
-	answersHeight = 150 // It is the same on both cards, so that their figures stand at the same height.
-	stillHeight   = 300
+	cardPadding       = 26
+	cardLargeText     = 24
+	cardLine          = 34  // the height of a line with a label
+	answersHeight     = 150 // It is the same on both cards, so that their figures stand at the same height.
+	answerBesideStill = 40  // the height of an answer on a card that needs room for a picture
 )
+
+// OutcomeStage returns the size of the stage on which the picture of an outcome is laid out, and the factor that scales it
+// to a box. A smaller stage would not keep the arrangement of a wide window.
+func OutcomeStage(box draw.Point) (stage draw.Point, scale float32) {
+	const narrowest, lowest, widest, highest = 720, 380, 900, 460
+	scale = min(box.X/narrowest, box.Y/lowest)
+	return draw.Point{X: min(widest, box.X/scale), Y: min(highest, box.Y/scale)}, scale
+}
 
 // Frame draws the pair.
 func (p *Pair) Frame() *draw.List {
 	const gap, width = 22, (ContrastWidth - 3*22) / 2
 	l := &draw.List{}
 	for i, side := range p.Sides {
-		side.draw(l, draw.Box(gap+float32(i)*(width+gap), gap, width, contrastText-2*gap))
+		answers := max(len(p.Sides[0].Answers), len(p.Sides[1].Answers))
+		side.draw(l, draw.Box(gap+float32(i)*(width+gap), gap, width, contrastText-2*gap), answers)
 	}
 	return p.write(l, &Camera{})
 }
 
-func (s Side) draw(l *draw.List, card draw.Rect) {
+// draw draws the card, with room for a number of answers.
+func (s Side) draw(l *draw.List, card draw.Rect, answers int) {
 	l.Rect(card, 16, draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Rule), Width: 1})
 	rest := draw.Rect{Min: card.Min.Add(cardPadding, 14), Max: card.Max.Add(-cardPadding, -18)}
 	// take returns the next part of the card, from the top down.
@@ -72,10 +82,10 @@ func (s Side) draw(l *draw.List, card draw.Rect) {
 	}
 	writeLarge(l, take(44), s.Title, draw.Text)
 	if s.Story != nil {
-		s.stage(l, take(stillHeight))
+		s.drawAnswers(l, take(answerBesideStill*float32(answers)), answers)
 	} else if len(s.Answers) > 0 {
 		writeLine(l, take(cardLine), s.Told, draw.SansMedium, draw.Muted)
-		s.drawAnswers(l, take(answersHeight-cardLine))
+		s.drawAnswers(l, take(answersHeight-cardLine), len(s.Answers))
 	}
 	for _, cost := range s.Costs {
 		writeLine(l, take(cardLine), cost.Label, draw.SansMedium, draw.Muted)
@@ -88,9 +98,27 @@ func (s Side) draw(l *draw.List, card draw.Rect) {
 	if s.Otherwise != "" {
 		writeLine(l, take(cardLine), s.Otherwise, draw.SansMedium, draw.Text)
 	}
-	if len(s.Race.Racers) == 0 && s.Otherwise == "" {
+	if s.Story != nil {
+		s.drawStill(l, rest)
+	} else if len(s.Race.Racers) == 0 && s.Otherwise == "" {
 		drawSeeds(l, rest, s.Bad)
 	}
+}
+
+// drawStill draws the picture of the run as large as a box allows.
+func (s Side) drawStill(l *draw.List, box draw.Rect) {
+	if box.Empty() {
+		return
+	}
+	stage, scale := OutcomeStage(draw.Point{X: box.Dx(), Y: box.Dy()})
+	first := len(l.Ops)
+	l.Rect(draw.Rect{Max: stage}, 16, draw.Style{Fill: draw.Solid(draw.Background)})
+	c := newCamera(s.Story, stage)
+	c.seek(s.At)
+	c.model.LeastLabel = 0
+	c.stage(l)
+	l.Scale(first, scale)
+	l.Shift(first, box.Min.Add((box.Dx()-scale*stage.X)/2, (box.Dy()-scale*stage.Y)/2))
 }
 
 func writeLine(l *draw.List, box draw.Rect, text string, font draw.Font, ink draw.Token) {
@@ -107,9 +135,9 @@ func writeLarge(l *draw.List, box draw.Rect, text string, ink draw.Token) {
 	l.Text(at, fitted(text, draw.SansBold, size, box.Dx()), style(draw.SansBold, size, ink, draw.Left))
 }
 
-func (s Side) drawAnswers(l *draw.List, box draw.Rect) {
+func (s Side) drawAnswers(l *draw.List, box draw.Rect, rows int) {
 	const gap, highest, inset, crossRoom = 6, 80, 20, 44
-	pitch := min(highest, box.Dy()/float32(len(s.Answers)))
+	pitch := min(highest, box.Dy()/float32(max(1, rows)))
 	for i, answer := range s.Answers {
 		row := draw.Box(box.Min.X, box.Min.Y+float32(i)*pitch, box.Dx(), pitch-gap)
 		tint, ink := draw.Raise, draw.Text

@@ -154,7 +154,7 @@ export function createApp(go, front, extra) {
     new Transport({ act }), new LiveControls({ act }), new Timeline({ simulator, act }), new LogsPanel({ simulator, act, lines }),
     new WhatIf({ simulator, act, menu, refresh }),
     new DecisionPanel({ act }), new WakingButtons({ act, command: (line) => actions.command(line) }),
-    new CurePanel({ act }), race, new LookAhead({ simulator }),
+    new CurePanel({ act, simulator }), race, new LookAhead({ simulator }),
     stage, lessonPane,
     new CaptionAndPicture({ writers: [new Caption(), text], frames }),
     handsOn, new Card(services), new Pictures({ simulator }), new ProgressBar({ act }),

@@ -514,6 +514,7 @@ export interface Knob {
   with?: string;
   other_roles?: string;
   cost_name?: string;
+  by_chance: boolean;
   of: number;
   sentence: string;
   bad: boolean;
@@ -801,6 +802,7 @@ export interface Pair {
   shown: string;
   chosen: boolean;
   dragged: boolean;
+  by_chance: boolean;
   of: number;
 }
 

@@ -4,13 +4,12 @@ package storyboard
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
-	"strings"
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/internal/export/playback"
+	"tabletop/internal/export/runstory"
 	"tabletop/render/slide"
 	"tabletop/replay"
 	"tabletop/replay/formats"
@@ -37,7 +36,7 @@ func Play(sc *scenes.Scene, o scenes.Options) (*Lesson, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Lesson{Run: run, Story: StoryOf(run, check.Illegal(run.Trace, run.Findings))}, nil
+	return &Lesson{Run: run, Story: runstory.Of(run, check.Illegal(run.Trace, run.Findings))}, nil
 }
 
 // playRecorded imports a recorded scene's logs. The import decides which answers are illegal, because it knows how the
@@ -64,7 +63,7 @@ func playRecorded(sc *scenes.Scene, variant string) (*Lesson, error) {
 	if err != nil {
 		return nil, err
 	}
-	story := StoryOf(run, logs.Illegal)
+	story := runstory.Of(run, logs.Illegal)
 	story.Trace = logs.Trace // This trace has the same events, and also knows the time of day.
 	var events []trace.EventID
 	for _, stop := range run.Stops {
@@ -74,21 +73,6 @@ func playRecorded(sc *scenes.Scene, variant string) (*Lesson, error) {
 		story.Grounds = append(story.Grounds, slide.Grounds{Lines: lines})
 	}
 	return &Lesson{run, story, imported}, nil
-}
-
-// StoryOf returns the stops and captions of a run in the form that package slide draws. Illegal has the Return events
-// of the answers that a checker found illegal.
-func StoryOf(run *scenes.Run, illegal map[trace.EventID]bool) slide.Story {
-	story := slide.Story{Trace: run.Trace, Title: run.Heading(), Illegal: illegal,
-		Opening: cmp.Or(run.Scene.Question, strings.TrimSuffix(run.Variant.Text, ".")+".")}
-	for i, event := range run.StopEvents() {
-		stop := run.Stops[i]
-		story.Stops = append(story.Stops, slide.Stop{
-			Event: event, Caption: stop.Caption, Instead: stop.Instead, Name: stop.Name, Skipped: stop.Skipped,
-		})
-		story.Shown = append(story.Shown, stop.Focus())
-	}
-	return story
 }
 
 // PlayIncident returns a trace with the numbered stops of one incident of imported logs. Index is the incident's position

@@ -58,6 +58,14 @@ func (s Story) Tallies(before, after compare.Counts) (without, with Tally) {
 	return without, with
 }
 
+// IsByChance reports whether chance decides how the runs end. The outcomes then show every run. Otherwise they show the two
+// deciding pictures. A few exceptions do not count, so that the answer changes at most once while the runs are counted.
+func (s Story) IsByChance(before, after compare.Counts) bool {
+	const mostExceptions = compare.PairRuns / 50
+	isMixed := func(c compare.Counts) bool { return min(c.Bad(), len(c)-c.Bad()) > mostExceptions }
+	return isMixed(before) || isMixed(after) || IsRace(s.Run.Scene, s.Run.Variant.ID)
+}
+
 func tallyOf(side compare.Side, own, other compare.Counts) Tally {
 	out := Tally{Bad: []bool{}}
 	out.BadName, out.Share = compare.Heading(side.Run.Scene, side.Run.Variant.ID, own, other)
@@ -135,8 +143,8 @@ func lastOf(operations []trace.Operation) *trace.Operation {
 	return &operations[len(operations)-1]
 }
 
-// toldIn states the answer to an operation, which may be nil. The failure that makes a run bad is never left out: it stands
-// in place of that answer, or before it if the client has asked again.
+// toldIn states the answers to all tries of an operation, which may be nil. The failure that makes a run bad is never left
+// out: it stands in place of those answers, or before them if the client has asked again.
 func toldIn(run *scenes.Run, compared *trace.Operation) Told {
 	if race, found := run.Race(); found && len(race.Outcomes) > 0 {
 		return toldInRace(race)
@@ -155,25 +163,58 @@ func toldIn(run *scenes.Run, compared *trace.Operation) Told {
 	case failure >= 0 && !isFailure(*compared):
 		told = append(told, ended[failure])
 	}
-	isRetry := func(o trace.Operation) bool { return o.Client == told[0].Client && o.End > told[0].End && !isWrong(o) }
-	if compared != nil && (told == nil || isRetry(*compared)) {
-		told = append(told, *compared)
+	// A run can also be bad for what happens among the servers, and a request that succeeds is not to blame for that.
+	hasFailed := func(o trace.Operation) bool {
+		return isWrong(o) || isUnanswered(o) || !o.Reads() && o.Result != vocab.ResultOK
+	}
+	if compared != nil {
+		tries := triesOf(*compared, ended, hasFailed)
+		isLater := func(o trace.Operation) bool { return o.Client == told[0].Client && o.End > told[0].End && !isWrong(o) }
+		for _, try := range tries {
+			if told == nil || isLater(try) {
+				told = append(told, try)
+			}
+		}
 	}
 
 	var out Told
 	for i, o := range told {
+		isAlike := func(other trace.Operation) bool { return other.Op == o.Op && other.Result == o.Result }
+		if slices.ContainsFunc(told[:i], isAlike) {
+			continue
+		}
 		client, words := view.Answer(run.Trace, o, lastFocus(run))
-		// A run can also be bad for what happens among the servers, and a request that succeeds is not to blame for that.
-		isRefused := !o.Reads() && o.Result != vocab.ResultOK
-		answer := Answer{Text: words, words: words, took: o.Return - o.Call, Bad: run.Bad && i == 0 && (isRefused || isUnanswered(o))}
+		took := o.Return - triesOf(o, ended, hasFailed)[0].Call
+		answer := Answer{Text: words, words: words, took: took, Bad: run.Bad && hasFailed(o)}
 		if isWrong(o) {
 			answer = Answer{Text: "Wrong answer: " + words, Bad: true}
-		} else if o.Result != vocab.ResultTimedOut {
-			answer.Text += ", after " + trace.Duration(o.Return-o.Call)
+		}
+		switch times := len(told) - len(slices.DeleteFunc(slices.Clone(told), isAlike)); {
+		case times > 1:
+			answer.Text += fmt.Sprintf(" (%d times)", times)
+		case !isWrong(o) && o.Result != vocab.ResultTimedOut:
+			answer.Text += ", after " + trace.Duration(took)
 		}
 		out.Heading, out.Answers = headingOf(client), append(out.Answers, answer)
 	}
 	return out
+}
+
+// triesOf returns the tries to which an operation belongs. A try is the same request as the client's previous one, which has failed.
+func triesOf(o trace.Operation, ended []trace.Operation, hasFailed func(trace.Operation) bool) []trace.Operation {
+	own := slices.DeleteFunc(slices.Clone(ended), func(other trace.Operation) bool { return other.Client != o.Client })
+	isRepeated := func(i int) bool {
+		return hasFailed(own[i]) && own[i+1].Op == own[i].Op && own[i+1].Value == own[i].Value
+	}
+	first := slices.IndexFunc(own, func(other trace.Operation) bool { return other.End == o.End })
+	last := first
+	for first > 0 && isRepeated(first-1) {
+		first--
+	}
+	for last+1 < len(own) && isRepeated(last) {
+		last++
+	}
+	return own[first : last+1]
 }
 
 // toldInRace uses the scene's own words, which the learner has just seen in the diagram.

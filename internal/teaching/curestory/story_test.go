@@ -79,8 +79,8 @@ func lessonsCure(t *testing.T, id, variant string) Story {
 func TestACureSkipsNeitherAFaultNorTheRequestIfThereIsRoom(t *testing.T) {
 	for _, c := range []struct{ lesson, variant, caption string }{
 		{"create-through-failover", "result-cache", "M1 has crashed"},
-		{"kudu-1353-stuck-alter", "persist-tservers", "The client renames the table"},
-		{"kudu-1353-stuck-alter", "heartbeat-all", "The client renames the table"},
+		{"kudu-1353-stuck-alter", "persist-tservers", "stores the new name"},
+		{"failover", "today", "request has to wait"},
 	} {
 		s, captions := lessonsCure(t, c.lesson, c.variant), ""
 		for _, position := range s.Stops {
@@ -90,13 +90,30 @@ func TestACureSkipsNeitherAFaultNorTheRequestIfThereIsRoom(t *testing.T) {
 	}
 }
 
-func TestAnAnswerHasItsDurationUnlessBothRunsAreAlike(t *testing.T) {
-	without, with := lessonsCure(t, "failover", "heartbeat-leader-only").Told()
-	assert.Equal(t, "invoices created", with.Answers[0].Text)
-	assert.Equal(t, without.Answers[0].Text, with.Answers[0].Text)
+func TestEachSideHasAllAnswersToTheRequest(t *testing.T) {
+	without, with := lessonsCure(t, "failover", "today").Told()
+	require.Len(t, without.Answers, 2)
+	assert.Equal(t, "cannot create: 0 of 3 servers known (4 times)", without.Answers[0].Text)
+	assert.Regexp(t, `^invoices created, after 40\.\d+ s$`, without.Answers[1].Text)
+	assert.Equal(t, []bool{true, false}, []bool{without.Answers[0].Bad, without.Answers[1].Bad})
+	require.Len(t, with.Answers, 1)
+	assert.Regexp(t, `^invoices created, after 3\.\d+ s$`, with.Answers[0].Text)
+}
 
-	_, with = lessonsCure(t, "failover", "serial").Told()
-	assert.Contains(t, with.Answers[0].Text, "after 3")
+func TestRunsAreShownOneByOneOnlyWhereChanceDecides(t *testing.T) {
+	withBad := func(bad int) compare.Counts {
+		counts := make(compare.Counts, compare.PairRuns)
+		for i := range bad {
+			counts[i].Bad = true
+		}
+		return counts
+	}
+	s := lessonsCure(t, "failover", "today")
+	for bad, isByChance := range map[int]bool{0: false, 1: false, 10: true, 160: true, 199: false, 200: false} {
+		assert.Equal(t, isByChance, s.IsByChance(withBad(bad), withBad(0)), bad)
+		assert.Equal(t, isByChance, s.IsByChance(withBad(compare.PairRuns), withBad(bad)), bad)
+	}
+	assert.True(t, lessonsCure(t, "kudu-3266", "read-index").IsByChance(nil, nil), "a race is about chance before any run is counted")
 }
 
 func TestTheCountOfALuckyVariantHasItsVerdict(t *testing.T) {

@@ -2,12 +2,18 @@ package navigator
 
 import (
 	"cmp"
+	"image"
 	"reflect"
 	"strings"
 
+	"tabletop/assets"
+	"tabletop/internal/export/runstory"
 	"tabletop/internal/teaching/compare"
 	"tabletop/internal/teaching/curestory"
 	"tabletop/internal/teaching/drag"
+	"tabletop/render/draw"
+	"tabletop/render/raster"
+	"tabletop/render/slide"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
@@ -189,6 +195,7 @@ func (n *Navigator) describeCure() *protocol.Pair {
 		Shown:      "changed",
 		Chosen:     n.shown.Seed != 0,
 		Dragged:    n.shown.Dragged,
+		ByChance:   c.IsByChance(before, after),
 		Of:         compare.PairRuns,
 	}
 	switch {
@@ -234,4 +241,26 @@ func (n *Navigator) describeSide(of compare.Side, tally curestory.Tally, told cu
 		out.Answers = append(out.Answers, protocol.Outcome{Text: answer.Text, Bad: answer.Bad})
 	}
 	return out
+}
+
+// OutcomePicture draws the deciding stop of the open cure's run, with or without the change. The box is in CSS pixels, of which
+// each gets so many pixels. A narrow box has only the node that decides. It returns nil if there is nothing to draw.
+func (n *Navigator) OutcomePicture(isChanged bool, box draw.Point, pixels float32, p assets.Palette) *image.RGBA {
+	const leastForWhole = 320
+	if n.trial == nil || n.trial.cure == nil || box.X < 1 || box.Y < 1 {
+		return nil
+	}
+	side := n.trial.cure.Original
+	if isChanged {
+		side = n.trial.cure.Changed
+	}
+	still := runstory.Still(side.Run, side.Stop)
+	if box.X >= leastForWhole {
+		stage, scale := slide.OutcomeStage(box)
+		return raster.Render(still.Bare(stage), p, int(stage.X), int(stage.Y), scale*pixels)
+	}
+	if list, size, found := still.Closer(box); found {
+		return raster.Render(list, p, int(size.X), int(size.Y), pixels)
+	}
+	return nil
 }

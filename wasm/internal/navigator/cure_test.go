@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/assets"
 	"tabletop/engine/trace"
 	"tabletop/internal/teaching/curestory"
 	"tabletop/internal/testkit/testsize"
@@ -49,14 +50,13 @@ var causedByChange = map[string]string{
 	"kudu-3266 clock-lease":                  `ran out [\d.]+ s ago`,
 	"kudu-3266 check-quorum":                 `Without the change: the same`,
 	"kudu-3266 no-prevote":                   `A hears of term 3`,
-	"kudu-3266-test retry":                   `“table-1\?” again`,
-	"failover serial":                        `waits: open orders “Who leads\?”`,
-	"failover early-request":                 `live servers: 0 known .* ts-1: heartbeat`,
-	"kudu-1353-stuck-alter full-report":      `ts-\d: full report`,
-	"kudu-1353-stuck-alter hard-state":       `looks here .* 1 unknown .* alter schema`,
-	"kudu-1353-stuck-alter shipped":          `looks here .* alter schema`,
-	"kudu-1353-stuck-alter followers-read":   `M1 term 2 .* tablet leader 1 ts-1 .* M2 leads`,
-	"kudu-1353-stuck-alter heartbeat-all":    `leads 1 .*ts-\d: ts-1 leads 1`,
+	"kudu-3266-test retry":                   `open until found`,
+	"failover today":                         `M2 term 1 .* live servers: 3 known`,
+	"kudu-1353-stuck-alter full-report":      `M2 crashed .* ts-\d: full report`,
+	"kudu-1353-stuck-alter hard-state":       `still right`,
+	"kudu-1353-stuck-alter shipped":          `still right`,
+	"kudu-1353-stuck-alter followers-read":   `M1 term 2 .* ts-1 leads M2 leads`,
+	"kudu-1353-stuck-alter no-missed-report": `M1 leads term 3 .* led by ts-3`,
 	"kudu-1353-stuck-alter persist-tservers": `servers ts-1 ts-2 ts-3 Memory`,
 	"kudu-1374 after":                        `full report, v0`,
 	"kudu-422-masters two-masters":           `I do not lead`,
@@ -163,6 +163,18 @@ func TestTheCureThatStepOpensIsRunWhileTheLearnerReads(t *testing.T) {
 	assert.Same(t, prepared.Run, n.session.Run())
 	assert.False(t, n.LookAhead(noTime))
 	assert.Empty(t, n.prepared)
+}
+
+func TestAnOutcomesPictureFitsItsBox(t *testing.T) {
+	n := learning(t, "failover&cure=today&step=outcomes")
+	assert.False(t, n.Place().Cure.ByChance)
+	for _, box := range []draw.Point{{X: 590, Y: 290}, {X: 900, Y: 700}, {X: 165, Y: 230}} {
+		without, with := n.OutcomePicture(false, box, 2, assets.Light()), n.OutcomePicture(true, box, 2, assets.Light())
+		assert.InEpsilon(t, 2*box.X, without.Rect.Dx(), 0.2, box)
+		assert.False(t, slices.Equal(without.Pix, with.Pix), box)
+	}
+	assert.Nil(t, n.OutcomePicture(true, draw.Point{}, 2, assets.Light()))
+	assert.Nil(t, learning(t, "failover").OutcomePicture(true, draw.Point{X: 590, Y: 290}, 2, assets.Light()))
 }
 
 func TestTheOutcomesSayWhatTheClientWasTold(t *testing.T) {

@@ -22,6 +22,8 @@ type Knob struct {
 	// OtherRoles is the sentence of Conditions that warns if the shown run gives roles to other nodes than the lesson.
 	OtherRoles string `json:"other_roles,omitempty"`
 	CostName   string `json:"cost_name,omitempty"` // the name of what Bar.CostUs measures, if costs are charted
+	// ByChance says that chance decides how the runs end. The outcomes then have a dot for each run, and otherwise a picture.
+	ByChance bool `json:"by_chance"`
 	// Of is how many runs are counted at each value of the knob, once counting is complete.
 	Of       int    `json:"of"`
 	Sentence string `json:"sentence"` // a sentence about the outcome of the shown run
@@ -73,6 +75,8 @@ type Pair struct {
 	Chosen     bool   `json:"chosen"` // whether the viewer picked the seed
 	// Dragged says that the runs follow the handle of a race. They are then not among those that are counted.
 	Dragged bool `json:"dragged"`
+	// ByChance says that chance decides how the runs end. The outcomes then have a dot for each run, and otherwise a picture.
+	ByChance bool `json:"by_chance"`
 	// Of is how many runs are counted for each of the two variants, once counting is complete.
 	Of int `json:"of"`
 }

@@ -3,7 +3,7 @@
 /** @import { Action, CatalogueEntry, Census, Completion, CourseResults, DiagramChoice, Hand, Inspection, Intent, Job,
  *   LegendEntry, Lesson, Link, Message, Reply, Shortcut, State, Target, Term, View } from "../protocol.js" */
 
-/** @typedef {Record<string, (...args: (string | number)[]) => string>} Go the object that main_js.go exports */
+/** @typedef {Record<string, (...args: (string | number | boolean)[]) => string>} Go the object that main_js.go exports */
 /**
  * @typedef {Lesson & {nodes: {has: (word: string) => boolean}}} ShownLesson
  *   `nodes.has` reports whether a word such as t4 is a name, rather than short for a Raft term.

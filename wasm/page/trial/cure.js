@@ -1,12 +1,13 @@
 // What a cure adds to the stage. Its last screen has the outcomes without and with the change on two cards: what the
-// client was told, the measured figures, and a dot for each seed. Above the diagram of a race, the cards' titles are
-// buttons that switch the change off and on.
+// client was told, the measured figures, and a dot for each seed or, where chance plays no part, the deciding picture.
+// Above the diagram of a race, the cards' titles are buttons that switch the change off and on.
 
 import { element } from "../lib/controls.js";
 import { el, fill, setText } from "../lib/dom.js";
+import { paint } from "../present/remote.js";
 
 /** @import { Lesson, Pair, Side, State, View } from "../protocol.js" */
-/** @import { Dispatch } from "../runtime/simulator.js" */
+/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 
 /**
  * Says how many runs go wrong on one side of the comparison, either without or with the fix.
@@ -23,11 +24,13 @@ class Outcome {
   costs = el("dl", { class: "costs" });
   count = el("strong", {});
   dots = el("div", { class: "dots", role: "listbox", tabindex: 0, "aria-orientation": "horizontal" });
-  under = el("div", { class: "under" }, this.told, this.costs, el("p", { class: "count" }, this.count), this.dots);
+  picture = el("canvas", { role: "img" });
+  under = el("div", { class: "under" }, this.told, this.costs, el("p", { class: "count" }, this.count), this.dots, this.picture);
   card = el("div", { class: "outcome" }, this.title, this.under);
   answered = "";
   counted = "";
   priced = "";
+  drawn = "";
   seed = 0;
 
   /**
@@ -75,7 +78,9 @@ class Outcome {
     this.showAnswers(side);
     setText(this.count, sideCount(side));
     this.count.classList.toggle("bad", side.bad.includes(true));
-    this.showDots(side, cure.of);
+    this.dots.hidden = !cure.by_chance;
+    this.picture.hidden = cure.by_chance;
+    if (cure.by_chance) this.showDots(side, cure.of);
     this.seed = !cure.dragged && seed <= side.bad.length ? seed : 0;
     for (const dot of this.dots.querySelectorAll("[aria-selected]")) dot.removeAttribute("aria-selected");
     const dot = this.dots.children[this.seed - 1];
@@ -83,6 +88,27 @@ class Outcome {
     if (dot) this.dots.setAttribute("aria-activedescendant", dot.id);
     else this.dots.removeAttribute("aria-activedescendant");
     this.showCosts(side);
+  }
+
+  /**
+   * Draws the deciding picture, unless it is hidden or is there already.
+   * @param {State} state
+   * @param {Simulator} simulator
+   */
+  showPicture({ cure, scene, seed }, simulator) {
+    const widestPixels = 1400, side = cure?.[this.name], { clientWidth: width, clientHeight: height } = this.picture;
+    if (!side || !width) {
+      this.drawn = "";
+      return;
+    }
+    const drawn = JSON.stringify([scene, seed, side.variant, side.answers, width, height, document.documentElement.dataset.theme]);
+    if (drawn === this.drawn) return;
+    this.drawn = drawn;
+    this.picture.ariaLabel = side.sentence;
+    const ratio = Math.min(widestPixels / width, Math.max(2, devicePixelRatio));
+    const picture = simulator.go.outcomePicture(this.name === "changed", width, height, ratio);
+    this.picture.style.visibility = picture ? "" : "hidden";
+    paint(this.picture, picture);
   }
 
   /** @param {Side} side */
@@ -129,12 +155,21 @@ export class CurePanel {
   /** @type {State | undefined} */
   state;
 
-  /** @param {{act: Dispatch}} needs */
-  constructor({ act }) {
+  /** @param {{act: Dispatch, simulator: Simulator}} needs */
+  constructor({ act, simulator }) {
     this.act = act;
+    this.simulator = simulator;
     this.outcomes = /** @type {const} */ (["original", "changed"]).map((name) =>
       new Outcome(name, (seed) => this.pick(seed), () => this.turn(name)));
     this.box.append(...this.outcomes.map(({ card }) => card));
+    const sizes = new ResizeObserver(() => this.drawPictures());
+    for (const { picture } of this.outcomes) sizes.observe(picture);
+    new MutationObserver(() => this.drawPictures()).observe(document.documentElement, { attributeFilter: ["data-theme"] });
+  }
+
+  drawPictures() {
+    const { state } = this;
+    if (state && !this.simulator.stopped) for (const outcome of this.outcomes) outcome.showPicture(state, this.simulator);
   }
 
   /**
@@ -166,6 +201,7 @@ export class CurePanel {
     document.body.classList.toggle("with-cure", !!cure);
     document.body.classList.toggle("cure-of-race", !!cure && !!race);
     if (isShown) for (const outcome of this.outcomes) outcome.render(cure, state.seed);
+    if (hasCards) queueMicrotask(() => this.drawPictures());
     if (hadFocus && !focused?.matches(":not(:disabled,[hidden] *)")) element("step").focus();
   }
 }

@@ -130,7 +130,7 @@ func TestARunOfACureIsPickedAmongItsDots(t *testing.T) {
 	for _, device := range []string{"mouse", "keyboard"} {
 		t.Run(device, func(t *testing.T) {
 			oneWalk(t, device == "keyboard")
-			p := learner(t, "#scene=keeping-copies&cure=ask-majority&step=outcomes", 1280, 720)
+			p := learner(t, "#scene=kudu-3266-test&cure=retry&step=outcomes", 1280, 720)
 			p.device = device
 			p.seesCount("original")
 			if device == "keyboard" {
@@ -169,6 +169,20 @@ func TestACureIsPlayedAndEndsOnItsOutcomes(t *testing.T) {
 	p.until(diagramSays("full report"))
 	p.press("#back")
 	p.until(`(s => !s.cure && s.variant === "before" && s.step === 7)(tabletop.state())`)
+	p.quiet()
+}
+
+func TestOutcomesThatNeedNoChanceShowTheirPictures(t *testing.T) {
+	t.Parallel()
+	const pictures = `[...document.querySelectorAll(".outcome canvas")].filter((c) => c.checkVisibility({visibilityProperty: true}))`
+	const twoThatDiffer = `(([a, b]) => !!b && a.width > 0 && a.toDataURL() !== b.toDataURL())(` + pictures + `)`
+	p := learner(t, "#scene=failover&cure=today&step=outcomes", 1280, 720)
+	for _, size := range [][2]int64{{1280, 720}, {390, 664}} {
+		p.run(chromedp.EmulateViewport(size[0], size[1]))
+		p.until(fmt.Sprintf(`innerWidth === %d && %s`, size[0], twoThatDiffer))
+		p.holds(`[...document.querySelectorAll(".outcome .dots")].every((dots) => !dots.checkVisibility())`)
+	}
+	p.accessible()
 	p.quiet()
 }
 
@@ -252,9 +266,9 @@ func TestKnobsAndCuresFit(t *testing.T) {
 func TestACureWithTwoPricesFitsAndFollowsTheWindow(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=kudu-1353-stuck-alter", 1280, 720)
-	require.Empty(t, p.do(`{type: "cure", variant: "shipped", step: 9}`))
-	p.until(`document.querySelectorAll("#cure dd").length === 4 && ` +
-		`document.querySelectorAll("#cure .dots[aria-busy=false]").length === 2`)
+	require.Empty(t, p.do(`{type: "cure", variant: "shipped", step: 99}`))
+	p.until(`document.querySelectorAll("#cure dd").length === 4`)
+	p.until(allRunsCounted)
 	for _, size := range [][2]int64{{1280, 720}, {390, 664}, {1920, 1080}, {844, 390}} {
 		p.run(chromedp.EmulateViewport(size[0], size[1]))
 		p.until(fmt.Sprintf(`innerWidth === %d && %s.length === 0`, size[0], trialIsCut))

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"tabletop/engine/check"
-	"tabletop/internal/export/storyboard"
+	"tabletop/internal/export/runstory"
 	"tabletop/internal/teaching/compare"
 	"tabletop/internal/teaching/curestory"
 	"tabletop/render/slide"
@@ -39,7 +39,7 @@ func (c Cure) Slides() []Slide {
 
 func (c Cure) stopSlides() (all []Slide) {
 	run := c.story.Run
-	story := storyboard.StoryOf(run, check.Illegal(run.Trace, run.Findings))
+	story := runstory.Of(run, check.Illegal(run.Trace, run.Findings))
 	story.Title = run.Scene.Heading() + " · " + c.Title
 	for i, position := range c.story.Stops {
 		s := Slide{Title: c.story.Caption(position), name: fmt.Sprint("cure-", i+1), story: &story, stop: position}
@@ -96,7 +96,13 @@ func Cures(sc *scenes.Scene, lesson scenes.Options, changes ...string) (all []Cu
 func outcomesOf(story curestory.Story, before, after compare.Counts) slide.Pair {
 	toldWithout, toldWith := story.Told()
 	without, with := story.Tallies(before, after)
-	return slide.Pair{Sides: [2]slide.Side{cardOf(story.Original, toldWithout, without), cardOf(story.Changed, toldWith, with)}}
+	pair := slide.Pair{Sides: [2]slide.Side{cardOf(story.Original, toldWithout, without), cardOf(story.Changed, toldWith, with)}}
+	if !story.IsByChance(before, after) {
+		for i, side := range []compare.Side{story.Original, story.Changed} {
+			pair.Sides[i].Bad, pair.Sides[i].Still = nil, runstory.Still(side.Run, side.Stop)
+		}
+	}
+	return pair
 }
 
 func cardOf(side compare.Side, told curestory.Told, tally curestory.Tally) slide.Side {
@@ -108,14 +114,6 @@ func cardOf(side compare.Side, told curestory.Told, tally curestory.Tally) slide
 		card.Costs = append(card.Costs, slide.Cost{Label: f.Label + " (median)", Figure: f.Amount, Part: float32(f.Part)})
 	}
 	return card
-}
-
-func still(run *scenes.Run, stop int) slide.Still {
-	story := storyboard.StoryOf(run, check.Illegal(run.Trace, run.Findings))
-	if stop == 0 {
-		return slide.Still{Story: &story, At: story.Telling()}
-	}
-	return slide.Still{Story: &story, At: story.Behind(story.Stops[stop-1].Event)}
 }
 
 // cures returns the ids of the variants that a handout compares with the original run. These are the variants with a

@@ -6,7 +6,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/internal/export/lessonpage"
-	"tabletop/internal/export/storyboard"
+	"tabletop/internal/export/runstory"
 	"tabletop/scenes"
 )
 
@@ -27,7 +27,7 @@ type printedFigure struct{ Title, Description, Picture string }
 func (l printedLesson) HTML() string {
 	page := lessonpage.Lesson{Run: l.Run, Lines: l.Lines, Picture: l.picture}
 	if l.Run.Trace != nil {
-		story := storyboard.StoryOf(l.Run, check.Illegal(l.Run.Trace, l.Run.Findings))
+		story := runstory.Of(l.Run, check.Illegal(l.Run.Trace, l.Run.Findings))
 		page.References = story.References
 	}
 	for _, figure := range l.Figures {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/export/runstory"
 	"tabletop/internal/teaching/compare"
 	"tabletop/internal/teaching/curestory"
 	"tabletop/internal/teaching/drag"
@@ -31,7 +32,7 @@ func Race(race *drag.Race, at trace.Time) (*slide.Sequence, error) {
 
 func sequenceOf(race *drag.Race, run *scenes.Run) *slide.Sequence {
 	words := slide.Words{Sentence: compare.Sentence(run, run.KnobStop()), Note: run.Scene.Knob.WithText, Source: sourceOf(run)}
-	return &slide.Sequence{Diagram: race.Diagram(run), Still: still(run, run.KnobStop()), Words: words}
+	return &slide.Sequence{Diagram: race.Diagram(run), Still: runstory.Still(run, run.KnobStop()), Words: words}
 }
 
 // sourceOf returns the attribution for a slide whose run was made for one position of the race's slider. It names only
@@ -49,7 +50,7 @@ func races(lesson *scenes.Run) ([]*slide.Sequence, error) {
 		stop := lesson.DecisiveStop()
 		words := slide.Words{Sentence: compare.Sentence(lesson, stop), Source: lesson.Heading()}
 		diagram := view.RaceDiagram{Race: lesson.Sequence()}
-		return []*slide.Sequence{{Diagram: diagram, Still: still(lesson, stop), Words: words}}, nil
+		return []*slide.Sequence{{Diagram: diagram, Still: runstory.Still(lesson, stop), Words: words}}, nil
 	}
 	race, err := drag.New(lesson.Scene)
 	if err != nil {
@@ -93,6 +94,6 @@ func (c *Cure) drawRace(isChosen bool) error {
 		}
 	}
 	changed := c.story.Changed
-	c.race = &slide.Sequence{Diagram: diagram, Still: still(changed.Run, changed.Stop), Words: slide.Words{Source: c.Source}}
+	c.race = &slide.Sequence{Diagram: diagram, Still: runstory.Still(changed.Run, changed.Stop), Words: slide.Words{Source: c.Source}}
 	return nil
 }
