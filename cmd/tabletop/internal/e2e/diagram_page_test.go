@@ -61,7 +61,7 @@ func TestChoosingWhatIsShown(t *testing.T) {
 			p.click(fmt.Sprintf(`#menu [data-key=%q]`, entry))
 		}
 	}
-	assert.Contains(t, p.text("#diagram-text"), "Memory of M2: lost in the crash")
+	assert.Contains(t, p.text("#diagram-text"), "Memory of M1: not reported")
 	assert.Contains(t, p.text(".held"), "Memory of M1")
 
 	pick("Log of a tablet", "orders #1")
@@ -77,10 +77,10 @@ func TestChoosingWhatIsShown(t *testing.T) {
 	p.until(`tabletop.state().diagram === "map" && !location.hash.includes("show=")`)
 
 	// The right arrow steps, and does not change the focused guess.
-	require.Empty(t, p.do(`{type: "seek", step: 8}`))
+	require.Empty(t, p.do(`{type: "seek", step: 7}`))
 	p.click(`.quiz input[value="0"]`)
 	p.run(chromedp.KeyEvent(kb.ArrowRight))
-	p.until(`tabletop.state().step === 9`)
+	p.until(`tabletop.state().step === 8`)
 	assert.Contains(t, p.text(".quiz"), "Not what you expected")
 
 	// The Checks tab must not reveal the answer to an open question.

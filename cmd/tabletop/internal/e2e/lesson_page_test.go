@@ -43,17 +43,17 @@ func besideTheStage(t *testing.T, browser context.Context, base string) {
 	assert.Contains(t, p.text("#pane-lesson"), model)
 
 	require.Empty(t, p.do(`{type: "open", scene: "kudu-1353-stuck-alter"}`))
-	for _, step := range []string{"8", "9"} { // asked, and answered
+	for _, step := range []string{"7", "8"} { // asked, and answered
 		require.Empty(t, p.do(`{type: "seek", step: `+step+`}`))
 		p.until(`document.querySelector(".quiz .lead")`)
 		p.holds(besides)
 		p.shot("beside-" + step)
 	}
 
-	require.Empty(t, p.do(`{type: "seek", step: 8}`))
+	require.Empty(t, p.do(`{type: "seek", step: 7}`))
 	require.Empty(t, p.do(`{type: "step", unit: "message"}`))
 	p.holds(`document.querySelector("#stop-number").textContent === "event " + tabletop.state().event`)
-	p.holds(`document.querySelector("#caption").textContent === tabletop.state().caption && tabletop.state().step === 8`)
+	p.holds(`document.querySelector("#caption").textContent === tabletop.state().caption && tabletop.state().step === 7`)
 	p.shot("beside-message")
 	p.holds(`/^$|^[0-9,]+ of 1,000 end like this$/.test(document.querySelector("#census").textContent)`) // quiet while it counts
 	p.quiet()

@@ -69,7 +69,7 @@ func TestExportedPages(t *testing.T) {
 	for _, c := range []page{
 		{[]string{"kudu-3266", "--variant", "read-index", "--seed", "7", "--set", "machine=idle", "--at", "5"},
 			pageState{Scene: "kudu-3266", Variant: "read-index", Seed: 7, Step: 5}},
-		{[]string{in("mine.scene"), "--seed", "3", "--at", "2"}, pageState{Scene: "mine", File: "mine.scene", Variant: "parallel", Seed: 3, Step: 2}},
+		{[]string{in("mine.scene"), "--seed", "3", "--at", "2"}, pageState{Scene: "mine", File: "mine.scene", Variant: "default", Seed: 3, Step: 2}},
 		{[]string{in("run & <b>.ndjson"), "--at", "e21"}, pageState{Scene: "failover", File: "run & <b>.ndjson", Variant: "default", Seed: 1, Step: 21}},
 	} {
 		status, _, stderr := call(t, append([]string{"export", "--to", "html", "--out", in("page.html")}, c.args...)...)

@@ -117,7 +117,7 @@ func TestACourseHasItsPlanAndItsLessonsOwnNumbers(t *testing.T) {
 	p.sees("#course-minutes", "27 min")
 	p.press("#start")
 	p.sees("#caption", "Our rack loses power.")
-	p.sees("#position", "Stop 3 of 10")
+	p.sees("#position", "Stop 3 of 8")
 	for range 2 {
 		require.Empty(t, p.do(`{type: "next"}`))
 	}

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -17,17 +18,18 @@ import (
 
 func TestStoredProgressLeadsBackToTheSameSentence(t *testing.T) {
 	t.Parallel()
-	var progress struct {
-		Storage      map[string]string
-		StartCaption string `json:"start_caption"`
-	}
+	var progress struct{ Storage map[string]string }
 	readJSON(t, "testdata/progress/32ed9a21/progress.json", &progress)
-	require.NotEmpty(t, progress.StartCaption)
 	p := person{openWithStorage(t, context.WithValue(sharedBrowser(t), newcomer{}, true), progress.Storage, ""), "mouse"}
 	p.holds(`!!document.querySelector('.card.done[data-scene="soft-state"]')`)
 	p.holds(`!document.querySelector('.card.done[data-scene="kudu-3266"]')`)
+	assert.Equal(t, "#scene=failover", p.attribute("#start", "href"), "none of the sentences that the learner has read remains")
+
+	stored := strings.Replace(progress.Storage["tabletop-progress"], `"last":"failover"`, `"last":"raft-partition"`, 1)
+	p.run(chromedp.Evaluate(fmt.Sprintf(`localStorage.setItem("tabletop-progress", %q)`, stored), nil), chromedp.Reload())
+	p.ready()
 	p.press("#start")
-	p.sees("#caption", progress.StartCaption)
+	p.sees("#caption", "B and C are a majority, and elect B.")
 	p.quiet()
 }
 

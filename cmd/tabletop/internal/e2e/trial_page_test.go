@@ -3,8 +3,11 @@
 package e2e
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -265,7 +268,17 @@ func TestKnobsAndCuresFit(t *testing.T) {
 
 func TestACureWithTwoPricesFitsAndFollowsTheWindow(t *testing.T) {
 	t.Parallel()
-	p := learner(t, "#scene=kudu-1353-stuck-alter", 1280, 720)
+	lesson, err := os.ReadFile(root + "/scenes/lessons/kudu-1353-stuck-alter.scene")
+	require.NoError(t, err)
+	own := strings.Replace(string(lesson), "\nprice ", "\nmeasure shipped time troubled to asked : The trouble is over after\nprice ", 1)
+	dir := t.TempDir()
+	require.NoError(t, os.WriteFile(dir+"/own.scene", []byte(strings.Replace(own, "kudu-1353-stuck-alter", "own", 1)), 0o600))
+	status, _, stderr := call(t, "export", dir+"/own.scene", "--to", "html", "--out", dir+"/own.html")
+	require.Equal(t, exitOK, status, stderr)
+
+	browser := context.WithValue(sharedBrowser(t), newcomer{}, true)
+	p := person{openTab(t, browser, "file://"+filepath.ToSlash(dir)+"/own.html", "", 1280, 720), "mouse"}
+	p.ready()
 	require.Empty(t, p.do(`{type: "cure", variant: "shipped", step: 99}`))
 	p.until(`document.querySelectorAll("#cure dd").length === 4`)
 	p.until(allRunsCounted)
