@@ -115,7 +115,7 @@ func TestWhereStepLeadsInAnEnding(t *testing.T) {
 		{"a released link", desktop, "kudu-3266&cure=no-prevote&run=7", "", "cure read-index, cure clock-lease"},
 		{"the last event", desktop, "kudu-1353-stuck-alter&at=e4736", "", "changes, cure hard-state"},
 		{"another proposal", desktop, "kudu-1353-stuck-alter", "full-report", "cure hard-state"},
-		{"a released knob", desktop, "kudu-1353-stuck-alter&knob=300ms", "", ""},
+		{"a knob without a cure", desktop, "soft-state&knob=300ms", "", ""},
 		{"nothing to cure", desktop, "raft-partition&at=9", "", ""},
 		{"a phone", phone, "keeping-copies&at=12", "", "cure ask-majority"},
 		{"a room", present, "kudu-3266&knob=15ms", "",
