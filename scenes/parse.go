@@ -226,7 +226,8 @@ func (p *parser) header(at int, text string) error {
 		}
 		p.scene.Seed = seed
 	default:
-		return p.errorf(at, "unknown key %q: want id, title, system, source, question, story, remember, next, leads-to, happened, today, opens, cure, follow, without, recording, seed, mode or kind", key)
+		return p.errorf(at, "unknown key %q: want id, title, system, source, question, story, remember, next, "+
+			"leads-to, happened, today, opens, cure, follow, without, recording, seed, mode or kind", key)
 	}
 	return nil
 }

@@ -52,8 +52,8 @@ const (
 	answerBesideStill = 40  // the height of an answer on a card that needs room for a picture
 )
 
-// OutcomeStage returns the size of the stage on which the picture of an outcome is laid out, and the factor that scales it
-// to a box. A smaller stage would not keep the arrangement of a wide window.
+// OutcomeStage returns the size at which an outcome's picture is laid out, and the factor by which it is then scaled to fit
+// the box. Laid out at the box's own size, a small picture would be arranged differently from the lesson in a wide window.
 func OutcomeStage(box draw.Point) (stage draw.Point, scale float32) {
 	const narrowest, lowest, widest, highest = 720, 380, 900, 460
 	scale = min(box.X/narrowest, box.Y/lowest)

@@ -16,7 +16,7 @@ import (
 type Theme struct {
 	// Client is the id of the client whose requests the lesson follows, or "".
 	Client string
-	// Subjects has the kind, the shelf and the name of everything that some stop points at.
+	// Subjects lists everything that any stop of the lesson points at. Only the fields Kind, Shelf and Name are set.
 	Subjects []Subject
 }
 
@@ -30,7 +30,7 @@ func (t *Theme) Has(kind SubjectKind) bool {
 	return t != nil && slices.ContainsFunc(t.Subjects, func(s Subject) bool { return s.Kind == kind })
 }
 
-// HasMessage reports whether some stop points at a message with a name. The theme may be nil.
+// HasMessage reports whether any stop of the lesson points at a message with the given name. A nil theme has none.
 func (t *Theme) HasMessage(name string) bool {
 	return t != nil && slices.ContainsFunc(t.Subjects, func(s Subject) bool { return s.Kind == MessageSubject && s.Name == name })
 }

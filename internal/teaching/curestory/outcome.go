@@ -200,7 +200,8 @@ func toldIn(run *scenes.Run, compared *trace.Operation) Told {
 	return out
 }
 
-// triesOf returns the tries to which an operation belongs. A try is the same request as the client's previous one, which has failed.
+// triesOf returns an operation together with its client's earlier and later tries of the same request. An operation counts as
+// another try only if the one before it failed.
 func triesOf(o trace.Operation, ended []trace.Operation, hasFailed func(trace.Operation) bool) []trace.Operation {
 	own := slices.DeleteFunc(slices.Clone(ended), func(other trace.Operation) bool { return other.Client != o.Client })
 	isRepeated := func(i int) bool {

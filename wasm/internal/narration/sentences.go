@@ -91,7 +91,7 @@ func (w wording) sentence(s story) string {
 	return inspect.Happened(w.trace, f.event)
 }
 
-// request returns package inspect's sentence about a request, in the words of the scene.
+// request takes Kudu's terms out of a sentence about a request, if the scene shows its masters as a plain Raft group.
 func (w wording) request(sentence string) string {
 	if w.plainRaft {
 		return inspect.AsPlainRaft(sentence)

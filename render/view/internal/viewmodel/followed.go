@@ -29,8 +29,8 @@ func (f *Frame) isFailure(end trace.EventID) bool {
 	return f.Illegal[end] || isUnanswered || isRefused
 }
 
-// FailedTries counts the requests that have failed in a row, up to the client's latest one, and that all ask for the same. It also
-// returns the first of those requests, or the latest request if none has failed.
+// FailedTries counts how often in a row the client's latest request has been tried and has failed. It also returns the first
+// of those tries, or the latest request if none has failed.
 func (c *Client) FailedTries() (count int, first trace.EventID) {
 	f, t := c.Frame, c.Frame.Trace()
 	first = c.Invoke
