@@ -10,13 +10,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/chronicle"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/replay/report"
 )
 
 // looksOf returns how the bars of each lane are drawn, in order and without repeats.
-func looksOf(c *report.Chart) map[string][]report.Look {
-	all := map[string][]report.Look{}
+func looksOf(c *report.Chart) map[string][]chronicle.Look {
+	all := map[string][]chronicle.Look{}
 	for _, lane := range c.Lanes {
 		for _, bar := range lane.Bars {
 			all[lane.Name] = slices.Compact(append(all[lane.Name], bar.Look))
@@ -27,7 +28,7 @@ func looksOf(c *report.Chart) map[string][]report.Look {
 
 func TestAChartShowsOnlyWhatTheLogsCover(t *testing.T) {
 	r := caseInput(t, "election/one-server-knows-no-leader").report(t)
-	assert.NotContains(t, looksOf(r.Account(r.Ranked()[0]).Chart)["birch.example.test"], report.LookLeads)
+	assert.NotContains(t, looksOf(r.Account(r.Ranked()[0]).Chart)["birch.example.test"], chronicle.Leads)
 
 	r = caseInput(t, "identity/long-names-with-a-common-prefix").report(t)
 	assert.Contains(t, looksOf(r.Account(0).Chart), "control-3")
@@ -58,11 +59,11 @@ func statesProblems(r report.Report) (problems []string) {
 			overlaps := func(n report.Incident) bool {
 				return n.Cluster == s.Cluster && clockOf(n.From)-2*time.Second <= clockOf(o.To) && o.From <= n.To
 			}
-			ofTablets := o.Kind == report.OutageUnavailable || o.Kind == report.OutageUnderReplicated
+			ofTablets := o.Kind == chronicle.Unavailable || o.Kind == chronicle.UnderReplicated
 			// Servers log one change of a tablet at slightly different times, which can look like a very short outage.
 			momentary := ofTablets && clockOf(o.To)-clockOf(o.From) < time.Second
 			// A client may get a wrong answer after the incident that caused it has ended.
-			answered := o.Kind == report.OutageWrongAnswers
+			answered := o.Kind == chronicle.WrongAnswers
 			mustBeInAnIncident := !momentary && !answered
 			wrong(mustBeInAnIncident && !slices.ContainsFunc(r.Incidents, overlaps),
 				string(o.Kind), "at", o.From, "is in no incident")
@@ -92,7 +93,7 @@ func TestStatesAgreeWithTheEndAndTheIncidents(t *testing.T) {
 func TestEachStepQuotesItsLine(t *testing.T) {
 	r := caseInput(t, "slow-disk/leader-loses-its-place").report(t)
 	var quotes []report.Quote
-	for _, s := range r.Incidents[r.MainIncident(0)].Timeline() {
+	for _, s := range r.Incidents[r.MainIncident(0)].Steps {
 		isCauseOrElection := s.Kind == report.StepCause || strings.Contains(s.Text, "is elected")
 		if s.Quote != nil && isCauseOrElection {
 			quotes = append(quotes, *s.Quote)

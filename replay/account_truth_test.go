@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/chronicle"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/replay/report"
 )
@@ -68,7 +69,7 @@ func (j truthJudge) states(states report.States) {
 	for _, node := range states.Nodes {
 		for _, i := range node.Intervals {
 			from := instant(i.From).Add(timingSlack + time.Duration(i.FromBoundUS)*time.Microsecond)
-			isDated := i.FromBound != report.OrLater && from.Add(2*time.Second).Before(instant(i.To))
+			isDated := i.FromBound != chronicle.OrLater && from.Add(2*time.Second).Before(instant(i.To))
 			isOfNetwork := i.State == report.StateCutOff || i.Trouble == report.CauseLink
 			linkIsDrawn, linkLasts = linkIsDrawn || isOfNetwork, linkLasts || isOfNetwork && i.Open
 			switch {
@@ -135,7 +136,7 @@ func (j truthJudge) shortestFault(from, to time.Time) time.Duration {
 // longestWithoutLeader counts each outage of an incident only from when its last leader stepped down or was stopped.
 func (j truthJudge) longestWithoutLeader(n report.Incident) (longest time.Duration) {
 	for _, o := range j.StatesOf(n.Cluster).Outages {
-		if o.Kind != report.OutageNoLeader || o.To < n.From || o.From > n.To {
+		if o.Kind != chronicle.NoLeader || o.To < n.From || o.From > n.To {
 			continue
 		}
 		from := instant(o.From)
@@ -176,7 +177,7 @@ var (
 )
 
 func (j truthJudge) steps(n report.Incident) {
-	steps := n.Timeline()
+	steps := n.Steps
 	assert.True(j.t, slices.IsSortedFunc(steps, func(a, b report.Step) int { return strings.Compare(a.At, b.At) }), n.Headline)
 	for _, s := range steps {
 		at := instant(s.At).Add(timingSlack / 10)

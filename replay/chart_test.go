@@ -7,12 +7,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/chronicle"
 	"tabletop/replay/report"
 )
 
 // lanesOf returns what each lane of the worst incident's chart shows, in order of time.
-func lanesOf(t *testing.T, r report.Report) map[string][]report.Look {
-	chart, all := r.Account(r.Ranked()[0]).Chart, map[string][]report.Look{}
+func lanesOf(t *testing.T, r report.Report) map[string][]chronicle.Look {
+	chart, all := r.Account(r.Ranked()[0]).Chart, map[string][]chronicle.Look{}
 	require.NotNil(t, chart)
 	for _, lane := range chart.Lanes {
 		for _, bar := range lane.Bars {
@@ -23,15 +24,15 @@ func lanesOf(t *testing.T, r report.Report) map[string][]report.Look {
 }
 
 func TestAChartHasTheLeadersAndOneIncident(t *testing.T) {
-	const leads, paused = report.LookLeads, report.LookPaused
+	const leads, paused = chronicle.Leads, chronicle.Look(chronicle.Paused)
 	in := recordedInput(t, "scenes/recorded/kudu-3266-recorded")
-	assert.Equal(t, map[string][]report.Look{
-		"clients": {report.LookWrong}, "masters": {report.LookNoLeader}, "m1": {leads, paused}, "m2": {leads}, "m3": {leads},
+	assert.Equal(t, map[string][]chronicle.Look{
+		"clients": {chronicle.Look(chronicle.WrongAnswers)}, "masters": {chronicle.Look(chronicle.NoLeader)}, "m1": {leads, paused}, "m2": {leads}, "m3": {leads},
 	}, lanesOf(t, in.report(t)), "the pauses of m2 and m3 belong to other incidents")
 
 	withoutM1 := slices.DeleteFunc(in.logs(), func(f captured) bool { return f.name == "m1.log" })
-	assert.Equal(t, map[string][]report.Look{
-		"clients": {report.LookWrong}, "masters": {report.LookNoLeader}, "m2": {leads, leads}, "m3": {leads},
+	assert.Equal(t, map[string][]chronicle.Look{
+		"clients": {chronicle.Look(chronicle.WrongAnswers)}, "masters": {chronicle.Look(chronicle.NoLeader)}, "m2": {leads, leads}, "m3": {leads},
 	}, lanesOf(t, read(t, withoutM1, userOptions()).Report), "m2 is not drawn as leading while there was no leader")
 }
 

@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/chronicle"
 	"tabletop/replay"
-	"tabletop/replay/report"
 )
 
 // The same made-up loss of a quorum is written in the log formats that no recording covers.
@@ -125,5 +125,5 @@ func TestAKilledLeaderDoesNotLeadOnInTheTable(t *testing.T) {
 	const killed = "2026-12-26T16:57:27.649"
 	r := recordedInput(t, "cases/hashicorp/kill-consul").report(t)
 	assert.Less(t, *r.Leaders[0].Until(), killed)
-	assert.Equal(t, report.OrEarlier, r.Incidents[0].Cause.Spans[0].FromBound)
+	assert.Equal(t, chronicle.OrEarlier, r.Incidents[0].Cause.Spans[0].FromBound)
 }

@@ -112,7 +112,7 @@ func read(files []source.File, o Options, by rules, run analysis) (*Import, erro
 		Leadership: leadership.Build(known, pauses, campaigns, leaders.Evidence)}
 	in.Tables = tables.Unknown(t)
 	if len(known.CutTabletServers()) == 0 {
-		in.Tables = tables.Read(t, refs, corrected.Time(t.Header.Origin.At), facts)
+		in.Tables = tables.Read(t, refs, corrected.Time(t.Header.Origin.At), facts, causes.Silences())
 	}
 	in.Checker = verify.New(known, in.Leadership.Leaders, words.Required)
 	made := &inference{

@@ -14,6 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/chronicle"
 	"tabletop/internal/testkit/capturetest"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/replay"
@@ -427,7 +428,7 @@ func statesWithoutRefs(all []report.States) []report.States {
 		s := &all[i]
 		s.Nodes, s.Outages = slices.Clone(s.Nodes), slices.Clone(s.Outages)
 		// A wrong answer may have no time of its own.
-		s.Outages = slices.DeleteFunc(s.Outages, func(o report.Outage) bool { return o.Kind == report.OutageWrongAnswers })
+		s.Outages = slices.DeleteFunc(s.Outages, func(o report.Outage) bool { return o.Kind == chronicle.WrongAnswers })
 		for k := range s.Outages {
 			s.Outages[k].Refs = nil
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/chronicle"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/replay"
 	"tabletop/replay/report"
@@ -41,7 +42,7 @@ func hasFault(n report.Incident, k report.Cause) bool {
 // hasHarm reports whether an incident of the whole logs had the harm that an incident of a part of them tells.
 func hasHarm(whole, part report.Incident) bool {
 	for _, o := range part.States.Outages {
-		if o.Kind == report.OutageNoLeader && !overlaps(o.Span, report.Span{From: whole.From, To: whole.To}) {
+		if o.Kind == chronicle.NoLeader && !overlaps(o.Span, report.Span{From: whole.From, To: whole.To}) {
 			return false
 		}
 	}
@@ -76,7 +77,7 @@ func otherCauses(whole, part report.Report) (wrong []string) {
 func shortestOutage(whole report.Report, n report.Incident) (least time.Duration) {
 	for _, states := range whole.States {
 		for _, o := range states.Outages {
-			isSure := o.FromBound != report.OrLater && o.Kind == report.OutageNoLeader
+			isSure := o.FromBound != chronicle.OrLater && o.Kind == chronicle.NoLeader
 			if isSure && o.From <= n.To && n.From <= o.To {
 				least = max(least, instant(o.To).Sub(instant(o.From))-time.Duration(o.FromBoundUS)*time.Microsecond)
 			}

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/chronicle"
 	"tabletop/replay/report"
 )
 
@@ -67,7 +68,7 @@ func TestACutThatHoldsAFaultIsNotCalledHealthy(t *testing.T) {
 					inside = from
 				}
 				until := inside.Add(10 * margin)
-				if len(n.Cause.Nodes) == len(whole.Nodes) && n.Cause.Spans[0].FromBound == report.OrLater {
+				if len(n.Cause.Nodes) == len(whole.Nodes) && n.Cause.Spans[0].FromBound == chronicle.OrLater {
 					// Nobody saw the nodes stop, so only a cut that reaches their restart is sure to hold the fault.
 					until = to.Add(margin)
 				}

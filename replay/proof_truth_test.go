@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/chronicle"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/replay"
 	"tabletop/replay/report"
@@ -139,7 +140,7 @@ func (j proofJudge) ends(k report.Cause) {
 	last := k.Spans[len(k.Spans)-1]
 	isOnlyEffect := k.Kind == report.CauseUnknown && len(k.Candidates) == 0
 	claimsNoEnd := k.Kind == report.CauseMaintenance || k.Kind == report.CauseSlowDisk // Only the slow syncs are told.
-	if last.Open || last.ToBound == report.OrLater || isOnlyEffect || claimsNoEnd {
+	if last.Open || last.ToBound == chronicle.OrLater || isOnlyEffect || claimsNoEnd {
 		return
 	}
 	ofNetwork := k.Kind == report.CauseLink || k.Kind == report.CausePartition

@@ -57,7 +57,7 @@ func TestFoldersNameTheTraceAsAListOfMembersDoes(t *testing.T) {
 		want, got := read(t, files, o), read(t, withoutListOfMembers(files), o)
 		require.NotEmpty(t, want.Report.Incidents)
 		assert.Equal(t, trace.Hash(want.Trace), trace.Hash(got.Trace), prefix)
-		assert.Equal(t, report.StopsOf(want.Report.Incidents), report.StopsOf(got.Report.Incidents), prefix)
+		assert.Equal(t, report.StoriesOf(want.Report.Incidents), report.StoriesOf(got.Report.Incidents), prefix)
 	}
 }
 

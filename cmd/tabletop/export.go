@@ -306,9 +306,8 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 	}
 	x.logs, x.since, x.until, x.cluster, x.incident = imported, f.reading.Since, f.reading.Until, f.cluster, f.incident
 	if f.followsStops() {
-		at := f.at
-		f.at = strings.TrimPrefix(at, chronicle.StopPrefix) // An exported story has only its own stops, with numbers.
-		return x, x.playIncident(at)
+		f.at = strings.TrimPrefix(f.at, chronicle.StopPrefix)
+		return x, x.playIncident()
 	}
 	return x, nil
 }

@@ -31,8 +31,8 @@ func (f *exportFlags) followsStops() bool {
 }
 
 // playIncident makes the export show the stops of one incident: the one that the user chose, or else the cluster's main
-// incident. At is the value of --at. It leaves x.story unchanged if the logs have no incident, or already have stops.
-func (x *exported) playIncident(at string) error {
+// incident. It leaves x.story unchanged if the logs have no incident, or already have stops.
+func (x *exported) playIncident() error {
 	r := &x.logs.Report
 	cluster, index := max(0, x.cluster), x.incident-1
 	switch {
@@ -46,11 +46,7 @@ func (x *exported) playIncident(at string) error {
 	if index < 0 || x.logs.Trace.Header.Lesson != nil || len(x.logs.Trace.Events) == 0 {
 		return nil
 	}
-	play := storyboard.TellIncident
-	if _, err := strconv.Atoi(at); err == nil { // A number means the stop that it has always meant.
-		play = storyboard.PlayIncident
-	}
-	x.story = slide.OfLesson(x.story.Title, play(x.logs, index))
+	x.story = slide.OfLesson(x.story.Title, storyboard.TellIncident(x.logs, index))
 	return nil
 }
 

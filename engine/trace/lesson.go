@@ -41,8 +41,6 @@ type Stop struct {
 	Reworded bool   `json:"reworded,omitempty"`
 	// Name is set for a stop that a link can name by a word. It is not stored.
 	Name string `json:"-"`
-	// Skipped is true for a stop that Step passes over. It is not stored either.
-	Skipped bool `json:"-"`
 }
 
 // Lines returns the log lines that are the evidence for a stop.

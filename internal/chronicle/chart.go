@@ -1,129 +1,261 @@
 package chronicle
 
 import (
-	"encoding/json"
+	"cmp"
+	"fmt"
 	"slices"
-	"strings"
-	"time"
 
 	"tabletop/engine/trace"
 )
 
-// This file reads the chart of a chronicle. Package report chooses its bars, as it does for the chart of a brief.
+// This file has the lanes of a chronicle's chart. The brief and the picture choose among them, and lay them out.
 
-// Lane is a row of the chart.
+// Lane is a row of a chart. Its bars may overlap, and are in the order in which to draw them.
 type Lane struct {
 	Name string
-	Of   Subject
-	Bars []Bar
-}
-
-// Subject says what a lane is about.
-type Subject uint8
-
-// These are the subjects of lanes.
-const (
-	OfTable Subject = iota
-	OfNode
-	OfCluster
-	OfClients
-	OfCopies // The copies are those of tablets to other servers.
-)
-
-// subjectOf tells a lane's subject from the name that the report gave it.
-func (c *Chronicle) subjectOf(name string) Subject {
-	if slices.ContainsFunc(c.Nodes, func(n Node) bool { return n.Name == name }) {
-		return OfNode
-	}
-	return map[string]Subject{"cluster": OfCluster, "masters": OfCluster, "clients": OfClients, "copies": OfCopies}[name]
+	Node NodeRef // Node is 0 unless the lane is that of a node.
+	// Blamed is true for a node that had one of the faults which the brief gives as the cause.
+	Blamed bool
+	Bars   []Bar
 }
 
 // Bar is a state that lasted for some time.
 type Bar struct {
 	Span
+	Look Look
 	// Short stands in for Label where that does not fit. It may be empty.
-	Label, Short  string
-	Severity      Severity
-	IsWrongAnswer bool
-	Leads         bool // Leads is true if the lane's node led during the bar, with or without a fault.
+	Label, Short string
+	Inferred     bool
+	Leads        bool // Leads is true if the lane's node led during the bar, with or without a fault.
 }
 
-// Severity is the tone of a bar in the report.
-type Severity string
+// Tone returns the tone of the bar's look.
+func (b Bar) Tone() Tone { return b.Look.Style().Tone }
 
-// These are the severities that a picture tells apart.
-const (
-	Leading Severity = "leads"
-	Trouble Severity = "trouble" // The node or the tablet has a problem, but still serves clients.
-	Out     Severity = "out"
-	Harm    Severity = "harm"
-)
-
-// storedChart has the fields of report.Chart that a picture needs.
-type storedChart struct {
-	From, To time.Time
-	Lanes    []struct {
-		Name string
-		Bars []struct {
-			From, To    int64
-			Look, Label string
-			Tone        Severity
-			Leads       bool
-		}
-	}
+func barOf(look Look, during Span) Bar {
+	return Bar{Span: during, Look: look, Label: look.Style().Meaning}
 }
 
-// chartWidth is report.ChartWidth, the unit in which the bars are stored.
-const chartWidth = 1000
-
-// lookServing marks the bars that only the accounts of earlier releases have, for times in which nothing was wrong.
-const lookServing = "serving"
-
-// lookWrong is report.LookWrong.
-const lookWrong = "wrong"
-
-// SetChart stores a *report.Chart that covers the chronicle's time.
-func (c *Chronicle) SetChart(chart any) {
-	c.Chart, _ = json.Marshal(chart) // Marshalling plain data cannot fail.
+// lane cuts bars to the chronicle's time, and puts the more severe ones last.
+func (c *Chronicle) lane(name string, bars []Bar) Lane {
+	bars = slices.DeleteFunc(bars, func(b Bar) bool { return !b.Overlaps(0, c.End) })
+	for i, b := range bars {
+		bars[i].Span = Span{From: max(0, b.From), To: min(c.End+1, b.To)}
+	}
+	slices.SortStableFunc(bars, func(a, b Bar) int { return cmp.Or(a.Look.Severity()-b.Look.Severity(), cmp.Compare(a.From, b.From)) })
+	return Lane{Name: name, Bars: bars}
 }
 
-// Lanes returns the rows of the chart. The first release of chronicles stored none, and so the chart of a post-mortem's
-// account stands in. The result is empty if neither can be read.
-func (c *Chronicle) Lanes(t *trace.Trace) (all []Lane) {
-	var stored struct{ Chart storedChart }
-	whole := Span{To: c.End}
-	if len(c.Chart) > 0 {
-		if json.Unmarshal(c.Chart, &stored.Chart) != nil {
-			return nil
+// ClientLane shows when requests waited, failed or got wrong answers.
+func (c *Chronicle) ClientLane() Lane {
+	var bars []Bar
+	for _, o := range c.Outages {
+		bar := barOf(Look(o.Kind), o.Span)
+		if o.Kind == AnswersNoReads && o.To != Unended && o.ToBound == OrLater {
+			bar.Label, bar.Short = bar.Label+", at least this long", bar.Label
 		}
-	} else {
-		if t.Header.Lesson == nil || json.Unmarshal(t.Header.Lesson.Account, &stored) != nil {
-			return nil
+		if o.Kind == AnswersNoReads || o.Kind == FailedRequests || o.Kind == WrongAnswers {
+			bars = append(bars, bar)
 		}
-		whole.From = trace.Time(stored.Chart.From.UnixMicro() - c.Began())
-		whole.To = trace.Time(stored.Chart.To.UnixMicro() - c.Began())
 	}
-	timeOf := func(position int64) trace.Time {
-		return whole.From + (whole.To-whole.From)*trace.Time(max(0, min(position, chartWidth)))/chartWidth
+	return c.lane("clients", bars)
+}
+
+// ClusterLane shows the outages that hit every client.
+func (c *Chronicle) ClusterLane() Lane {
+	var bars []Bar
+	for _, o := range c.Outages {
+		if o.Kind.IsOfCluster() {
+			bars = append(bars, barOf(Look(o.Kind), o.Span))
+		}
 	}
-	for _, row := range stored.Chart.Lanes {
-		lane := Lane{Name: row.Name, Of: c.subjectOf(row.Name)}
-		for _, b := range row.Bars {
-			span := Span{From: timeOf(b.From), To: timeOf(b.To)}
-			if span.To > 0 && span.From < c.End && b.Look != lookServing {
-				short, _, _ := strings.Cut(b.Label, ", at least")
-				lane.Bars = append(lane.Bars, Bar{
-					Span: span, Label: b.Label, Short: short, Severity: b.Tone,
-					Leads: b.Leads || b.Tone == Leading, IsWrongAnswer: b.Look == lookWrong,
-				})
+	if len(c.TabletServers()) > 0 {
+		return c.lane("masters", bars)
+	}
+	return c.lane("cluster", bars)
+}
+
+// TabletLane shows the worst health of any tablet.
+func (c *Chronicle) TabletLane() Lane {
+	var bars []Bar
+	for i, counts := range c.Tablets {
+		bar := barOf(Look(UnderReplicated), Span{From: counts.From, To: Unended})
+		if i+1 < len(c.Tablets) {
+			bar.To = c.Tablets[i+1].From
+		}
+		if counts.Unavailable > 0 {
+			bar = barOf(Look(Unavailable), bar.Span)
+		}
+		if counts.Suffer() {
+			bars = Joined(bars, bar)
+		}
+	}
+	return c.lane("tablets", bars)
+}
+
+// Joined appends a bar, or extends the last one if that says the same and touches it.
+func Joined(bars []Bar, b Bar) []Bar {
+	if last := len(bars) - 1; last >= 0 && bars[last].Label == b.Label && bars[last].From <= b.From && b.From <= bars[last].To {
+		bars[last].To = max(bars[last].To, b.To)
+		return bars
+	}
+	return append(bars, b)
+}
+
+// TableLanes returns up to most lanes, for the worst affected tables. If there are more tables, they share the last lane.
+func (c *Chronicle) TableLanes(most int) (lanes []Lane) {
+	byTable, unavailable := map[string][]Outage{}, map[string]int{}
+	var names []string
+	for _, o := range c.Outages {
+		if !o.Kind.IsOfTablets() {
+			continue
+		}
+		if byTable[o.Table] == nil {
+			names = append(names, o.Table)
+		}
+		byTable[o.Table] = append(byTable[o.Table], o)
+		if o.Kind == Unavailable {
+			unavailable[o.Table] = max(unavailable[o.Table], o.Count)
+		}
+	}
+	slices.SortFunc(names, func(a, b string) int { return cmp.Or(unavailable[b]-unavailable[a], cmp.Compare(a, b)) })
+	var rest []Bar
+	for i, name := range names {
+		var own []Bar
+		for _, o := range byTable[name] {
+			switch bar := barOf(Look(o.Kind), o.Span); {
+			case i >= most-1 && len(names) > most:
+				rest = append(rest, bar)
+			case o.Total >= o.Count:
+				bar.Label = fmt.Sprintf("%d of %d %s", o.Count, o.Total, bar.Label)
+				own = append(own, bar)
+			default:
+				bar.Label = fmt.Sprintf("at least %d %s", o.Count, bar.Label)
+				own = append(own, bar)
 			}
 		}
-		all = append(all, lane)
+		if len(own) > 0 {
+			lanes = append(lanes, c.lane(cmp.Or(name, "tablets"), own))
+		}
 	}
-	return all
+	return append(lanes, c.lane(fmt.Sprintf("%d more tables", len(names)-len(lanes)), rest))
 }
 
-// Times returns when the chronicle begins and ends.
-func (c *Chronicle) Times() (from, to time.Time) {
-	return time.UnixMicro(c.Began()).UTC(), time.UnixMicro(c.Began() + int64(c.End)).UTC()
+// CopyLane shows when replicas were copied.
+func (c *Chronicle) CopyLane() Lane {
+	var bars []Bar
+	for _, copied := range c.Copies {
+		bars = append(bars, barOf(Copied, copied))
+	}
+	return c.lane("copies", bars)
+}
+
+// NodeLane shows when a node led, and what was wrong with it.
+func (c *Chronicle) NodeLane(n NodeRef) Lane {
+	node := c.Node(n)
+	bars := c.leaderships(node)
+	for i, p := range node.Periods {
+		if p.Condition.IsFault() {
+			bars = Joined(bars, barOfFault(p.Condition.Look(), node.spanOf(i), p.Inferred, p.Leads && p.Condition.TakesPart()))
+		}
+	}
+	for _, cut := range c.Cuts {
+		for i, p := range node.Periods {
+			during := node.spanOf(i)
+			during = Span{From: max(during.From, cut.From), To: min(during.To, cut.To)}
+			if (cut.A == n || cut.B == n) && during.From < during.To && !p.Condition.IsAway() {
+				bars = Joined(bars, barOfFault(BadLink, during, cut.Inferred, p.Leads))
+			}
+		}
+	}
+	for _, o := range c.Outages {
+		if o.Kind == KnowsNoLeader && slices.Contains(o.Nodes, n) {
+			bars = append(bars, barOf(Look(o.Kind), o.Span))
+		}
+	}
+	lane := c.lane(node.Name, bars)
+	lane.Node, lane.Blamed = n, node.Blamed
+	return lane
+}
+
+// spanOf returns the time of a node's period.
+func (n *Node) spanOf(i int) Span {
+	if i+1 == len(n.Periods) {
+		return Span{From: n.Periods[i].From, To: Unended}
+	}
+	return Span{From: n.Periods[i].From, To: n.Periods[i+1].From}
+}
+
+func barOfFault(look Look, during Span, inferred, leads bool) Bar {
+	bar := barOf(look, during)
+	bar.Short, bar.Inferred, bar.Leads = bar.Label, inferred && look != Look(UnknownFault), leads
+	if bar.Leads {
+		bar.Label = "leads, " + bar.Label
+	}
+	if bar.Inferred {
+		bar.Label += " (inferred)"
+	}
+	return bar
+}
+
+// leaderships returns the bars for the times in which a node led. The logs of others show only that a node led, and not
+// for how long, so a node without a log has none.
+func (c *Chronicle) leaderships(node *Node) (bars []Bar) {
+	const second = 1_000_000
+	var starts []trace.Time
+	for i, p := range node.Periods {
+		during := node.spanOf(i)
+		// A leader that was replaced during a pause steps down as it wakes. That moment would look like another term.
+		wakesToStepDown := i > 0 && node.Periods[i-1].Condition == Paused && during.To-during.From < second
+		if !node.HasLog || !p.Leads || !p.Condition.TakesPart() || wakesToStepDown {
+			continue
+		}
+		bar := barOf(Leads, during)
+		bar.Label, bar.Leads = bar.Label+TermSuffix(" term ", p.Term), true
+		if bars = Joined(bars, bar); i == 0 || !node.Periods[i-1].Leads {
+			starts = append(starts, p.From)
+		}
+	}
+	return c.outsideLeaderless(append(bars, c.briefLeaderships(starts)...))
+}
+
+// briefLeaderships returns bars for the times in which a node began to lead too often for a chart to show each change.
+// Even the shortest bar is drawn, so nodes that took turns would otherwise all seem to lead at once.
+func (c *Chronicle) briefLeaderships(starts []trace.Time) (bars []Bar) {
+	const fewest = 3
+	shortestVisibleTurn := c.End / 25
+	for len(starts) > 0 {
+		n := 1
+		for n < len(starts) && starts[n]-starts[n-1] < shortestVisibleTurn {
+			n++
+		}
+		if n >= fewest {
+			bar := barOf(LeadsAtTimes, Span{From: starts[0], To: starts[n-1]})
+			bar.Leads = true
+			bars = append(bars, bar)
+		}
+		starts = starts[n:]
+	}
+	return bars
+}
+
+// outsideLeaderless removes the times without a leader from some bars. A node that only believes that it leads would seem
+// to contradict the cluster's lane.
+func (c *Chronicle) outsideLeaderless(bars []Bar) (kept []Bar) {
+	for _, b := range bars {
+		for _, o := range c.Outages {
+			if o.Kind != NoLeader || o.FromBound == OrLater || !b.Overlaps(o.From, o.To-1) {
+				continue
+			}
+			if before := b; b.From < o.From {
+				before.To = o.From
+				kept = append(kept, before)
+			}
+			b.From = min(b.To, o.To)
+		}
+		if b.From < b.To {
+			kept = append(kept, b)
+		}
+	}
+	return kept
 }

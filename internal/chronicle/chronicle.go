@@ -1,12 +1,11 @@
-// Package chronicle holds what the logs of one cluster show over some time: the states of its nodes, its outages, and a
-// selection of its log lines. An incident's story is told from a chronicle, and its picture and chart are drawn from the
-// same one, so that they cannot disagree.
+// Package chronicle holds what the logs of one cluster show: the conditions of its nodes, its outages and the health of its
+// tablets. Each cluster has one chronicle for the whole of its logs. An incident is a window on it, to which its story adds
+// some log lines and stops. The report's states, the charts and the pictures only read it, so that they cannot disagree.
 //
 // Package replay writes chronicles, and package view draws them. This package infers nothing.
 package chronicle
 
 import (
-	"encoding/json"
 	"math"
 
 	"tabletop/engine/trace"
@@ -15,6 +14,7 @@ import (
 // Chronicle covers the times from 0 to End, which count from Origin.
 type Chronicle struct {
 	Version int `json:"version"`
+	Cluster int `json:"cluster,omitempty"` // Cluster is the cluster's number in the report.
 	// Origin is a timestamp of the report. It keeps the chronicle valid in an excerpt of its trace.
 	Origin string     `json:"origin"`
 	End    trace.Time `json:"end_us"`
@@ -24,17 +24,17 @@ type Chronicle struct {
 	// MoreNodes counts the nodes that a large cluster has besides Nodes.
 	MoreNodes int `json:"more_nodes,omitempty"`
 
-	Outages []Outage `json:"outages,omitempty"`
+	Outages []Outage `json:"outages,omitempty"` // Outages is ordered by start time.
 	Cuts    []Link   `json:"cuts,omitempty"`
 	// Suspicions are the times in which a node of a ring had marked another as down.
 	Suspicions []Link         `json:"suspicions,omitempty"`
-	Tablets    []TabletCounts `json:"tablets,omitempty"`  // Tablets is in order of time.
-	Memories   []Memory       `json:"memories,omitempty"` // Memories is in order of time.
-	Events     []Event        `json:"events,omitempty"`   // Events is in order of time.
-	Stops      []Stop         `json:"stops,omitempty"`    // Stops is in order of time, and no two have the same time.
+	Tablets    []TabletCounts `json:"tablets,omitempty"` // Tablets is in order of time.
+	Copies     []Span         `json:"copies,omitempty"`  // Copies are the times in which a replica was copied.
 
-	// Chart is the report's chart of the same time, in its JSON form. See Lanes.
-	Chart json.RawMessage `json:"chart,omitempty"`
+	// Only a chronicle that is drawn as a picture has the following lists.
+	Memories []Memory `json:"memories,omitempty"` // Memories is in order of time.
+	Events   []Event  `json:"events,omitempty"`   // Events is in order of time.
+	Stops    []Stop   `json:"stops,omitempty"`    // Stops is in order of time, and no two have the same time.
 }
 
 // System decides how a cluster is drawn, and what its nodes are called.
@@ -59,6 +59,8 @@ type Node struct {
 	Name         string `json:"name"`
 	TabletServer bool   `json:"tablet_server,omitempty"`
 	HasLog       bool   `json:"has_log,omitempty"`
+	// Blamed is true in the window of an incident if the node had one of the faults that its brief gives as the cause.
+	Blamed bool `json:"blamed,omitempty"`
 	// Periods follow each other without a gap, and the first begins at 0.
 	Periods []Period `json:"periods"`
 }
@@ -76,6 +78,39 @@ type Period struct {
 	AfterLastLine bool `json:"after_last_line,omitempty"`
 	// Partly is true for a node that is cut off, if the lines show that some messages still got through.
 	Partly bool `json:"partly,omitempty"`
+	// Learner is true for a member that has no vote until it is promoted.
+	Learner bool `json:"learner,omitempty"`
+	Evidence
+}
+
+// Evidence says how well the beginning of a period or an outage is known, and which lines show it.
+type Evidence struct {
+	FromBound Bound `json:"from_bound,omitempty"`
+	// FromBoundUS is the possible error of the beginning, if that is known.
+	FromBoundUS trace.Time `json:"from_bound_us,omitempty"`
+	Refs        []Ref      `json:"refs,omitempty"`
+}
+
+// Bound says in which direction the true time may differ from an estimate. It is empty for the time of a log line.
+type Bound string
+
+// These are the bounds. For example, OrEarlier means that the event happened at the reported time or before.
+const (
+	About     Bound = "about"
+	OrEarlier Bound = "or-earlier"
+	OrLater   Bound = "or-later"
+)
+
+// Ref is a line of a file, counted from 1.
+type Ref struct {
+	File string `json:"file"`
+	Line int    `json:"line"`
+}
+
+// IsLike reports whether two periods differ only in their times and their evidence.
+func (p Period) IsLike(other Period) bool {
+	return p.Condition == other.Condition && p.Leads == other.Leads && p.Term == other.Term && p.Inferred == other.Inferred &&
+		p.Side == other.Side && p.AfterLastLine == other.AfterLastLine && p.Partly == other.Partly && p.Learner == other.Learner
 }
 
 // Condition says whether a node takes part in its cluster, and what hinders it.
@@ -102,12 +137,15 @@ const (
 	CutOff   Condition = "cut-off"
 	NoVote   Condition = "no-vote"
 	Sealed   Condition = "sealed"
+	// NotStarted is for a member that has been added to the cluster, and whose process has never run.
+	NotStarted Condition = "not-started"
 )
 
 // These conditions count neither way.
 const (
-	Unknown Condition = "unknown"
-	Removed Condition = "removed"
+	Unknown  Condition = "unknown"
+	Removed  Condition = "removed"
+	NotAdded Condition = "not-added" // The node becomes a member later.
 )
 
 // TakesPart reports whether a node is known to run and to be in contact with its cluster.
@@ -116,7 +154,13 @@ func (k Condition) TakesPart() bool {
 }
 
 // IsAway reports whether a member is known not to take part.
-func (k Condition) IsAway() bool { return !k.TakesPart() && k != Unknown && k != Removed }
+func (k Condition) IsAway() bool { return !k.TakesPart() && k != Unknown && k.IsOfMember() }
+
+// IsOfMember reports whether a node belongs to its cluster.
+func (k Condition) IsOfMember() bool { return k != Removed && k != NotAdded }
+
+// IsFault reports whether anything is known to be wrong with a node, or it has been removed.
+func (k Condition) IsFault() bool { return k != Runs && k != Unknown && k != NotAdded }
 
 // HasEnded reports whether a node's process is gone.
 func (k Condition) HasEnded() bool { return k == Crashed || k == Exited || k == Stopped || k == Down }
@@ -133,11 +177,18 @@ const Unended trace.Time = math.MaxInt64 >> 11
 // Has reports whether a time is within the span.
 func (s Span) Has(at trace.Time) bool { return s.From <= at && at < s.To }
 
-// Outage is a time in which clients could not be served.
+// Outage is a time in which some clients could not be served, or tablets had too few replicas.
 type Outage struct {
 	Span
-	Kind  OutageKind `json:"kind"`
-	Nodes []NodeRef  `json:"nodes,omitempty"` // Nodes is set for KnowsNoLeader and AnswersNoReads.
+	Kind OutageKind `json:"kind"`
+	// Nodes is set for KnowsNoLeader and AnswersNoReads, and for FailedRequests that the servers logged.
+	Nodes []NodeRef `json:"nodes,omitempty"`
+	Table string    `json:"table,omitempty"`
+	Count int       `json:"count,omitempty"` // Count is the number of affected tablets or requests.
+	// Total is the number of tablets in the table. It is 0 if the logs may not show them all, and Count is then a lower bound.
+	Total int `json:"total,omitempty"`
+	Evidence
+	ToBound Bound `json:"to_bound,omitempty"`
 }
 
 // OutageKind says why clients could not be served.
@@ -145,20 +196,27 @@ type OutageKind string
 
 // These are the kinds of outages.
 const (
-	NoLeader       OutageKind = "no-leader"
-	NoMajority     OutageKind = "no-majority" // There is a leader, but it can commit nothing.
-	WritesRefused  OutageKind = "writes-refused"
-	KnowsNoLeader  OutageKind = "knows-no-leader"
-	AnswersNoReads OutageKind = "answers-no-reads"
-	FailedRequests OutageKind = "failed-requests"
-	WrongAnswers   OutageKind = "wrong-answers"
+	NoLeader        OutageKind = "no-leader"
+	NoMajority      OutageKind = "no-majority" // There is a leader, but it can commit nothing.
+	WritesRefused   OutageKind = "writes-refused"
+	KnowsNoLeader   OutageKind = "no-leader-known" // Some members, perhaps not all, knew of no leader.
+	AnswersNoReads  OutageKind = "member"          // A member runs, but serves no requests.
+	Unavailable     OutageKind = "unavailable"
+	UnderReplicated OutageKind = "under-replicated"
+	FailedRequests  OutageKind = "failed-requests"
+	WrongAnswers    OutageKind = "wrong-answers"
 )
+
+// IsOfTablets reports whether the outage is that of some tablets of one table.
+func (k OutageKind) IsOfTablets() bool { return k == Unavailable || k == UnderReplicated }
 
 // IsOfCluster reports whether the outage hits every client, whichever node it asks.
 func (k OutageKind) IsOfCluster() bool { return k == NoLeader || k == NoMajority || k == WritesRefused }
 
 // IsOfClients reports whether the outage is known from the clients' own history.
-func (k OutageKind) IsOfClients() bool { return k == FailedRequests || k == WrongAnswers }
+func (o Outage) IsOfClients() bool {
+	return o.Kind == WrongAnswers || o.Kind == FailedRequests && len(o.Nodes) == 0
+}
 
 // Link is a time in which something held between two nodes.
 type Link struct {
@@ -175,6 +233,8 @@ type TabletCounts struct {
 	Total           int        `json:"total"`
 	Unavailable     int        `json:"unavailable,omitempty"`
 	UnderReplicated int        `json:"under_replicated,omitempty"`
+	// Lost counts those of the unavailable tablets whose every replica was on a disk that has been emptied.
+	Lost int `json:"lost,omitempty"`
 	// AtLeast is true if the logs may not show every tablet, or not every tablet's health.
 	AtLeast bool `json:"at_least,omitempty"`
 }
@@ -263,19 +323,11 @@ func (e *Event) IsMessage() bool {
 	return e.Kind.IsOfClient() && e.From+e.To != 0
 }
 
-// Stop is a moment at which the story pauses.
+// Stop is a moment at which the story pauses. Its words are in the lesson that plays it, where the user can edit them.
 type Stop struct {
 	At    trace.Time  `json:"at_us"`
 	Phase trace.Phase `json:"phase"`
 	// Nodes are highlighted. Events are indexes into Chronicle.Events, in order, of the lines that the stop is about.
 	Nodes  []NodeRef `json:"nodes,omitempty"`
 	Events []int     `json:"events,omitempty"`
-	Words
-}
-
-// Words is the text of a stop. A playback moves it to its lesson, where the user can edit it.
-type Words struct {
-	Caption string `json:"caption,omitempty"`
-	Note    string `json:"note,omitempty"`
-	Watch   string `json:"watch,omitempty"` // Watch is shown during the step to the stop.
 }

@@ -18,9 +18,11 @@ type Moment struct {
 func (c *Chronicle) Moment(at trace.Time) Moment { return Moment{Chronicle: c, At: at} }
 
 // State returns the period that a node is in.
-func (m Moment) State(n NodeRef) Period {
+func (m Moment) State(n NodeRef) Period { return m.Node(n).Periods[m.periodOf(n)] }
+
+func (m Moment) periodOf(n NodeRef) int {
 	periods := m.Node(n).Periods
-	return periods[max(0, sort.Search(len(periods), func(i int) bool { return periods[i].From > m.At })-1)]
+	return max(0, sort.Search(len(periods), func(i int) bool { return periods[i].From > m.At })-1)
 }
 
 // Where returns the nodes that pass a test.
@@ -38,21 +40,26 @@ func (c *Chronicle) TabletServers() []NodeRef {
 	return c.Where(func(n NodeRef) bool { return c.Node(n).TabletServer })
 }
 
-// Members returns the masters, or the members of a Raft group or a ring, without those that have been removed.
+// Members returns the masters, or the members of a Raft group or a ring, without those that have left or not yet joined.
 func (m Moment) Members() []NodeRef {
-	return m.Where(func(n NodeRef) bool { return !m.Node(n).TabletServer && m.State(n).Condition != Removed })
+	return m.Where(func(n NodeRef) bool { return !m.Node(n).TabletServer && m.State(n).Condition.IsOfMember() })
 }
 
-// Away returns the members that are known not to take part.
+// Voters returns the members that are no learners.
+func (m Moment) Voters() []NodeRef {
+	return slices.DeleteFunc(m.Members(), func(n NodeRef) bool { return m.State(n).Learner })
+}
+
+// Away returns the voters that are known not to take part.
 func (m Moment) Away() []NodeRef {
-	return slices.DeleteFunc(m.Members(), func(n NodeRef) bool { return !m.State(n).Condition.IsAway() })
+	return slices.DeleteFunc(m.Voters(), func(n NodeRef) bool { return !m.State(n).Condition.IsAway() })
 }
 
 // LacksMajority reports whether so many voters are away that the others are no majority. Logs that name fewer than three
 // voters have probably missed some. A voter that is stopping may still vote, so it counts only once there is no leader.
 func (m Moment) LacksMajority() bool {
 	const usual = 3
-	members, away := len(m.Members()), m.Away()
+	members, away := len(m.Voters()), m.Away()
 	if m.Outage(NoLeader) == nil {
 		away = slices.DeleteFunc(away, func(n NodeRef) bool { return m.State(n).Condition == Stopping })
 	}
@@ -98,8 +105,13 @@ func (m Moment) Suffering(kind OutageKind) []NodeRef {
 }
 
 // Present returns the links that hold at this moment.
-func (m Moment) Present(links []Link) []Link {
-	return slices.DeleteFunc(slices.Clone(links), func(l Link) bool { return !l.Has(m.At) })
+func (m Moment) Present(links []Link) (present []Link) {
+	for _, l := range links {
+		if l.Has(m.At) {
+			present = append(present, l)
+		}
+	}
+	return present
 }
 
 // Separates reports whether a message from one node is known not to reach another.
@@ -109,7 +121,7 @@ func (m Moment) Separates(from, to NodeRef) bool {
 	}
 	sender, receiver := m.State(from).Condition, m.State(to).Condition
 	isAcrossCut := (sender == CutOff) != (receiver == CutOff) && !m.State(from).Partly && !m.State(to).Partly
-	isDeaf := receiver.HasEnded() || receiver == Paused || receiver == Silent
+	isDeaf := receiver.HasEnded() || receiver == Paused || receiver == Silent || receiver == NotStarted
 	return isAcrossCut || isDeaf || slices.ContainsFunc(m.Cuts, joins)
 }
 
@@ -254,7 +266,7 @@ func (m Moment) Contradicted() *Event {
 
 // HasFault reports whether anything is known to be wrong with a node at some time.
 func (n *Node) HasFault() bool {
-	return slices.ContainsFunc(n.Periods, func(p Period) bool { return p.Condition != Runs && p.Condition != Unknown })
+	return slices.ContainsFunc(n.Periods, func(p Period) bool { return p.Condition.IsFault() })
 }
 
 // Bystander is the rank of a node to which nothing happens.
@@ -271,4 +283,47 @@ func (c *Chronicle) Rank(n NodeRef) int {
 		return 2
 	}
 	return Bystander
+}
+
+// Troubles returns the whole time of each thing that is wrong at this moment.
+func (m Moment) Troubles() (all []Span) {
+	for _, n := range m.All() {
+		if fault, isFaulty := m.Fault(n); isFaulty {
+			all = append(all, fault)
+		}
+		if m.IsStale(n) {
+			all = append(all, Span{From: m.At, To: m.Node(n).spanOf(m.periodOf(n)).To})
+		}
+	}
+	for _, l := range slices.Concat(m.Present(m.Cuts), m.Present(m.Suspicions)) {
+		all = append(all, l.Span)
+	}
+	for i := range m.Outages {
+		if o := &m.Outages[i]; o.Has(m.At) {
+			all = append(all, o.Span)
+		}
+	}
+	return all
+}
+
+// Fault returns the time from when a node last ran well until it does so again, or false if nothing is wrong with it. A
+// node that was away still counts as that while its state is unknown, because it is back only when it is heard from.
+func (m Moment) Fault(n NodeRef) (Span, bool) {
+	node := m.Node(n)
+	isFaulty := func(i int) bool {
+		k := node.Periods[i].Condition
+		return k.IsFault() || k == Unknown && i > 0 && node.Periods[i-1].Condition.IsAway()
+	}
+	first := m.periodOf(n)
+	last := first
+	if !isFaulty(first) || node.Periods[first].Condition == Removed {
+		return Span{}, false
+	}
+	for first > 0 && isFaulty(first-1) {
+		first--
+	}
+	for last+1 < len(node.Periods) && isFaulty(last+1) {
+		last++
+	}
+	return Span{From: node.Periods[first].From, To: node.spanOf(last).To}, true
 }

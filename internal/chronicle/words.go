@@ -1,6 +1,7 @@
 package chronicle
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -32,12 +33,16 @@ var wordings = map[Condition]Wording{
 	CutOff:       {"cut off", "is cut off", "are cut off"},
 	NoVote:       {"no vote", "has no vote", "have no vote"},
 	Sealed:       {"sealed", "is sealed", "are sealed"},
+	NotStarted:   {"not started", "has not started yet", "have not started yet"},
 	Removed:      {"removed", "has been removed", "have been removed"},
 	Unknown:      {"unknown", "is in an unknown state", "are in an unknown state"},
 }
 
-// Wording returns how a condition reads. It is empty for Runs.
+// Wording returns how a condition reads. It is empty for Runs and NotAdded.
 func (k Condition) Wording() Wording { return wordings[k] }
+
+// CompareNames orders the names of nodes for display, with t2 before t10.
+func CompareNames(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) }
 
 // Names lists some nodes as "m1, m2 and m3". It counts those beyond the first few.
 func (c *Chronicle) Names(nodes []NodeRef) string { return prose.And(c.fewNames(nodes)) }
@@ -120,7 +125,7 @@ func (m Moment) SeveralAreAway() bool { return m.System == Ring && len(m.Away())
 
 // AwayCount returns words such as "2 of 3 masters are away".
 func (m Moment) AwayCount() string {
-	members := len(m.Members())
+	members := len(m.Voters())
 	if m.System == Ring {
 		members += m.MoreNodes
 	}
@@ -192,7 +197,7 @@ func (m Moment) FaultClauses() (all []string) {
 	for i := range m.Nodes {
 		condition := m.State(NodeRef(i + 1)).Condition
 		words := condition.Wording()
-		if condition == Runs || condition == Unknown || slices.Contains(told, words.One) {
+		if !condition.IsFault() || slices.Contains(told, words.One) {
 			continue
 		}
 		alike := m.Where(func(n NodeRef) bool { return m.State(n).Condition.Wording().One == words.One })

@@ -38,7 +38,7 @@ func TestARehearsalHasTheLeadersAndOutagesOfTheStory(t *testing.T) {
 	for _, name := range []string{"cut-then-kill-again", "13102", "pair-cut", "12010"} {
 		logs := logsWithStories(t, capturetest.Path(t, "trials/judged/"+name))
 		in := ofLogs(t, logs, recorded.Options{Incident: 1})
-		story := chronicle.Decode(logs.Report.Incidents[0].Stops[0].Story)[0]
+		story := chronicle.Decode(logs.Report.Incidents[0].Picture)[0]
 		from, to := trace.Time(in.ComparedFrom-story.Began()), trace.Time(in.ComparedTo-story.Began())
 
 		var leaderless trace.Time

@@ -209,7 +209,7 @@ func TestTicket(t *testing.T) {
 	logs := trueCauses(t, "slow-leader-3.7")
 	a, n := assessTrueCause(t, "slow-leader-3.7", 2), &logs.Report.Incidents[1]
 	n.Headline = "<img src=x> [a](http://b) @all | `c`\n# d"
-	n.Steps = []report.Step{{Kind: report.StepClients, Text: "*8* failed.", Key: true,
+	n.Steps = []report.Step{{Kind: report.StepClients, Text: "*8* failed.",
 		Refs: []report.Ref{{File: "a_b.log", Line: 3}}}}
 	text := Ticket(&logs.Report, 1, a, nil)
 	assert.True(t, strings.HasPrefix(text, "## \\<img src=x\\> \\[a\\](http\\://b) \\@all \\| \\`c\\` \\# d\n"), text)

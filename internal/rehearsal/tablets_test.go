@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace/query"
+	"tabletop/internal/chronicle"
 	"tabletop/internal/rehearsal/cure"
 	"tabletop/internal/rehearsal/recorded"
 	"tabletop/internal/rehearsal/remedy"
@@ -22,7 +23,6 @@ import (
 	"tabletop/internal/testkit/testsize"
 	"tabletop/replay"
 	"tabletop/replay/formats"
-	"tabletop/replay/report"
 	"tabletop/replay/source"
 	"tabletop/scenes"
 )
@@ -107,7 +107,7 @@ func TestPredictedCuresAreWhatRealKuduDid(t *testing.T) {
 			_, a := assessKudu(t, "kudu-cures/"+name)
 			measured := 0
 			for _, n := range kuduLogs(t, "kudu-cures/"+name+"-cured", "*").Report.Incidents {
-				if loss, found := (recorded.Recording{Losses: n.Losses}).Loss(report.OutageUnavailable); found {
+				if loss, found := (recorded.Recording{Losses: n.Losses}).Loss(chronicle.Unavailable); found {
 					measured += loss.Count
 				}
 			}

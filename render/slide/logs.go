@@ -48,7 +48,7 @@ func OfLesson(title string, t *trace.Trace) Story {
 	lesson := t.Header.Lesson
 	story := Story{Trace: t, Title: title, Opening: opening(t), Summary: lesson.Summary, Illegal: query.WrongAnswers(lesson)}
 	for _, stop := range lesson.Stops {
-		story.Stops = append(story.Stops, Stop{Event: stop.Event, Caption: trace.Visible(stop.Caption), Skipped: stop.Skipped})
+		story.Stops = append(story.Stops, Stop{Event: stop.Event, Caption: trace.Visible(stop.Caption)})
 		story.Shown = append(story.Shown, query.FocusOf(t, stop))
 		grounds := Grounds{Note: stop.Note, Lines: stop.Lines(), Remark: stop.Remark, Reworded: stop.Reworded}
 		story.Grounds = append(story.Grounds, grounds)

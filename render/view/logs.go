@@ -37,7 +37,7 @@ func (m *Model) logs() *viewmodel.Logs {
 	}
 	if *k = (keptLogs{of: t, read: viewmodel.ReadLogs(t)}); k.read != nil {
 		c := k.read.Chronicle
-		k.lanes = chart.Fold(c, c.Lanes(t))
+		k.lanes = chart.Fold(c)
 		k.chosen = matrix.Choose(m.State(), content.CastOf(t, k.read), m.cluster())
 		k.hasClient = slices.ContainsFunc(c.Events, func(e chronicle.Event) bool { return e.Kind.IsOfClient() })
 	}

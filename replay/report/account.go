@@ -127,8 +127,7 @@ func (r *Report) Account(index int) Account {
 	a.From, a.To, a.Headline, a.KnownAs = n.From, n.To, n.Headline, n.KnownAs
 	a.Parts = slices.Concat(r.withoutLogs(n.Cluster), n.parts(), a.Parts)
 	a.Chart = r.chart(n.Cluster, n)
-	// The earliest releases marked no steps as key steps, and had no field Because.
-	a.Steps = slices.DeleteFunc(n.Timeline(), func(s Step) bool { return !s.Key && n.Because != "" })
+	a.Steps = slices.DeleteFunc(slices.Clone(n.Steps), Step.IsOfState)
 	a.Observations = n.Observations
 	if len(a.Observations) == 0 {
 		a.Observations = ofSteps(a.Steps, a.Lines)
@@ -166,8 +165,9 @@ func (r *Report) withoutLogs(cluster int) []Part {
 // the list of other incidents. The index is that of the account's own incident, or -1 if it has none.
 func (r *Report) accountOf(cluster, index int) Account {
 	a := Account{Number: index + 1, Cluster: cluster, Parts: []Part{}}
-	if states := r.StatesOf(cluster); states != nil {
-		a.SeveralDays = timeOf(states.From).Format(time.DateOnly) != timeOf(states.To).Format(time.DateOnly)
+	if c := r.ChronicleOf(cluster); c != nil {
+		from, to := c.Times()
+		a.SeveralDays = from.Format(time.DateOnly) != to.Format(time.DateOnly)
 	}
 	hasNodes := slices.ContainsFunc(r.Nodes, func(n Node) bool { return n.Cluster == cluster })
 	for _, end := range r.AtEnd {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/withdrawn"
 )
 
@@ -45,6 +46,7 @@ func ReadAccount(text json.RawMessage) *Account {
 		return nil
 	}
 	s.withdrawAdvice()
+	s.Chart.renameLooks()
 	return &s.Account
 }
 
@@ -60,6 +62,29 @@ func (s *storedAccount) withdrawAdvice() {
 		for i, cell := range row {
 			if strings.HasPrefix(cell, "https://") && isUnsafe(cell) {
 				row[i] = withdrawn.Link(cell)
+			}
+		}
+	}
+}
+
+// formerLooks has the looks that stored charts may have under another name. One that no chart draws any more has none.
+var formerLooks = map[chronicle.Look]chronicle.Look{
+	"serving":          "",
+	"presumably-leads": chronicle.Leads,
+	"knows-no-leader":  chronicle.Look(chronicle.KnowsNoLeader),
+	"serves-nobody":    chronicle.Look(chronicle.AnswersNoReads),
+	"failed":           chronicle.Look(chronicle.FailedRequests),
+	"wrong":            chronicle.Look(chronicle.WrongAnswers),
+}
+
+func (c *Chart) renameLooks() {
+	if c == nil {
+		return
+	}
+	for _, lane := range c.Lanes {
+		for i, bar := range lane.Bars {
+			if look, isFormer := formerLooks[bar.Look]; isFormer {
+				lane.Bars[i].Look = look
 			}
 		}
 	}

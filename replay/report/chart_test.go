@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"tabletop/internal/chronicle"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -24,7 +26,7 @@ func takingTurns(turns int) *Report {
 		}
 		states.Nodes = append(states.Nodes, node)
 	}
-	return &Report{States: []States{states}, Files: []File{{Nodes: []string{"m1", "m2", "m3"}}}}
+	return &Report{Chronicles: []*chronicle.Chronicle{states.Chronicle()}}
 }
 
 func TestMembersThatTakeTurnsDoNotAllSeemToLead(t *testing.T) {
@@ -32,7 +34,7 @@ func TestMembersThatTakeTurnsDoNotAllSeemToLead(t *testing.T) {
 	for _, turns := range []int{3, 15, 90, 600, 6000} {
 		chart := takingTurns(turns).chart(0, nil)
 		require.NotNil(t, chart)
-		text := chart.Text(width, func(_ Tone, symbols string) string { return symbols })
+		text := chart.Text(width, func(_ chronicle.Tone, symbols string) string { return symbols })
 
 		leading := strings.Count(strings.Join(text.Lanes, ""), "█")
 		if turns < width {

@@ -1,10 +1,8 @@
 package report
 
 import (
-	"slices"
-	"strings"
-
 	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
 )
 
 // Incident is one cause together with its effects on the cluster and its clients.
@@ -21,8 +19,8 @@ type Incident struct {
 	// the fault itself. Both are empty in traces saved by earlier releases.
 	Harm    string `json:"harm,omitempty"`
 	Because string `json:"because,omitempty"`
-	// WorstHarm stands for the incident in the account of another. It names no cause. Traces saved by earlier releases
-	// have none.
+	// WorstHarm stands for the incident in the account of another. It gives the harm, and the fault in a few words. Traces
+	// saved by earlier releases have none.
 	WorstHarm string `json:"worst_harm,omitempty"`
 	// States is the part of the cluster's states that Harm and Because tell of. A node has only the intervals of its
 	// faults. Traces saved by earlier releases have none.
@@ -48,8 +46,7 @@ type Incident struct {
 	Findings   []int  `json:"findings"` // Findings holds indexes into Report.Findings.
 	// Main marks the incident of each cluster that hurt clients most. The summary opens with it.
 	Main bool `json:"main"`
-	// Steps are the incident's key events, ordered by kind: the cause, the effects on the cluster, and the effects on
-	// clients.
+	// Steps are the stops of the incident's story, in order of time.
 	Steps []Step `json:"steps"`
 	// FailedOperations counts the operations that got an error or no answer. WrongAnswers counts the answers that
 	// contradict an acknowledged operation.
@@ -75,17 +72,17 @@ type Incident struct {
 	KnownAs string `json:"known_as,omitempty"`
 	// Scene names the lesson that teaches this kind of incident, if there is one.
 	Scene string `json:"scene,omitempty"`
-	// Stops are the moments at which playback of the incident pauses. An import computes them only on request. They are
-	// left out of the incident's JSON, because a saved trace keeps them in a separate list.
-	Stops []Stop `json:"-"`
+	// Story is what a playback needs besides Steps. An import keeps it only on request. It is left out of the incident's
+	// JSON, because a saved trace has it in a separate list.
+	Story `json:"-"`
 }
 
 // Loss measures the longest interval in which tablets were unavailable or under-replicated, or the cluster had no
 // working leader.
 type Loss struct {
-	Kind    OutageKind `json:"kind"`
-	Count   int        `json:"count"`              // Count is the number of tablets, or of leaderless intervals.
-	AtLeast bool       `json:"at_least,omitempty"` // AtLeast is true if the logs may not show all tablets.
+	Kind    chronicle.OutageKind `json:"kind"`
+	Count   int                  `json:"count"`              // Count is the number of tablets, or of leaderless intervals.
+	AtLeast bool                 `json:"at_least,omitempty"` // AtLeast is true if the logs may not show all tablets.
 	// LeastUS is roughly how long the loss lasted, and MostUS is an upper bound if the logs give one. Both are in
 	// microseconds. The field Lasted gives the duration in words, as it appears in Incident.Harm.
 	LeastUS trace.Time `json:"least_us"`
@@ -169,6 +166,14 @@ type Cause struct {
 	Parts []Cause `json:"parts,omitempty"`
 }
 
+// Each returns the separate faults of a cause.
+func (k Cause) Each() []Cause {
+	if len(k.Parts) == 0 {
+		return []Cause{k}
+	}
+	return k.Parts
+}
+
 // GarbageCollection is the Cause.Reason of a pause that the node's log attributes to garbage collection.
 const GarbageCollection = "garbage collection"
 
@@ -186,76 +191,40 @@ type Span struct {
 	FromBoundUS trace.Time `json:"from_bound_us,omitempty"`
 	// FromBound and ToBound say whether the true times may be earlier or later. They are empty for an exact time taken
 	// from a log line.
-	FromBound Bound `json:"from_bound,omitempty"`
-	ToBound   Bound `json:"to_bound,omitempty"`
+	FromBound chronicle.Bound `json:"from_bound,omitempty"`
+	ToBound   chronicle.Bound `json:"to_bound,omitempty"`
 }
-
-// Bound says in which direction the true time may differ from an estimated time.
-type Bound string
-
-// These are the values of Bound. For example, OrEarlier means that the event happened at the reported time or before.
-const (
-	About     Bound = "about"
-	OrEarlier Bound = "or-earlier"
-	OrLater   Bound = "or-later"
-)
 
 // StepKind says whether a step describes the cause, an effect on the cluster, or an effect on clients.
 type StepKind string
 
-// These are the kinds of steps, in the order in which Incident.Steps lists them.
+// These are the kinds of steps.
 const (
 	StepCause   StepKind = "cause"
 	StepCluster StepKind = "cluster"
 	StepClients StepKind = "clients"
 )
 
-// Step describes one event of an incident in a sentence, and cites the log lines that show it.
+// Step is one stop of an incident's story: a sentence, and the log lines that show it.
 type Step struct {
-	Kind  StepKind `json:"kind"`
-	At    string   `json:"at"`
-	Text  string   `json:"text"`
-	Nodes []string `json:"nodes"` // Nodes holds the ids of the nodes that the step is about.
-	Refs  []Ref    `json:"refs"`
-	Quote *Quote   `json:"quote,omitempty"` // Quote is the log line that best shows the step.
-	// Stop is the step's position in Incident.Stops, counting from 1. It is 0 for a cause without a known time, and in
-	// reports from earlier releases.
-	Stop int  `json:"stop,omitempty"`
-	Key  bool `json:"key,omitempty"` // Key is true for the few steps that the short report shows.
-	// Excerpt is the important part of Quote.
-	Excerpt string `json:"excerpt,omitempty"`
-	// About selects the diagram that playback shows for this step, such as that of the tablets. It is empty for the
-	// default diagram.
-	About StepSubject `json:"about,omitempty"`
-	// ShownAt is the time at which playback should pause for this step. It is set only if the step is best seen some
-	// time after it happened.
-	ShownAt *string `json:"shown_at,omitempty"`
+	Stop  int         `json:"stop"` // Stop counts from 1, as the page and `export --at` do.
+	Kind  StepKind    `json:"kind"`
+	Phase trace.Phase `json:"phase"`
+	At    string      `json:"at"`
+	Text  string      `json:"text"`
+	Nodes []string    `json:"nodes"` // Nodes holds the ids of the nodes that the step is about.
+	Refs  []Ref       `json:"refs"`
+	Quote *Quote      `json:"quote,omitempty"` // Quote is the log line that best shows the step.
 }
+
+// IsOfState reports whether the step only describes the cluster before or after the incident.
+func (s Step) IsOfState() bool { return s.Phase == trace.PhaseBefore || s.Phase == trace.PhaseEnd }
 
 // Quote is the message of a log line, without the line's prefix.
 type Quote struct {
 	Ref
 	Stamp string `json:"stamp"` // Stamp is the time of day as logged, without clock correction.
 	Text  string `json:"text"`
-}
-
-// Timeline returns the steps in order of time. Reports from earlier releases do not number their steps, so those are
-// sorted by At, and a step saying that the cause is unknown goes last.
-func (n *Incident) Timeline() []Step {
-	steps := slices.Clone(n.Steps)
-	if slices.ContainsFunc(steps, func(s Step) bool { return s.Stop > 0 }) {
-		steps = slices.DeleteFunc(steps, func(s Step) bool { return s.Stop == 0 })
-		slices.SortFunc(steps, func(a, b Step) int { return a.Stop - b.Stop })
-		return steps
-	}
-	noCauseFits := n.Cause.Kind == CauseUnknown && len(n.Cause.Candidates) == 0
-	unrecognised := noCauseFits && len(steps) > 1 && len(steps[0].Refs) == 0
-	if unrecognised {
-		steps[0].At = n.To
-		steps = append(steps[1:], steps[0])
-	}
-	slices.SortStableFunc(steps, func(a, b Step) int { return strings.Compare(a.At, b.At) })
-	return steps
 }
 
 // MainIncident returns the index of the incident of a cluster that hurt clients most, or -1 if the cluster has none.
@@ -285,17 +254,7 @@ func (n *Incident) times() []*string {
 		all = append(all, &n.Unusual[i].At)
 	}
 	for i := range n.Steps {
-		all = append(all, &n.Steps[i].At, n.Steps[i].ShownAt)
+		all = append(all, &n.Steps[i].At)
 	}
 	return all
 }
-
-// StepSubject names what a step of an incident concerns, such as tablets, so that playback can choose a diagram.
-type StepSubject string
-
-// Playback has a special diagram for each of these subjects.
-const (
-	AboutTablets StepSubject = "tablets"
-	// AboutSoftState marks a step about what a Kudu master keeps only in memory. The master is the first in Step.Nodes.
-	AboutSoftState StepSubject = "soft-state"
-)

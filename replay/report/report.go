@@ -16,6 +16,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
 )
 
 // Report is an import as `tabletop replay --json` prints it. Times are RFC 3339 in UTC with nanoseconds, corrected by
@@ -54,6 +55,9 @@ type Report struct {
 	Caveats        []Caveat    `json:"caveats,omitempty"`
 	Events         int         `json:"events"`
 	TraceHash      string      `json:"trace_hash"`
+
+	// Chronicles has the chronicle of each cluster that has logs. States is their JSON form.
+	Chronicles []*chronicle.Chronicle `json:"-"`
 }
 
 // EndState is how a cluster stands when its logs end, whatever time was asked for.
@@ -265,10 +269,7 @@ func (f Finding) Reason() string {
 }
 
 // Ref is a line of a file, counted from 1.
-type Ref struct {
-	File string `json:"file"`
-	Line int    `json:"line"`
-}
+type Ref = chronicle.Ref
 
 // Lines counts the lines of all files.
 type Lines struct {

@@ -1,9 +1,12 @@
 package report
 
-import "slices"
+import (
+	"slices"
 
-// States records the state of a cluster and its nodes over the whole time of the logs. The cluster's EndState and all
-// its charts are derived from it.
+	"tabletop/internal/chronicle"
+)
+
+// States is the JSON form of a cluster's chronicle: the state of the cluster and its nodes over the whole time of the logs.
 type States struct {
 	Cluster int          `json:"cluster"`
 	From    string       `json:"from"`
@@ -36,6 +39,9 @@ type StateInterval struct {
 	Refs     []Ref     `json:"refs,omitempty"`
 }
 
+// IsFault reports whether anything is known to be wrong with the node.
+func (i StateInterval) IsFault() bool { return i.Trouble != "" || periodOf(i).Condition.IsFault() }
+
 // NodeState says whether a node took part in its cluster, and if not, why.
 type NodeState string
 
@@ -52,6 +58,10 @@ const (
 	StateDown    NodeState = "down"
 	StateRemoved NodeState = "removed"
 
+	// A member that is added while the logs run is first StateNotAdded, and then StateNotStarted until its process runs.
+	StateNotAdded   NodeState = "not-added"
+	StateNotStarted NodeState = "not-started"
+
 	// Only the nodes of a Cassandra ring get these states, because their processes take long to start and to stop.
 	StateStarting NodeState = "starting" // The process runs, but does not accept clients yet.
 	StateStopping NodeState = "stopping" // The process runs, but has been drained or is shutting down.
@@ -60,31 +70,15 @@ const (
 // Outage is an interval in which some clients could not be served, or tablets had too few replicas.
 type Outage struct {
 	Span
-	Kind  OutageKind `json:"kind"`
-	Nodes []string   `json:"nodes,omitempty"` // Nodes lists the members that served nobody or knew no leader.
-	Table string     `json:"table,omitempty"`
-	Count int        `json:"count,omitempty"` // Count is the number of affected tablets or requests.
+	Kind  chronicle.OutageKind `json:"kind"`
+	Nodes []string             `json:"nodes,omitempty"` // Nodes lists the members that served nobody, failed requests or knew no leader.
+	Table string               `json:"table,omitempty"`
+	Count int                  `json:"count,omitempty"` // Count is the number of affected tablets or requests.
 	// Total is the number of tablets in the table. It is 0 if the logs may not show them all, and Count is then a lower
 	// bound.
 	Total int   `json:"total,omitempty"`
 	Refs  []Ref `json:"refs,omitempty"`
 }
-
-// OutageKind says why clients could not be served.
-type OutageKind string
-
-// These are the kinds of outages.
-const (
-	OutageNoLeader        OutageKind = "no-leader"
-	OutageNoMajority      OutageKind = "no-majority"     // There is a leader, but it cannot commit anything.
-	OutageNoLeaderKnown   OutageKind = "no-leader-known" // Some members, perhaps not all, knew of no leader.
-	OutageWritesRefused   OutageKind = "writes-refused"
-	OutageMember          OutageKind = "member" // A member runs, but serves no requests.
-	OutageUnavailable     OutageKind = "unavailable"
-	OutageUnderReplicated OutageKind = "under-replicated"
-	OutageFailedRequests  OutageKind = "failed-requests"
-	OutageWrongAnswers    OutageKind = "wrong-answers"
-)
 
 // StatesOf returns the states of a cluster, or nil if the report has none for it.
 func (r *Report) StatesOf(cluster int) *States {
@@ -93,6 +87,22 @@ func (r *Report) StatesOf(cluster int) *States {
 		return nil
 	}
 	return &r.States[i]
+}
+
+// ChronicleOf returns the chronicle of a cluster, or nil if none of its nodes has a log.
+func (r *Report) ChronicleOf(cluster int) *chronicle.Chronicle {
+	if i := slices.IndexFunc(r.Chronicles, func(c *chronicle.Chronicle) bool { return c.Cluster == cluster }); i >= 0 {
+		return r.Chronicles[i]
+	}
+	return nil
+}
+
+// SetChronicles gives the report its clusters' chronicles, and the states that are their JSON form.
+func (r *Report) SetChronicles(all []*chronicle.Chronicle) {
+	r.Chronicles, r.States = all, []States{}
+	for _, c := range all {
+		r.States = append(r.States, StatesIn(c))
+	}
 }
 
 // within narrows s.From and s.To to the given time range, and drops the node intervals and outages that lie entirely

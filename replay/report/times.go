@@ -4,16 +4,14 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"time"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
 )
 
 // Stamp writes microseconds since 1970 as the times of a report are written: RFC 3339 with nanoseconds. Those of four-digit years
 // are in the order of their texts.
-func Stamp(us int64) string {
-	return time.UnixMicro(us).UTC().Format("2006-01-02T15:04:05.000000000Z")
-}
+func Stamp(us int64) string { return chronicle.Stamp(us) }
 
 // Origin returns when time 0 of a trace was, in microseconds since 1970. A simulation has no date: it begins with the year 0000.
 func Origin(t *trace.Trace) int64 {
@@ -48,6 +46,11 @@ func (r *Report) Within(since, until *int64, end int64) {
 	r.Copies = slices.DeleteFunc(r.Copies, func(c Copy) bool { return !shows(c.From, cmp.Or(c.To, &c.From)) })
 	for i := range r.States {
 		r.States[i].within(since, until)
+	}
+	for i, c := range r.Chronicles {
+		timeOf := func(at int64) trace.Time { return max(0, min(trace.Time(at-c.Began()), c.End)) }
+		from := timeOf(*cmp.Or(since, new(c.Began())))
+		r.Chronicles[i] = c.Between(from, max(from, timeOf(*cmp.Or(until, new(c.Began()+int64(c.End))))), c.All())
 	}
 	places := map[int]int{} // of the findings that stay
 	for i, f := range r.Findings {

@@ -125,11 +125,11 @@ func (d *desk) open(x workerproto.Request, files []source.File, progress func(do
 	for _, w := range made.Bursts() {
 		logs.Warnings = append(logs.Warnings, workerproto.Burst{FromUs: trace.Time(w.From - made.Origin), ToUs: trace.Time(w.To - made.Origin), Node: w.Node, Count: w.Count})
 	}
-	logs.GaveUp, logs.Stops, logs.Quotes = made.GaveUp(), report.StopsOf(r.Incidents), quotes(made, x.Scene)
+	logs.GaveUp, logs.Stories, logs.Quotes = made.GaveUp(), report.StoriesOf(r.Incidents), quotes(made, x.Scene)
 	for _, f := range r.Files {
 		logs.Files = append(logs.Files, report.File{Path: f.Path, Dialect: f.Dialect, Nodes: f.Nodes})
 	}
-	logs.Nodes, logs.States, logs.AtEnd, logs.GraveLines = r.Nodes, r.States, r.AtEnd, r.GraveLines
+	logs.Nodes, logs.Chronicles, logs.AtEnd, logs.GraveLines = r.Nodes, r.Chronicles, r.AtEnd, r.GraveLines
 	logs.Observations = r.KeyObservations()
 	for _, c := range r.Copies {
 		logs.Copies = append(logs.Copies, report.Copy{Target: c.Target, From: c.From, To: c.To})

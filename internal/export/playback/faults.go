@@ -17,12 +17,8 @@ import (
 func (s Source) faultCommands() (all []insertion) {
 	var causes []report.Cause
 	for _, n := range s.Incidents {
-		switch {
-		case n.Cluster != s.Cluster:
-		case len(n.Cause.Parts) == 0:
-			causes = append(causes, n.Cause)
-		default:
-			causes = append(causes, n.Cause.Parts...)
+		if n.Cluster == s.Cluster {
+			causes = append(causes, n.Cause.Each()...)
 		}
 	}
 	links := slices.DeleteFunc(slices.Clone(causes), func(k report.Cause) bool { return k.Kind != report.CauseLink })

@@ -59,7 +59,7 @@ func sourceOf(m *replay.Import, cluster int) playback.Source {
 }
 
 func play(m *replay.Import, incident int) *trace.Trace {
-	return sourceOf(m, m.Report.Incidents[incident].Cluster).Incident(incident).Trace
+	return sourceOf(m, m.Report.Incidents[incident].Cluster).Story(incident).Trace
 }
 
 func captionsOf(t *trace.Trace) (all []string) {

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/internal/chronicle"
 	"tabletop/replay/report"
@@ -30,8 +31,6 @@ type Source struct {
 	// Report is the report that Incidents came from, and may be nil. If it is set, a playback includes the incident's
 	// account, and omits the common folder from file paths.
 	Report *report.Report
-	// Observations adds a stop for each observation between two turning points. Such a stop has a name instead of a number.
-	Observations bool
 }
 
 // Playback is a trace whose header contains the lesson that steps through it.
@@ -41,70 +40,63 @@ type Playback struct {
 	Places []trace.EventID
 }
 
-// Incident returns the playback of s.Incidents[index], which must belong to the source's cluster. It pauses at the
-// numbered stops, to which talks and links refer.
-func (s Source) Incident(index int) Playback {
-	return s.playIncident(index, s.numbered(index), s.chronicleOf(index))
-}
-
-// Story is like Incident, but pauses at the five to eight stops of the incident's story, and numbers those. An incident
-// from a trace of an earlier release has no story, and is played as by Incident.
+// Story returns the playback of s.Incidents[index], which must belong to the source's cluster. It pauses at the stops of the
+// incident's story.
 func (s Source) Story(index int) Playback {
-	c := s.chronicleOf(index)
-	if c == nil {
-		return s.Incident(index)
+	n := &s.Incidents[index]
+	pictures := chronicle.Decode(n.Picture)
+	if len(pictures) > 0 {
+		s.Trace = s.Trace.Renamed(namesIn(pictures[0], s.Trace))
 	}
-	return s.playIncident(index, s.storyStops(c), c)
-}
-
-// Watch is like Story, but the story's stops have names, and the numbered stops are there too. Step passes over those.
-func (s Source) Watch(index int) Playback {
-	c := s.chronicleOf(index)
-	if c == nil {
-		return s.Incident(index)
-	}
-	numbered, told := s.numbered(index), s.storyStops(c)
-	for i := range numbered {
-		numbered[i].skipped = true
-	}
-	for i := range told {
-		told[i].name = fmt.Sprint(chronicle.StopPrefix, i+1)
-	}
-	return s.playIncident(index, append(numbered, told...), c)
-}
-
-func (s Source) numbered(index int) []insertion {
-	stops := s.Incidents[index].Stops
-	if len(stops) == 0 {
-		stops = stopsOfSteps(&s.Incidents[index])
-	}
-	return s.insertionsOf(stops)
-}
-
-func (s Source) playIncident(index int, stops []insertion, c *chronicle.Chronicle) Playback {
-	n, p := &s.Incidents[index], s.play(stops)
+	p := s.play(stopsOf(n))
 	lesson := p.Trace.Header.Lesson
 	began := s.Trace.Header.Origin.At + int64(s.timeOf(n.From))
 	lesson.Title, lesson.Summary = "Incident at "+trace.TimeOfDay(began)[:len("15:04:05")], cmp.Or(n.Overview, n.Headline)
 	lesson.Stops[len(lesson.Stops)-1].Scene = n.Scene
-	folder := ""
+	for i := range lesson.Stops {
+		lesson.Stops[i].Name = fmt.Sprint(chronicle.StopPrefix, i+1)
+	}
 	if s.Report != nil {
-		lesson.Account, folder = s.Report.Account(index).Stored(), s.Report.CommonFolder()
-		shortenPaths(lesson, folder)
+		lesson.Account = s.Report.Account(index).Stored()
+		shortenPaths(lesson, pictures, s.Report.CommonFolder())
 	}
-	if c != nil && s.Report != nil {
-		from, to := c.Times()
-		c.SetChart(s.Report.ChartBetween(s.Cluster, from, to))
-	}
-	if c != nil {
-		p.Trace.Header.Chronicles = forPicture(c, folder)
-	}
+	p.Trace.Header.Chronicles = chronicle.Encode(pictures...)
 	return p
+}
+
+// namesIn returns what a story calls each node of a trace. The trace itself may name them only by letters.
+func namesIn(picture *chronicle.Chronicle, t *trace.Trace) (names []string) {
+	for _, n := range t.Nodes() {
+		if i := slices.IndexFunc(picture.Nodes, func(told chronicle.Node) bool { return told.ID == n.ID }); i >= 0 {
+			n.Name = picture.Nodes[i].Name
+		}
+		names = append(names, n.Name)
+	}
+	return names
+}
+
+// stopsOf returns the stops of an incident. A minor one among very many has them only as steps, without a picture.
+func stopsOf(n *report.Incident) []report.Stop {
+	stops := n.Stops
+	for i := len(stops); len(n.Stops) == 0 && i < len(n.Steps); i++ {
+		stops = append(stops, n.Steps[i].AsStop())
+		if slices.ContainsFunc(n.Losses, func(l report.Loss) bool { return l.Kind.IsOfTablets() }) {
+			stops[i].Diagram = string(query.TabletsDiagram)
+		}
+	}
+	return stops
 }
 
 // shortenPaths strips a folder from the lesson's file paths. The folder means nothing to the readers of a post-mortem,
 // and may reveal its author's user name.
-func shortenPaths(lesson *trace.Lesson, folder string) {
+func shortenPaths(lesson *trace.Lesson, pictures []*chronicle.Chronicle, folder string) {
+	for _, c := range pictures {
+		for _, e := range c.Events {
+			if e.Line != nil {
+				e.Line.File = strings.TrimPrefix(e.Line.File, folder)
+			}
+		}
+	}
 	for i := range lesson.Stops {
 		turn := *lesson.Stops[i].Turn
 		turn.Lines = slices.Clone(turn.Lines)
@@ -120,40 +112,26 @@ func shortenPaths(lesson *trace.Lesson, folder string) {
 const (
 	commandsFirst = iota
 	thenAnswers
-	thenNumberedStops
-	storyLast
+	stopsLast
 )
 
 type insertion struct {
 	trace.Insertion
-	order   int
-	stop    *report.Stop
-	name    string
-	skipped bool
+	order int
+	stop  *report.Stop
 }
 
-func (s Source) insertionOf(stop *report.Stop, name string) insertion {
+func (s Source) insertionOf(stop *report.Stop) insertion {
 	note := trace.Event{At: s.timeOf(stop.At), Kind: trace.Note, Cause: trace.NoEvent, Prov: trace.Inferred}
 	after := max(s.Trace.At(note.At-1), s.Trace.At(note.At)-trace.EventID(max(0, stop.Ahead)))
-	placed := trace.Insertion{After: after, Event: note, Text: stopText}
-	return insertion{Insertion: placed, order: thenNumberedStops, stop: stop, name: name}
+	return insertion{Insertion: trace.Insertion{After: after, Event: note, Text: stopText}, order: stopsLast, stop: stop}
 }
 
-func (s Source) insertionsOf(stops []report.Stop) (all []insertion) {
+func (s Source) play(stops []report.Stop) Playback {
+	all := slices.Concat(s.faultCommands(), s.lastAnswers())
 	for i := range stops {
-		all = append(all, s.insertionOf(&stops[i], ""))
-		if !s.Observations {
-			continue
-		}
-		for k := range stops[i].Observed {
-			all = append(all, s.insertionOf(&stops[i].Observed[k], fmt.Sprintf("logged-%d-%d", i+1, k+1)))
-		}
+		all = append(all, s.insertionOf(&stops[i]))
 	}
-	return all
-}
-
-func (s Source) play(stops []insertion) Playback {
-	all := slices.Concat(s.faultCommands(), s.lastAnswers(), stops)
 	slices.SortStableFunc(all, func(a, b insertion) int {
 		return cmp.Or(cmp.Compare(a.Event.At, b.Event.At), cmp.Compare(a.After, b.After), cmp.Compare(a.order, b.order))
 	})
@@ -167,7 +145,6 @@ func (s Source) play(stops []insertion) Playback {
 	for i, x := range all {
 		if x.stop != nil {
 			stop := trace.Stop{Event: inserted[i], Caption: x.stop.Caption, Note: x.stop.Note, Turn: &x.stop.TurningPoint}
-			stop.Name, stop.Skipped = x.name, x.skipped
 			lesson.Stops = append(lesson.Stops, stop)
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/chronicle"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/render/draw"
 	"tabletop/render/view"
@@ -133,7 +134,7 @@ func requireEnds(t *testing.T, played *trace.Trace, n report.Incident, truth []a
 		last := cause.Spans[len(cause.Spans)-1]
 		// Kudu does not log that a server's heartbeats get through again, nor etcd that a closed port is open again.
 		isOfNetwork := cause.Kind == report.CauseLink || cause.Kind == report.CausePartition
-		endIsUnlogged := last.Open || isOfNetwork && last.ToBound == report.OrLater
+		endIsUnlogged := last.Open || isOfNetwork && last.ToBound == chronicle.OrLater
 		if !known || endIsUnlogged || cause.Reason == report.Sealed {
 			continue
 		}

@@ -19,20 +19,20 @@ import (
 
 // This file holds the end of each story, and its lost majorities, against what really happened.
 
-func timeIn(c *chronicle.Chronicle, stop chronicle.Stop) time.Time {
+func timeIn(c *story, stop storyStop) time.Time {
 	return time.UnixMicro(c.Began() + int64(stop.At))
 }
 
 // unfinished returns the nodes that a story leaves stopped or paused without a word of their return, although they were
 // back well before the logs were collected. The second result counts the faults that the story shows.
-func (all truth) unfinished(c *chronicle.Chronicle) (names []string, faults int) {
+func (all truth) unfinished(c *story) (names []string, faults int) {
 	last := c.Stops[len(c.Stops)-1]
 	collected := slices.IndexFunc(all, func(d action) bool { return d.Kind == "collect" || d.Kind == "teardown" })
 	if collected < 0 {
 		collected = len(all) - 1
 	}
 	for i, node := range c.Nodes {
-		isAway := func(stop chronicle.Stop) bool {
+		isAway := func(stop storyStop) bool {
 			k := c.Moment(stop.At).State(chronicle.NodeRef(i + 1)).Condition
 			return k.HasEnded() || k == chronicle.Paused
 		}
@@ -91,7 +91,7 @@ func writesOf(t *testing.T, dir string) func(at time.Time) bool {
 }
 
 // lostMajorities returns the stops at which most members are drawn as away, and how many of them the clients contradict.
-func lostMajorities(c *chronicle.Chronicle, couldWrite func(time.Time) bool) (all, contradicted []string) {
+func lostMajorities(c *story, couldWrite func(time.Time) bool) (all, contradicted []string) {
 	for _, stop := range c.Stops {
 		now := c.Moment(stop.At)
 		if c.System != chronicle.Raft || !now.LacksMajority() && now.Outage(chronicle.NoMajority) == nil {

@@ -13,9 +13,9 @@ import (
 
 const judged = "../../testkit/capturetest/_recorded/trials/judged/"
 
-func stopSaying(t *testing.T, c *chronicle.Chronicle, words string) chronicle.Moment {
+func stopSaying(t *testing.T, c *story, words string) chronicle.Moment {
 	t.Helper()
-	i := slices.IndexFunc(c.Stops, func(s chronicle.Stop) bool { return strings.Contains(s.Caption, words) })
+	i := slices.IndexFunc(c.Stops, func(s storyStop) bool { return strings.Contains(s.Caption, words) })
 	require.NotEqual(t, -1, i, words)
 	return c.Moment(c.Stops[i].At)
 }
@@ -38,7 +38,7 @@ func TestAStoryOfMembersThatWereCutOffTogether(t *testing.T) {
 	}
 }
 
-func toldIn(c *chronicle.Chronicle) (all string) {
+func toldIn(c *story) (all string) {
 	for _, stop := range c.Stops {
 		all += stop.Caption + "\n"
 	}

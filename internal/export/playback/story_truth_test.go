@@ -16,6 +16,7 @@ import (
 	"tabletop/internal/testkit/testsize"
 	"tabletop/replay"
 	"tabletop/replay/formats"
+	"tabletop/replay/report"
 )
 
 // This file holds each stop of a story against what was really being done to the recorded cluster at that time.
@@ -113,7 +114,7 @@ var assertions = map[chronicle.Condition]*regexp.Regexp{
 }
 
 // falsehoods returns what a stop says or draws that the truth contradicts, and how many statements it has checked.
-func (all truth) falsehoods(c *chronicle.Chronicle, stop chronicle.Stop) (found []string, checked int) {
+func (all truth) falsehoods(c *story, stop storyStop) (found []string, checked int) {
 	now, at := c.Moment(stop.At), time.UnixMicro(c.Began()+int64(stop.At))
 	check := func(how, name string, k chronicle.Condition) {
 		if checked++; !all.allows(name, k, at) {
@@ -145,16 +146,35 @@ func (all truth) falsehoods(c *chronicle.Chronicle, stop chronicle.Stop) (found 
 	return found, checked
 }
 
-func storiesOf(t *testing.T, dir string) (all []*chronicle.Chronicle) {
+// story is the picture of an incident, with the words of each stop.
+type story struct {
+	*chronicle.Chronicle
+	Stops []storyStop
+}
+
+type storyStop struct {
+	chronicle.Stop
+	Caption, Note string
+}
+
+func storyOf(t *testing.T, n report.Incident) *story {
+	pictures := chronicle.Decode(n.Picture)
+	require.Len(t, pictures, 1, n.Headline)
+	require.Len(t, pictures[0].Stops, len(n.Stops), n.Headline)
+	told := &story{Chronicle: pictures[0]}
+	for i, stop := range n.Stops {
+		told.Stops = append(told.Stops, storyStop{Stop: pictures[0].Stops[i], Caption: stop.Caption, Note: stop.Note})
+	}
+	return told
+}
+
+func storiesOf(t *testing.T, dir string) (all []*story) {
 	o := formats.All()
 	o.Stops, o.ReportNames = true, true
 	m, err := replay.Read(filesBelow(t, dir), o)
 	require.NoError(t, err)
 	for _, n := range m.Report.Incidents {
-		require.NotEmpty(t, n.Stops, n.Headline)
-		stories := chronicle.Decode(n.Stops[0].Story)
-		require.Len(t, stories, 1, n.Headline)
-		all = append(all, stories[0])
+		all = append(all, storyOf(t, n))
 	}
 	return all
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
 	"tabletop/internal/colors"
 	"tabletop/replay/report"
 )
@@ -96,12 +97,12 @@ func timeOfDay(stamp string) string {
 }
 
 // fills has the background colour and the text colour for each tone of the chart's bars.
-var fills = map[report.Tone][2]string{
-	report.ToneCalm:    {"var(--raise)", "var(--muted)"},
-	report.ToneLeads:   {"var(--gold)", "var(--ink)"},
-	report.ToneTrouble: {"var(--alarm-tint)", "var(--alarmtext)"},
-	report.ToneOut:     {"var(--muted)", "var(--white)"},
-	report.ToneHarm:    {"var(--alarm)", "var(--white)"},
+var fills = map[chronicle.Tone][2]string{
+	chronicle.Calm:    {"var(--raise)", "var(--muted)"},
+	chronicle.Leading: {"var(--gold)", "var(--ink)"},
+	chronicle.Trouble: {"var(--alarm-tint)", "var(--alarmtext)"},
+	chronicle.Out:     {"var(--muted)", "var(--white)"},
+	chronicle.Harm:    {"var(--alarm)", "var(--white)"},
 }
 
 func (p *page) chart(c *report.Chart) {
@@ -144,7 +145,7 @@ func (p *page) bar(bar report.Bar) {
 	if fits(bar) {
 		words = bar.Label
 	}
-	p.cell(bar.To-bar.From, fills[bar.Look.Tone()], words)
+	p.cell(bar.To-bar.From, fills[bar.Look.Style().Tone], words)
 }
 
 func (p *page) cell(width int, fill [2]string, words string) {
@@ -162,9 +163,9 @@ func unlabelled(c *report.Chart) string {
 	for _, lane := range c.Lanes {
 		var words []string
 		for _, bar := range lane.Bars {
-			calm := bar.Look.Tone() == report.ToneCalm || bar.Look.Tone() == report.ToneLeads
-			if !calm && !fits(bar) && !slices.Contains(words, bar.Look.Meaning()) {
-				words = append(words, bar.Look.Meaning())
+			calm := bar.Look.Style().Tone == chronicle.Calm || bar.Look.Style().Tone == chronicle.Leading
+			if !calm && !fits(bar) && !slices.Contains(words, bar.Look.Style().Meaning) {
+				words = append(words, bar.Look.Style().Meaning)
 			}
 		}
 		if len(words) > 0 {

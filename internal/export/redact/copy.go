@@ -1,7 +1,6 @@
 package redact
 
 import (
-	"encoding/json"
 	"slices"
 
 	"tabletop/engine/trace"
@@ -116,16 +115,6 @@ func (w *words) chronicle(c *chronicle.Chronicle) *chronicle.Chronicle {
 		if e.Line != nil {
 			e.Line.Node = w.in(e.Line.Node)
 		}
-	}
-	for i := range c.Stops {
-		c.Stops[i].Words = chronicle.Words{}
-	}
-	if len(c.Chart) > 0 {
-		var chart *report.Chart
-		if json.Unmarshal(c.Chart, &chart) != nil {
-			chart = nil
-		}
-		c.SetChart(w.chart(chart))
 	}
 	return c
 }

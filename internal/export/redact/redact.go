@@ -45,7 +45,7 @@ func Reduce(t *trace.Trace, shown Shown) *trace.Trace {
 	w.keepOrderOf(tablesIn(t).words) // A picture sorts the tables by name, and keeps room for those that it does not show.
 	reduced := w.copyOf(t, nil)
 	if !shown.Account {
-		reduced.Header.Lesson.Account = onlyChart(reduced, w)
+		reduced.Header.Lesson.Account = nil
 	}
 	return reduced
 }
@@ -87,15 +87,6 @@ func accountShown(a *report.Account, stops []trace.Stop) report.Account {
 		shown.Parts = append(shown.Parts, part)
 	}
 	return shown
-}
-
-// onlyChart returns an account with nothing but its chart, if the pictures need that, and otherwise nil.
-func onlyChart(t *trace.Trace, w *words) []byte {
-	c, a := chronicle.Of(t), report.ReadAccount(t.Header.Lesson.Account)
-	if c == nil || len(c.Chart) > 0 || a == nil {
-		return nil
-	}
-	return report.Account{Chart: w.chart(a.Chart)}.Stored()
 }
 
 // keepOnlyQuoted removes the lines from a chronicle that no stop quotes.

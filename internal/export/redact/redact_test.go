@@ -97,7 +97,6 @@ func TestThePicturesStayTheSame(t *testing.T) {
 		logs := importLogs(t, dir)
 		if main := logs.Report.MainIncident(0); main >= 0 {
 			assertSamePictures(t, storyboard.TellIncident(logs, main), dir)
-			assertSamePictures(t, storyboard.PlayIncident(logs, main), dir+" by number")
 			incidents++
 		}
 	}

@@ -75,18 +75,8 @@ func playRecorded(sc *scenes.Scene, variant string) (*Lesson, error) {
 	return &Lesson{run, story, imported}, nil
 }
 
-// PlayIncident returns a trace with the numbered stops of one incident of imported logs. Index is the incident's position
-// in the report.
-func PlayIncident(logs *replay.Import, index int) *trace.Trace {
-	return sourceOf(logs, index).Incident(index).Trace
-}
-
-// TellIncident is like PlayIncident, with the stops of the incident's story.
+// TellIncident returns a trace with the stops of one incident of imported logs. Index is the incident's position in the report.
 func TellIncident(logs *replay.Import, index int) *trace.Trace {
-	return sourceOf(logs, index).Story(index).Trace
-}
-
-func sourceOf(logs *replay.Import, index int) playback.Source {
 	cluster := logs.Report.Incidents[index].Cluster
 	played := playback.Source{
 		Trace:     logs.Trace,
@@ -100,7 +90,7 @@ func sourceOf(logs *replay.Import, index int) playback.Source {
 	if played.Trace.Clusters() > 1 {
 		played.Trace, _ = played.Trace.OfCluster(cluster)
 	}
-	return played
+	return played.Story(index).Trace
 }
 
 // namesInReport returns the report's name for each node of the trace. The trace itself may name the nodes only by

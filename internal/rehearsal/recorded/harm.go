@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/chronicle"
 	"tabletop/internal/rehearsal/format"
 	"tabletop/replay/report"
 )
@@ -136,7 +137,7 @@ func (o Observed) WorstHealth() (worst query.Health) {
 }
 
 // Loss returns the first outage in r.Losses that has one of the given kinds, and whether there is one.
-func (r Recording) Loss(kinds ...report.OutageKind) (report.Loss, bool) {
+func (r Recording) Loss(kinds ...chronicle.OutageKind) (report.Loss, bool) {
 	i := slices.IndexFunc(r.Losses, func(l report.Loss) bool { return slices.Contains(kinds, l.Kind) })
 	if i < 0 {
 		return report.Loss{}, false
@@ -147,16 +148,16 @@ func (r Recording) Loss(kinds ...report.OutageKind) (report.Loss, bool) {
 // LossOfLeader returns the report's time without a working leader. It reports false unless the report has exactly one
 // such interval.
 func (r Recording) LossOfLeader() (report.Loss, bool) {
-	loss, found := r.Loss(report.OutageNoLeader, report.OutageNoMajority)
+	loss, found := r.Loss(chronicle.NoLeader, chronicle.NoMajority)
 	return loss, found && loss.Count == 1
 }
 
 // LossOfTablets returns the report's figures for the tablets that had a given health. If the report has none, they are
 // calculated from the recording.
 func (r Recording) LossOfTablets(health query.Health) report.Loss {
-	kind := map[query.Health]report.OutageKind{
-		query.Unavailable:     report.OutageUnavailable,
-		query.UnderReplicated: report.OutageUnderReplicated,
+	kind := map[query.Health]chronicle.OutageKind{
+		query.Unavailable:     chronicle.Unavailable,
+		query.UnderReplicated: chronicle.UnderReplicated,
 	}
 	if loss, found := r.Loss(kind[health]); found {
 		return loss

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tabletop/engine/check"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/report"
 )
 
@@ -49,11 +50,11 @@ const (
 func headlineHarms(n *report.Incident) (harms Harms) {
 	for _, loss := range n.Losses {
 		switch loss.Kind {
-		case report.OutageNoLeader, report.OutageNoMajority:
+		case chronicle.NoLeader, chronicle.NoMajority:
 			harms |= ClusterOutage
-		case report.OutageUnavailable:
+		case chronicle.Unavailable:
 			harms |= UnavailableTablets
-		case report.OutageUnderReplicated:
+		case chronicle.UnderReplicated:
 			harms |= UnderReplication
 		}
 	}

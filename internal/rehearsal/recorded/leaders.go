@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/report"
 )
 
@@ -79,7 +80,7 @@ func (c *reportReader) adoptOutages() {
 	}
 	var sum trace.Time
 	for _, o := range states.Outages {
-		if o.Kind == report.OutageNoLeader || o.Kind == report.OutageNoMajority {
+		if o.Kind == chronicle.NoLeader || o.Kind == chronicle.NoMajority {
 			sum += max(0, min(c.at(o.To), c.recorded.to)-max(c.at(o.From), c.recorded.from))
 		}
 	}

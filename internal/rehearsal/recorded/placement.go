@@ -7,7 +7,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/replay/report"
+	"tabletop/internal/chronicle"
 )
 
 // A scene includes at most this many tablets and servers, so that it is fast enough to run many times.
@@ -52,7 +52,7 @@ var errSomeTablets = refusal("the logs show only some of the tablets, and others
 // mayHideOutage reports whether a tablet could have been unavailable without the logs showing it. That is so if the
 // report found under-replicated tablets, but says that it may not have seen all tablets.
 func (r *reader) mayHideOutage() bool {
-	loss, found := r.Recording.Loss(report.OutageUnderReplicated)
+	loss, found := r.Recording.Loss(chronicle.UnderReplicated)
 	return found && loss.AtLeast
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/trace"
 	verbs "tabletop/engine/trace/fault"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/report"
 )
 
@@ -109,13 +110,13 @@ func (in *Incident) timeIn(kind ReadingKind, index int) trace.Time {
 // uncertainty says how much earlier or later than its estimated time an event may have happened.
 type uncertainty struct{ sooner, later trace.Time }
 
-func uncertaintyOf(bound report.Bound, size trace.Time) uncertainty {
+func uncertaintyOf(bound chronicle.Bound, size trace.Time) uncertainty {
 	switch bound {
-	case report.About:
+	case chronicle.About:
 		return uncertainty{sooner: size, later: size}
-	case report.OrEarlier:
+	case chronicle.OrEarlier:
 		return uncertainty{sooner: size}
-	case report.OrLater:
+	case chronicle.OrLater:
 		return uncertainty{later: size}
 	}
 	return uncertainty{}

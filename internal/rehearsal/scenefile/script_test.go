@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"tabletop/engine/check"
+	"tabletop/internal/chronicle"
 	"tabletop/internal/rehearsal/recorded"
 	"tabletop/replay/report"
 )
@@ -59,7 +60,7 @@ func TestAStopInMaintenanceModeEntersAndLeavesThatMode(t *testing.T) {
 func TestWhatASceneExpects(t *testing.T) {
 	withFinding := func(f recorded.Finding) *recorded.Incident { return &recorded.Incident{Finding: f} }
 	leaderlessFor := func(loss report.Loss) *recorded.Incident {
-		loss.Kind, loss.Count = report.OutageNoLeader, 1
+		loss.Kind, loss.Count = chronicle.NoLeader, 1
 		return &recorded.Incident{Recording: recorded.Recording{Losses: []report.Loss{loss}}}
 	}
 	for want, in := range map[string]*recorded.Incident{

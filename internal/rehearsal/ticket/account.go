@@ -7,6 +7,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"tabletop/internal/chronicle"
 	"tabletop/replay/report"
 )
 
@@ -60,7 +61,7 @@ func writeChart(out *strings.Builder, c *report.Chart) {
 		names[i] = laneName(lane.Name)
 		indent = max(indent, utf8.RuneCountInString(names[i])+2)
 	}
-	drawn := c.Text(width, func(_ report.Tone, signs string) string { return signs })
+	drawn := c.Text(width, func(_ chronicle.Tone, signs string) string { return signs })
 	fmt.Fprintf(out, "\n```text\n%*s%s\n", indent, "", drawn.Axis)
 	for i, lane := range drawn.Lanes {
 		fmt.Fprintf(out, "%-*s%s\n", indent, names[i], lane)

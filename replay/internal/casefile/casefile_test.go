@@ -87,7 +87,7 @@ func TestEachKindOfExpectationCanFail(t *testing.T) {
 		Incidents: []report.Incident{{
 			Main:  true,
 			Cause: report.Cause{Kind: report.CauseCrash, Evidence: report.Inferred, Nodes: []string{"a1"}},
-			Stops: []report.Stop{{Caption: "first"}, {Caption: "second"}},
+			Story: report.Story{Stops: []report.Stop{{Caption: "first"}, {Caption: "second"}}},
 		}},
 	}
 	for _, c := range []struct{ holds, fails, message string }{

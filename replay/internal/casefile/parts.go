@@ -101,7 +101,6 @@ func playback(r *report.Report) (all []string) {
 func captions(n report.Incident) (all []string) {
 	for _, stop := range n.Stops {
 		all = append(all, stop.Caption)
-		all = append(all, each(stop.Observed, func(observed report.Stop) string { return observed.Caption })...)
 	}
 	return all
 }

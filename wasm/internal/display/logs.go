@@ -22,7 +22,7 @@ func (p *Pane) restsAtStop() bool {
 // quotesOwnLines reports whether the player rests at a stop whose lines are not those of the chronicle, which has only a
 // story's.
 func (p *Pane) quotesOwnLines() bool {
-	return p.picture.step == nil && p.restsAtStop() && (!p.run.HasStory() || p.run.Stops[p.player.StopReached()-1].Skipped)
+	return p.picture.step == nil && p.restsAtStop() && !p.run.HasStory()
 }
 
 // Logs returns the chart's cursor and the lines below the picture of logs, or nil if the stage shows something else.

@@ -52,7 +52,7 @@ func (d *Display) stepTo(stop int) *view.Step {
 		return d.planned.Step
 	}
 	sentence := d.run.WatchOf(stop)
-	d.planned = plannedStep{Step: view.NewStep(d.modelAt(d.run.StopBefore(stop)), d.modelAt(stop), inputs.size, sentence), inputs: inputs}
+	d.planned = plannedStep{Step: view.NewStep(d.modelAt(stop-1), d.modelAt(stop), inputs.size, sentence), inputs: inputs}
 	return d.planned.Step
 }
 

@@ -30,15 +30,3 @@ func (r *Imported) WithLesson(l *trace.Lesson) *Imported {
 // Editable reports whether the user may edit the run's stops. Only stops that were made from an incident's turning
 // points can be edited.
 func (r *Imported) Editable() bool { return r.Original != nil && r.Original.Stops[0].Turn != nil }
-
-// IsSaved reports whether a post-mortem gets a stop. It gets those of the story or, if there is none, the numbered ones.
-// It also gets any that the author has edited.
-func (r *Imported) IsSaved(stop trace.Stop) bool {
-	switch {
-	case stop.Reworded || stop.Remark != "":
-		return true
-	case r.HasStory():
-		return !stop.Skipped
-	}
-	return stop.Name == ""
-}

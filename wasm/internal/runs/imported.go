@@ -156,7 +156,7 @@ func (r *Imported) DescribeLesson(out *protocol.Lesson) {
 		out.Editing = &protocol.Editing{
 			Title:          lesson.Title,
 			Dropped:        len(r.Original.Stops) - len(lesson.Stops),
-			Saved:          len(slices.DeleteFunc(slices.Clone(lesson.Stops), func(s trace.Stop) bool { return !r.IsSaved(s) })),
+			Saved:          len(lesson.Stops),
 			LongestCaption: LongestCaption,
 			LongestRemark:  LongestRemark,
 			Holds:          postmortem.Holds,

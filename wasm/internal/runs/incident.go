@@ -41,14 +41,14 @@ func (r *Imported) playbackOf(number int) (playback.Playback, bool) {
 	source := playback.Source{
 		Trace: r.Trace, Cluster: cluster, Incidents: c.Incidents, GaveUp: c.GaveUp, Wrong: c.Illegal[cluster],
 	}
-	source.Report, source.Observations = c.ForAccounts(), true
+	source.Report = c.ForAccounts()
 	switch {
 	case number == 0:
 		return source.Copies(c.Quotes[cluster])
 	case !r.HasIncident(number):
 		return playback.Playback{}, false
 	}
-	return source.Watch(number - 1), true
+	return source.Story(number - 1), true
 }
 
 // playing returns a copy of the run that shows the trace and the stops of played, such as those of one incident. The

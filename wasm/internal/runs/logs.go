@@ -47,7 +47,7 @@ func ReadCapture(logs workerproto.Logs, number int, r io.Reader) (*Capture, erro
 	if err != nil {
 		return nil, err
 	}
-	report.SetStops(logs.Incidents, logs.Stops)
+	report.SetStories(logs.Incidents, logs.Stories)
 	c := &Capture{Logs: logs, number: number, whole: t, begins: t.Begins()}
 	return c, c.place()
 }

@@ -65,17 +65,7 @@ func (s *Session) dropStop(position int) error {
 		return errors.New("the only stop cannot be dropped")
 	}
 	lesson.Stops = slices.Delete(lesson.Stops, position-1, position)
-	if !slices.ContainsFunc(lesson.Stops, r.IsSaved) {
-		return errors.New("the only stop cannot be dropped: a post-mortem needs one turning point")
-	}
-	next := min(position, len(lesson.Stops))
-	for next < len(lesson.Stops) && lesson.Stops[next-1].Skipped {
-		next++
-	}
-	for next > 1 && lesson.Stops[next-1].Skipped {
-		next--
-	}
-	s.showEdited(r, &lesson, next)
+	s.showEdited(r, &lesson, min(position, len(lesson.Stops)))
 	return nil
 }
 
@@ -116,14 +106,10 @@ func (s *Session) WritePostMortem(w io.Writer, rehearsals map[int]*report.Rehear
 	if withTrace {
 		write = postmortem.Write
 	}
-	lesson := *t.Header.Lesson
+	lesson := t.Header.Lesson
 	dropped := slices.DeleteFunc(slices.Clone(r.Original.Stops), func(original trace.Stop) bool {
 		return slices.ContainsFunc(lesson.Stops, func(stop trace.Stop) bool { return stop.Event == original.Event })
 	})
-	lesson.Stops = slices.DeleteFunc(slices.Clone(lesson.Stops), func(stop trace.Stop) bool { return !r.IsSaved(stop) })
-	for i := range lesson.Stops {
-		lesson.Stops[i].Name, lesson.Stops[i].Skipped = "", false
-	}
-	t = postmortem.WithRehearsal(r.WithLesson(&lesson).Trace, rehearsals[postmortem.IncidentOf(t)])
+	t = postmortem.WithRehearsal(t, rehearsals[postmortem.IncidentOf(t)])
 	return write(w, r.File, redact.AfterDropping(t, dropped))
 }

@@ -53,7 +53,7 @@ func importFiles(t *testing.T, files []source.File) imported {
 	var b strings.Builder
 	require.NoError(t, trace.Write(&b, m.Trace))
 	l := workerproto.Logs{Name: "my logs", Illegal: m.Illegal()}
-	l.Stops, l.GaveUp = report.StopsOf(m.Report.Incidents), m.GaveUp()
+	l.Stories, l.Chronicles, l.GaveUp = report.StoriesOf(m.Report.Incidents), m.Report.Chronicles, m.GaveUp()
 	reported, err := json.Marshal(m.Report)
 	require.NoError(t, err)
 	require.NoError(t, json.Unmarshal(reported, &l)) // The findings and the verdict have the same JSON names in both types.

@@ -1,7 +1,6 @@
 package session
 
 import (
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -20,16 +19,13 @@ func TestAnIncidentIsWatchedInStops(t *testing.T) {
 	events, last := s.State().Events, len(logs.Incidents)
 	require.ErrorContains(t, watch(s, last+1), "no incident")
 	require.NoError(t, watch(s, last))
-	// The turning points lie between the named stops of the story. They have no numbers, so their events lead to them.
-	points := slices.DeleteFunc(s.Lesson().Stops, func(stop protocol.Stop) bool { return stop.Name != "" })
-	require.Len(t, points, len(logs.Stops[last-1]))
-	for i, stop := range logs.Stops[last-1] {
-		require.NoError(t, s.Do(protocol.Intent{Type: "seek", Event: &points[i].Event}))
+	stops := logs.Stories[last-1].Stops
+	require.Len(t, s.Lesson().Stops, len(stops))
+	for i, stop := range stops {
+		require.NoError(t, s.Do(protocol.Intent{Type: "seek", Event: &s.Lesson().Stops[i].Event}))
 		state := s.State()
-		assert.Equal(t, stop.Caption, state.Caption)
-		assert.NotEmpty(t, state.Subjects)
-		require.Len(t, state.Lines, len(stop.Lines))
-		assert.Equal(t, stop.Lines[0].Text, state.Lines[0].Text)
+		assert.Equal(t, []any{i + 1, stop.Caption}, []any{state.Step, state.Caption})
+		assert.Len(t, state.Lines, len(stop.Lines))
 	}
 	assert.Len(t, s.TraceToSave().Events, events, "the trace that is saved is that of the logs")
 	at := s.State().AtUs

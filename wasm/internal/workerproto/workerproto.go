@@ -4,6 +4,7 @@ package workerproto
 
 import (
 	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/report"
 )
 
@@ -49,28 +50,28 @@ type Line struct {
 
 // Logs is what the worker has learned from log files, apart from their trace.
 type Logs struct {
-	Name         string               `json:"name"`  // a display name for the set of files
-	Files        []report.File        `json:"files"` // only each file's path, dialect and nodes are filled in
-	Findings     []report.Finding     `json:"findings"`
-	Incidents    []report.Incident    `json:"incidents"`
-	Nodes        []report.Node        `json:"nodes"`
-	States       []report.States      `json:"states"`
-	AtEnd        []report.EndState    `json:"at_end"`
-	GraveLines   []report.GraveLine   `json:"grave_lines"`
-	Observations []report.Observation `json:"observations"` // only those of clusters without incidents
-	Copies       []report.Copy        `json:"copies"`       // only each tablet copy's target and times are filled in
-	Linearizable *bool                `json:"linearizable"`
-	Caveats      []report.Caveat      `json:"caveats,omitempty"`
-	Hash         string               `json:"trace_hash"`
-	Marks        []Mark               `json:"marks"`
-	Warnings     []Burst              `json:"warnings"`
+	Name         string                 `json:"name"`  // a display name for the set of files
+	Files        []report.File          `json:"files"` // only each file's path, dialect and nodes are filled in
+	Findings     []report.Finding       `json:"findings"`
+	Incidents    []report.Incident      `json:"incidents"`
+	Nodes        []report.Node          `json:"nodes"`
+	Chronicles   []*chronicle.Chronicle `json:"chronicles"`
+	AtEnd        []report.EndState      `json:"at_end"`
+	GraveLines   []report.GraveLine     `json:"grave_lines"`
+	Observations []report.Observation   `json:"observations"` // only those of clusters without incidents
+	Copies       []report.Copy          `json:"copies"`       // only each tablet copy's target and times are filled in
+	Linearizable *bool                  `json:"linearizable"`
+	Caveats      []report.Caveat        `json:"caveats,omitempty"`
+	Hash         string                 `json:"trace_hash"`
+	Marks        []Mark                 `json:"marks"`
+	Warnings     []Burst                `json:"warnings"`
 	// Illegal lists the wrong answers by cluster. The event ids refer to that cluster's own trace.
 	Illegal map[int][]trace.EventID `json:"illegal"`
 	// GaveUp has the operations that ended without a definite answer. The key is the Index field of the operation's
 	// Invoke event.
 	GaveUp map[uint64]report.GaveUp `json:"gave_up"`
-	// Stops are the turning points of each incident.
-	Stops [][]report.Stop `json:"stops"`
+	// Stories has the stops and the picture of each incident.
+	Stories []report.Story `json:"stories"`
 	// Quotes holds the log lines to show at the stops of a recorded scene, and at the stops that show Kudu copying
 	// tablets. It is keyed by cluster, and then by the event's id in that cluster's own trace.
 	Quotes map[int]map[trace.EventID][]trace.LogLine `json:"quotes"`
@@ -83,7 +84,7 @@ func (l *Logs) ForAccounts() *report.Report {
 		Clusters:   len(l.AtEnd),
 		Nodes:      l.Nodes,
 		Incidents:  l.Incidents,
-		States:     l.States,
+		Chronicles: l.Chronicles,
 		AtEnd:      l.AtEnd,
 		GraveLines: l.GraveLines,
 		Copies:     l.Copies,

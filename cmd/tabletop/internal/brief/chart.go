@@ -4,15 +4,15 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
-	"tabletop/replay/report"
+	"tabletop/internal/chronicle"
 )
 
-var stylesOfTones = map[report.Tone]style{
-	report.ToneCalm:    faint,
-	report.ToneLeads:   green,
-	report.ToneTrouble: yellow,
-	report.ToneOut:     red,
-	report.ToneHarm:    red,
+var stylesOfTones = map[chronicle.Tone]style{
+	chronicle.Calm:    faint,
+	chronicle.Leading: green,
+	chronicle.Trouble: yellow,
+	chronicle.Out:     red,
+	chronicle.Harm:    red,
 }
 
 // chart draws the account's chart of states. It is left out if it would be a single lane of a single node.
@@ -27,7 +27,7 @@ func (w *writer) chart() {
 		names[i] = "  " + lastCells(trace.Visible(lane.Name), w.Width/4) + "  "
 		indent = max(indent, cells.StringWidth(names[i]))
 	}
-	drawn := c.Text(w.Width-indent, func(tone report.Tone, signs string) string { return w.styled(stylesOfTones[tone], signs) })
+	drawn := c.Text(w.Width-indent, func(tone chronicle.Tone, signs string) string { return w.styled(stylesOfTones[tone], signs) })
 	margin := strings.Repeat(" ", indent)
 	w.lines = append(w.lines, margin+w.styled(faint, drawn.Axis))
 	for i, lane := range drawn.Lanes {

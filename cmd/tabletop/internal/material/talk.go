@@ -110,11 +110,7 @@ func incidentOf(dir string, p course.Part, isNumbered bool) (*trace.Trace, error
 			trace.Counted(len(all), "incident"))
 	}
 	worst := slices.IndexFunc(all, func(n report.Incident) bool { return n.Main && n.Rank <= 1 })
-	play := storyboard.TellIncident
-	if isNumbered {
-		play = storyboard.PlayIncident
-	}
-	return play(logs, cmp.Or(p.Incident, max(0, worst)+1)-1), nil
+	return storyboard.TellIncident(logs, cmp.Or(p.Incident, max(0, worst)+1)-1), nil
 }
 
 // savedIn returns the trace of a post-mortem.

@@ -27,7 +27,7 @@ func writeTimelines(w io.Writer, r report.Report, said *printed) {
 			heading += fmt.Sprintf(" of cluster %d", n.Cluster)
 		}
 		escape.Fprintf(w, "\n%s\n", heading)
-		steps := slices.DeleteFunc(n.Timeline(), func(s report.Step) bool { return said.has(s.Text) })
+		steps := slices.DeleteFunc(slices.Clone(n.Steps), func(s report.Step) bool { return said.has(s.Text) })
 		for _, s := range steps {
 			escape.Fprintf(w, "  %s  %s\n", clockTime(s.At), s.Text)
 			if s.Quote != nil && !said.has(s.Quote.Text) {
@@ -35,7 +35,7 @@ func writeTimelines(w io.Writer, r report.Report, said *printed) {
 				said.add(s.Quote.Text)
 			}
 		}
-		if above := len(n.Timeline()) - len(steps); above > 0 {
+		if above := len(n.Steps) - len(steps); above > 0 {
 			escape.Fprintf(w, "  The brief above has %s of this incident.\n", trace.Counted(above, "other step"))
 		}
 	}

@@ -1,5 +1,5 @@
 // Package chart paints the chart below a picture of logs. Its time runs evenly from left to right, and it has a cursor at the
-// time of the picture. The bars are those of the report.
+// time of the picture. The bars are those of the chronicle.
 package chart
 
 import (
@@ -80,7 +80,7 @@ func until(bars []chronicle.Bar, end trace.Time) (past []chronicle.Bar) {
 func (c *Chart) paintBars(p *part.Pen, bars []chronicle.Bar, top float32) (labels []draw.Rect) {
 	const thinnest = 3
 	for i, b := range bars {
-		tone, state := lookOf(b.Severity)
+		tone, state := lookOf(b.Tone())
 		box := draw.Box(c.xOf(b.From), top, max(thinnest, c.xOf(b.To)-c.xOf(b.From)), laneHeight)
 		p.Bar(box, tone, state)
 		text := part.Label(tone).On(tone, state).Centred()
@@ -99,7 +99,7 @@ func (c *Chart) paintBars(p *part.Pen, bars []chronicle.Bar, top float32) (label
 	return labels
 }
 
-func lookOf(s chronicle.Severity) (part.Tone, part.State) {
+func lookOf(s chronicle.Tone) (part.Tone, part.State) {
 	switch s {
 	case chronicle.Harm:
 		return part.Alarm, part.Loud

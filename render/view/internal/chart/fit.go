@@ -11,7 +11,7 @@ import (
 // This file makes the lanes fit a chart that has room for only a few.
 
 // fit returns at most some number of lanes for a chart of some length. It first lets nodes share lanes. It then keeps the
-// lanes that show most of the harm, or of what was wrong during it.
+// lane of the gravest harm and those of the cause, and after them the lanes that show most of what was wrong during the harm.
 func fit(lanes []chronicle.Lane, room int, length trace.Time) []chronicle.Lane {
 	if len(lanes) > room {
 		lanes = joinAlike(lanes, length)
@@ -23,25 +23,36 @@ func fit(lanes []chronicle.Lane, room int, length trace.Time) []chronicle.Lane {
 	for _, lane := range lanes {
 		harms = append(harms, slices.DeleteFunc(slices.Clone(lane.Bars), func(b chronicle.Bar) bool { return !isHarm(b) })...)
 	}
-	lanes = slices.Clone(lanes)
-	for len(lanes) > room {
-		least := 0
-		for i, lane := range lanes {
-			if slices.Compare(worthOf(lane, harms), worthOf(lanes[least], harms)) <= 0 {
-				least = i
-			}
-		}
-		lanes = slices.Delete(lanes, least, least+1)
+	worth := func(a, b chronicle.Lane) int { return slices.Compare(worthOf(b, harms), worthOf(a, harms)) }
+	ranked := slices.SortedStableFunc(slices.Values(lanes), worth)
+	gravest := slices.IndexFunc(ranked, func(l chronicle.Lane) bool { return l.Node == 0 })
+	if gravest > 0 {
+		ranked = slices.Concat(ranked[gravest:gravest+1], ranked[:gravest], ranked[gravest+1:])
 	}
-	return lanes
+	// The nodes of the cause share a lane rather than go without one.
+	if blamed := slices.DeleteFunc(slices.Clone(ranked[min(len(ranked), room-1):]), isBystander); len(ranked) > room && len(blamed) > 1 {
+		return append(inOrderOf(lanes, ranked[:room-1]), shared(blamed))
+	}
+	return inOrderOf(lanes, ranked[:min(len(ranked), room)])
 }
 
-// worthOf returns for how long a lane shows something wrong during a harm, and for how long it does so in all. A wrong
-// answer has no length, and counts most.
+func isBystander(l chronicle.Lane) bool { return !l.Blamed }
+
+func inOrderOf(all, kept []chronicle.Lane) []chronicle.Lane {
+	return slices.DeleteFunc(slices.Clone(all), func(l chronicle.Lane) bool {
+		return !slices.ContainsFunc(kept, func(k chronicle.Lane) bool { return k.Name == l.Name && k.Node == l.Node })
+	})
+}
+
+// worthOf returns whether a lane is of the cause, for how long it shows something wrong during a harm, and for how long it
+// does so in all. A wrong answer has no length, and counts most among harms.
 func worthOf(lane chronicle.Lane, harms []chronicle.Bar) []trace.Time {
-	var wrong, duringHarm, inAll trace.Time
+	var blamed, wrong, duringHarm, inAll trace.Time
+	if lane.Blamed {
+		blamed = 1
+	}
 	for _, b := range lane.Bars {
-		if b.Severity == chronicle.Leading {
+		if b.Tone() == chronicle.Leading {
 			continue
 		}
 		var longest trace.Time
@@ -49,11 +60,11 @@ func worthOf(lane chronicle.Lane, harms []chronicle.Bar) []trace.Time {
 			longest = max(longest, min(b.To, harm.To)-max(b.From, harm.From))
 		}
 		duringHarm, inAll = duringHarm+longest, inAll+b.To-b.From
-		if b.IsWrongAnswer {
+		if b.Look == chronicle.Look(chronicle.WrongAnswers) {
 			wrong = 1
 		}
 	}
-	return []trace.Time{wrong, duringHarm, inAll}
+	return []trace.Time{blamed, wrong, duringHarm, inAll}
 }
 
 // joinAlike gives one lane to the nodes whose bars would look the same in a chart of some length.
@@ -64,37 +75,49 @@ func joinAlike(lanes []chronicle.Lane, length trace.Time) (fewer []chronicle.Lan
 	}
 	for _, lane := range lanes {
 		i := slices.IndexFunc(fewer, func(l chronicle.Lane) bool {
-			return l.Of == chronicle.OfNode && lane.Of == chronicle.OfNode && slices.EqualFunc(l.Bars, lane.Bars, isAlike)
+			return l.Node != 0 && lane.Node != 0 && slices.EqualFunc(l.Bars, lane.Bars, isAlike)
 		})
 		if i < 0 {
 			fewer = append(fewer, lane)
 		} else {
-			fewer[i].Name += ", " + lane.Name
+			fewer[i].Name, fewer[i].Blamed = fewer[i].Name+", "+lane.Name, fewer[i].Blamed || lane.Blamed
 		}
 	}
 	return fewer
 }
 
-// joinSuccessive gives one lane to the nodes that had their faults at different times, as in a rolling
-// restart. Each bar then names its node.
+// joinSuccessive gives one lane to the nodes that had their faults at different times, as in a rolling restart.
 func joinSuccessive(lanes []chronicle.Lane) (fewer []chronicle.Lane) {
-	shared := chronicle.Lane{Name: "Nodes", Of: chronicle.OfNode}
+	var successive []chronicle.Lane
+	var taken []chronicle.Bar
 	overlaps := func(b chronicle.Bar) bool {
-		return slices.ContainsFunc(shared.Bars, func(other chronicle.Bar) bool { return b.From < other.To && other.From < b.To })
+		return slices.ContainsFunc(taken, func(other chronicle.Bar) bool { return b.From < other.To && other.From < b.To })
 	}
 	for _, lane := range lanes {
-		if lane.Of != chronicle.OfNode || slices.ContainsFunc(lane.Bars, overlaps) {
+		if lane.Node == 0 || slices.ContainsFunc(lane.Bars, overlaps) {
 			fewer = append(fewer, lane)
-			continue
-		}
-		for _, b := range lane.Bars {
-			b.Label, b.Short = lane.Name+" "+b.Label, lane.Name
-			shared.Bars = append(shared.Bars, b)
+		} else {
+			successive, taken = append(successive, lane), append(taken, lane.Bars...)
 		}
 	}
-	if len(fewer)+1 >= len(lanes) {
+	if len(successive) < 2 {
 		return lanes
 	}
-	slices.SortStableFunc(shared.Bars, func(a, b chronicle.Bar) int { return cmp.Compare(a.From, b.From) })
-	return append(fewer, shared)
+	return append(fewer, shared(successive))
+}
+
+// shared returns one lane for several nodes. Each bar names its node.
+func shared(lanes []chronicle.Lane) chronicle.Lane {
+	all := chronicle.Lane{Name: "Nodes", Node: lanes[0].Node}
+	for _, lane := range lanes {
+		all.Blamed = all.Blamed || lane.Blamed
+		for _, b := range lane.Bars {
+			if lane.Name != all.Name {
+				b.Label, b.Short = lane.Name+" "+b.Label, lane.Name
+			}
+			all.Bars = append(all.Bars, b)
+		}
+	}
+	slices.SortStableFunc(all.Bars, func(a, b chronicle.Bar) int { return cmp.Compare(a.From, b.From) })
+	return all
 }

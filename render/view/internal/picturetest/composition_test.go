@@ -208,7 +208,7 @@ func recording(t *testing.T, dir string) *lesson {
 	if len(logs.Report.Incidents) == 0 {
 		return nil
 	}
-	l := lessonOfTrace(filepath.Base(dir), storyboard.PlayIncident(logs, 0))
+	l := lessonOfTrace(filepath.Base(dir), storyboard.TellIncident(logs, 0))
 	for _, stop := range scenes.CarriedStops(l.Story.Trace) {
 		l.Story.Stops = append(l.Story.Stops, slide.Stop{Event: stop.Event, Caption: stop.Caption})
 		l.Story.Shown = append(l.Story.Shown, stop.Focus())

@@ -125,13 +125,9 @@ func lessonOfTrace(id string, t *trace.Trace) *lesson {
 	return &lesson{Lesson: storyboard.Lesson{Run: run, Story: slide.Story{Trace: t}}}
 }
 
-// storyOf returns an incident as a lesson, with the stops of its story or with its numbered ones.
-func storyOf(id string, logs *replay.Import, incident int, numbered bool) *lesson {
-	play := storyboard.TellIncident
-	if numbered {
-		play = storyboard.PlayIncident
-	}
-	l := lessonOfTrace(fmt.Sprint(id, ", incident ", incident+1), play(logs, incident))
+// storyOf returns an incident as a lesson.
+func storyOf(id string, logs *replay.Import, incident int) *lesson {
+	l := lessonOfTrace(fmt.Sprint(id, ", incident ", incident+1), storyboard.TellIncident(logs, incident))
 	l.Story = slide.OfLesson(id, l.Story.Trace)
 	return l
 }

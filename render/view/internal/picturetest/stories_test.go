@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
 	"tabletop/internal/export/postmortem"
+	"tabletop/internal/export/storyboard"
 	"tabletop/internal/testkit/picturecheck"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/render/draw"
@@ -46,13 +46,12 @@ func TestEveryStopOfEveryStoryIsClear(t *testing.T) {
 	for _, dir := range testsize.Sample(recordings(t), 6) {
 		logs := importLogs(t, dir)
 		for i := range logs.Report.Incidents {
-			for _, l := range []*lesson{storyOf(dir, logs, i, false), storyOf(dir+" by number", logs, i, true)} {
-				for stop := 1; stop <= len(l.Story.Stops); stop++ {
-					for _, stage := range []draw.Point{storyDesktop, storyPhone} {
-						p := l.frame(stop, stage)
-						l.assertNone(t, stop, stage, p.Flaws(), p.crossed(), p.Cramped(picturecheck.Margin))
-						frames, arrows = frames+1, arrows+len(p.Arrows())
-					}
+			l := storyOf(dir, logs, i)
+			for stop := 1; stop <= len(l.Story.Stops); stop++ {
+				for _, stage := range []draw.Point{storyDesktop, storyPhone} {
+					p := l.frame(stop, stage)
+					l.assertNone(t, stop, stage, p.Flaws(), p.crossed(), p.Cramped(picturecheck.Margin))
+					frames, arrows = frames+1, arrows+len(p.Arrows())
 				}
 			}
 		}
@@ -64,7 +63,7 @@ func TestEveryStopOfEveryStoryIsClear(t *testing.T) {
 // storyIn returns the story of a recording's main incident.
 func storyIn(t *testing.T, dir string) *lesson {
 	logs := importLogs(t, dir)
-	return storyOf(dir, logs, logs.Report.MainIncident(0), false)
+	return storyOf(dir, logs, logs.Report.MainIncident(0))
 }
 
 // cardOf returns the words on a node's card.
@@ -153,10 +152,18 @@ func (p *picture) troubles() []string {
 	return slices.DeleteFunc(p.words(), func(words string) bool { return words != "stale" && !strings.HasSuffix(words, ", inferred") })
 }
 
-// A numbered stop dates a crash at the node's last line, and the chronicle when the others missed the node.
+// A post-mortem of an earlier release may have numbered stops. Those date a crash at the node's last line, and the
+// chronicle when the others missed the node.
 func TestANumberedStopShowsTheCrashThatItTells(t *testing.T) {
 	logs := importLogs(t, recorded+"example-lost-tablets")
-	l := storyOf("numbered", logs, logs.Report.MainIncident(0), true)
+	played := storyboard.TellIncident(logs, logs.Report.MainIncident(0))
+	for id, e := range played.Events {
+		if e.Kind == trace.Crash {
+			played.Header.Lesson.Stops[1].Event = trace.EventID(id)
+		}
+	}
+	l := lessonOfTrace("numbered", played)
+	l.Story = slide.OfLesson("", played)
 	m := l.toStop(l.model(), l.stopSaying(t, "t1 and t3 went down"))
 	assert.Len(t, pictureOf(m, storyDesktop).troubles(), 2)
 	m.About = nil
@@ -170,7 +177,6 @@ func TestAPostMortemOfTheFirstChroniclesKeepsItsChart(t *testing.T) {
 	require.NoError(t, err)
 	stored, err := trace.Read(strings.NewReader(text))
 	require.NoError(t, err)
-	require.Empty(t, chronicle.Of(stored).Chart)
 
 	l := lessonOfTrace("post-mortem", stored)
 	l.Story = slide.OfLesson("", stored)
@@ -183,7 +189,7 @@ func TestAPostMortemOfTheFirstChroniclesKeepsItsChart(t *testing.T) {
 // FuzzChronicle draws and plays a trace whose chronicle somebody has edited.
 func FuzzChronicle(f *testing.F) {
 	logs := importLogs(f, recorded+"kudu-1353-recorded")
-	l := storyOf("edited", logs, logs.Report.MainIncident(0), false)
+	l := storyOf("edited", logs, logs.Report.MainIncident(0))
 	original := string(l.Story.Trace.Header.Chronicles)
 	for _, edit := range [][2]string{
 		{"", ""}, {`"tablet_server":true,`, ""}, {`"has_log"`, `"tablet_server"`}, {`"from":`, `"x":`}, {`"to":`, `"x":`},

@@ -3,6 +3,7 @@ package viewmodel
 import (
 	"cmp"
 	"slices"
+	"sort"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
@@ -72,18 +73,16 @@ func (r *Request) Chronicled() bool {
 	return !r.AllMessages || r.Logs.Offset <= r.At && r.At <= r.Logs.Offset+r.Logs.End
 }
 
-// StoryStop returns the stop of the chronicle's story at which the picture rests, or nil. A numbered stop may have the
-// same time, but then it comes before other events of that time, or a story passes over it.
+// StoryStop returns the stop of the chronicle's story at which the picture rests, or nil.
 func (r *Request) StoryStop() *chronicle.Stop {
-	t, event := r.Trace(), r.State.Event()
-	isPassedOver := func(s trace.Stop) bool { return s.Event == event && s.Skipped }
-	if lesson := t.Header.Lesson; event != t.At(r.At) || lesson != nil && slices.ContainsFunc(lesson.Stops, isPassedOver) {
+	if r.State.Event() != r.Trace().At(r.At) {
 		return nil
 	}
 	return r.Moment().Stop()
 }
 
-// AtNumberedStop reports whether the picture of an incident rests at a stop that is not of its story.
+// AtNumberedStop reports whether the picture of an incident rests at a stop that is not of its story. Only a post-mortem
+// of an earlier release has such stops.
 func (f *Frame) AtNumberedStop() bool {
 	return f.AtStop() && len(f.Logs.Stops) > 0 && f.StoryStop() == nil
 }
@@ -139,7 +138,7 @@ func (n *Node) readLogged() {
 // the others missed the node.
 func (n *Node) asTheTraceDatesIt(now chronicle.Moment, ref chronicle.NodeRef) chronicle.Moment {
 	periods, present := now.Node(ref).Periods, now.State(ref)
-	later := periods[slices.Index(periods, present)+1:]
+	later := periods[sort.Search(len(periods), func(i int) bool { return periods[i].From > now.At }):]
 	switch {
 	case !n.Started:
 	case n.Process != trace.Running && !present.Condition.IsAway():

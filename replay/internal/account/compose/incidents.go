@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/account/observe"
+	"tabletop/replay/internal/account/story"
 	"tabletop/replay/internal/account/summary"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/cause"
@@ -42,6 +43,7 @@ func (m *Composer) Conclude(r *report.Report, o Options) []report.Headline {
 		TabletsLeftOut: m.Omitted.Groups + m.Omitted.Replicas,
 	}
 	ofAllTime := incidents.Tie(&in)
+	m.AddChronicles(r)
 	all := slices.DeleteFunc(slices.Clone(ofAllTime), func(n *incidents.Incident) bool {
 		return n.To < window.From || n.From > window.To
 	})
@@ -59,9 +61,10 @@ func (m *Composer) Conclude(r *report.Report, o Options) []report.Headline {
 		quoted := slices.Concat(worst[:min(len(worst), quotedIncidents)], all[:min(len(all), firstWithStops)])
 		m.addObservations(r, observed, quoted)
 	}
-	m.addIncidents(r, worst, m.newStopWriter(in, ofAllTime, o))
+	teller := m.newTeller(r, in, ofAllTime)
+	m.addIncidents(r, worst, teller, o.Stops)
 	if o.Chronicles && m.LogLines != nil {
-		m.addChronicles(r, in, ofAllTime)
+		m.addWholeChronicles(teller)
 	}
 	sum := &summary.Input{
 		Input:        in,
@@ -94,7 +97,7 @@ func (m *Composer) window(o Options) corrected.Span {
 
 // addIncidents adds the incidents to the report in order of time. The caller must pass them sorted from worst to
 // mildest, so that the mildest are dropped if there are too many.
-func (m *Composer) addIncidents(r *report.Report, worst []*incidents.Incident, writer *stopWriter) {
+func (m *Composer) addIncidents(r *report.Report, worst []*incidents.Incident, teller *story.Teller, withStops bool) {
 	if more := len(worst) - threshold.MaxFindings; more > 0 {
 		limit := claim.New(claim.TooManyIncidents).
 			With("limit", claim.Counted(threshold.MaxFindings)).
@@ -102,19 +105,18 @@ func (m *Composer) addIncidents(r *report.Report, worst []*incidents.Incident, w
 		r.Limits = append(r.Limits, m.Words.Text(limit))
 		worst = worst[:threshold.MaxFindings]
 	}
-	// The points are read from the trace, so going in order of time saves most of the seeking.
 	ranks := map[*incidents.Incident]int{}
 	for i, n := range worst {
 		ranks[n] = i
 	}
 	byTime := func(a, b *incidents.Incident) int { return cmp.Compare(a.From, b.From) }
-	for _, n := range slices.SortedStableFunc(slices.Values(worst), byTime) {
-		i := ranks[n]
-		quoted := n.Main || i < quotedIncidents
-		entry, points := m.incidentReport(n), writer.Points(n)
-		entry.Rank = i + 1
-		entry.Steps = m.steps(&entry, points, quoted || writer.early[n])
-		entry.Stops = writer.stops(n, points, entry.Rank)
+	for place, n := range slices.SortedStableFunc(slices.Values(worst), byTime) {
+		entry, told := m.incidentReport(n), teller.Of(n)
+		entry.Rank, entry.States = ranks[n]+1, m.ownStates(n, r)
+		quoted := n.Main || entry.Rank <= quotedIncidents || place < firstWithStops
+		if entry.Steps = m.steps(told, quoted); quoted && withStops {
+			entry.Story = m.storyReport(told, entry.Rank)
+		}
 		r.Incidents = append(r.Incidents, entry)
 	}
 }
@@ -127,7 +129,6 @@ func (m *Composer) incidentReport(n *incidents.Incident) report.Incident {
 		Headline:         m.Words.Zoned().Rounding().Sentence(n.Headline),
 		Title:            m.Words.Rounding().Sentence(n.Title),
 		WorstHarm:        m.Words.Rounding().Sentence(n.WorstHarm),
-		States:           m.ownStates(n),
 		Cause:            m.causesReport(n),
 		Findings:         append([]int{}, n.Findings...),
 		Main:             n.Main,

@@ -2,6 +2,7 @@ package compose
 
 import (
 	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/report"
 )
@@ -36,17 +37,17 @@ func (m *Composer) losses(damage claim.Claim) (all []report.Loss) {
 	return all
 }
 
-func kindOfLoss(says claim.Claim) report.OutageKind {
+func kindOfLoss(says claim.Claim) chronicle.OutageKind {
 	switch says.Kind {
 	case claim.NoLeader:
-		return report.OutageNoLeader
+		return chronicle.NoLeader
 	case claim.NoMajority:
-		return report.OutageNoMajority
+		return chronicle.NoMajority
 	case claim.TabletsSuffered:
 		if says.Value("unavailable") == claim.Flag(true) {
-			return report.OutageUnavailable
+			return chronicle.Unavailable
 		}
-		return report.OutageUnderReplicated
+		return chronicle.UnderReplicated
 	}
 	return ""
 }

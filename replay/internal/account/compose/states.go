@@ -4,15 +4,15 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
-	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/report"
 )
 
-// AddStates adds each cluster's states over time to a report, and its state when the logs end.
+// AddStates works out each cluster's states over time, and adds its state at the end of the logs to a report.
 func (m *Composer) AddStates(r *report.Report) {
 	in := states.Input{
 		Evidence:   m.Record,
@@ -29,13 +29,22 @@ func (m *Composer) AddStates(r *report.Report) {
 		}
 	}
 	m.states = states.Of(in, r.Clusters)
-	r.AtEnd, r.States = []report.EndState{}, []report.States{}
+	r.AtEnd = []report.EndState{}
 	for number := range m.states {
 		r.AtEnd = append(r.AtEnd, m.endReport(number))
-		if len(m.states[number].Nodes) > 0 {
-			r.States = append(r.States, m.statesReport(number))
+	}
+}
+
+// AddChronicles adds each cluster's chronicle to a report. Conclude does that too, once it knows which faults are withheld.
+func (m *Composer) AddChronicles(r *report.Report) {
+	var all []*chronicle.Chronicle
+	naming := states.Naming{Lines: m.citeFirst, Node: func(n roster.NodeIndex) (id, name string) { return m.Node(n).ID, m.Words.Name(n) }}
+	for i := range m.states {
+		if c := m.states[i].Chronicle(naming); c != nil {
+			all = append(all, c)
 		}
 	}
+	r.SetChronicles(all)
 }
 
 // nextStep returns the advice for a situation in a cluster, or nil if there is none.
@@ -86,66 +95,13 @@ func (m *Composer) withoutLogs(end *states.End) string {
 	return m.Words.Sentence(says)
 }
 
-func (m *Composer) statesReport(cluster int) report.States {
-	c := &m.states[cluster]
-	entry := report.States{Cluster: cluster, From: Stamp(c.Extent.From), To: Stamp(c.Extent.To), Outages: []report.Outage{}}
-	for _, n := range c.Members {
-		entry.Nodes = append(entry.Nodes, m.nodeStatesReport(n, c.Nodes[n]))
-	}
-	for _, o := range c.Outages {
-		entry.Outages = append(entry.Outages, m.outageReport(o))
-	}
-	return entry
-}
-
-// citeState returns the first lines that show a state or an outage, or nil if there is none.
-func (m *Composer) citeState(lines []logfile.Ref) []report.Ref {
-	const most = 2
-	if len(lines) == 0 {
-		return nil
-	}
-	return m.citeFirst(lines[:min(len(lines), most)])
-}
-
-func (m *Composer) nodeStatesReport(n roster.NodeIndex, intervals []states.Interval) report.NodeStates {
-	node := report.NodeStates{Node: m.Node(n).ID, Name: m.Words.Name(n), TabletServer: m.Node(n).Kind == trace.TabletServer}
-	node.Intervals = slices.Grow(node.Intervals, len(intervals))
-	for _, i := range intervals {
-		node.Intervals = append(node.Intervals, report.StateInterval{
-			Span:     spanReport(i.Span),
-			State:    i.State,
-			Term:     i.Term,
-			Trouble:  i.Trouble,
-			Inferred: i.Inferred,
-			Refs:     m.citeState(i.Lines),
-		})
-	}
-	return node
-}
-
-func (m *Composer) outageReport(o states.Outage) report.Outage {
-	outage := report.Outage{Span: spanReport(o.Span()), Kind: o.What, Table: o.Table, Count: o.Count, Total: o.Total}
-	outage.Refs = m.citeState(o.Lines)
-	if o.What == report.OutageMember || o.What == report.OutageNoLeaderKnown {
-		outage.Nodes = m.IDs(o.Nodes)
-	}
-	return outage
-}
-
 func spanReport(s claim.Span) report.Span {
 	return report.Span{
 		From:        Stamp(s.From.At),
 		To:          Stamp(s.To.At),
 		Open:        s.Open,
 		FromBoundUS: trace.Time(s.From.Off),
-		FromBound:   boundReports[s.From.Bound],
-		ToBound:     boundReports[s.To.Bound],
+		FromBound:   states.BoundOf(s.From),
+		ToBound:     states.BoundOf(s.To),
 	}
-}
-
-var boundReports = map[claim.Bound]report.Bound{
-	claim.About:   report.About,
-	claim.Lower:   report.OrLater,
-	claim.Upper:   report.OrEarlier,
-	claim.Noticed: report.OrEarlier,
 }

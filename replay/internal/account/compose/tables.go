@@ -2,6 +2,7 @@ package compose
 
 import (
 	"tabletop/engine/trace/query"
+	"tabletop/replay/internal/infer/tables"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/report"
 )
@@ -23,19 +24,16 @@ func (m *Composer) tableReports() []report.Table {
 
 func (m *Composer) healthOf(table *query.TableHistory) []report.TableHealth {
 	all := []report.TableHealth{}
-	var before query.TableCounts
-	for i, c := range table.Counts {
-		at := m.Tables.At(c.Since)
-		overtaken := i+1 < len(table.Counts) && m.Tables.At(table.Counts[i+1].Since) == at
-		unchanged := c.UnderReplicated == before.UnderReplicated && c.Unavailable == before.Unavailable
-		if overtaken || unchanged {
+	var before tables.Counts
+	for _, c := range m.Tables.Health(table) {
+		if c.UnderReplicated == before.UnderReplicated && c.Unavailable == before.Unavailable {
 			continue
 		}
-		if before.Health() != query.Healthy {
-			all[len(all)-1].To = new(Stamp(at))
+		if before.Unavailable+before.UnderReplicated > 0 {
+			all[len(all)-1].To = new(Stamp(c.Since.At))
 		}
-		if c.Health() != query.Healthy {
-			all = append(all, report.TableHealth{From: Stamp(at), UnderReplicated: c.UnderReplicated, Unavailable: c.Unavailable})
+		if c.Unavailable+c.UnderReplicated > 0 {
+			all = append(all, report.TableHealth{From: Stamp(c.Since.At), UnderReplicated: c.UnderReplicated, Unavailable: c.Unavailable})
 		}
 		before = c
 	}
@@ -44,14 +42,14 @@ func (m *Composer) healthOf(table *query.TableHistory) []report.TableHealth {
 
 func (m *Composer) unknownOf(table *query.TableHistory) (all []report.Interval) {
 	open := false
-	for _, c := range table.Counts {
-		switch unknown := c.Unknown > 0; {
-		case unknown && !open:
-			all = append(all, report.Interval{From: Stamp(m.Tables.At(c.Since))})
-		case !unknown && open:
-			all[len(all)-1].To = new(Stamp(m.Tables.At(c.Since)))
+	for _, c := range m.Tables.Health(table) {
+		switch {
+		case c.Unknown && !open:
+			all = append(all, report.Interval{From: Stamp(c.Since.At)})
+		case !c.Unknown && open:
+			all[len(all)-1].To = new(Stamp(c.Since.At))
 		}
-		open = c.Unknown > 0
+		open = c.Unknown
 	}
 	return all
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace/query"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/cause"
@@ -125,7 +126,7 @@ func (c *cluster) chooseDecider(k *chain, at corrected.Time, lost claim.Nodes, r
 			return
 		}
 		k.decider, k.result = i, result
-		if len(f.Nodes) == 1 && c.state().Nodes[f.Nodes[0]].At(at).State == report.StateNoVote {
+		if len(f.Nodes) == 1 && c.state().Nodes[f.Nodes[0]].At(at).Condition == chronicle.NoVote {
 			k.faults[i] = claim.New(claim.CannotVote).Of(f.Nodes...).Over(f.Span()).By(f.Lines...)
 		}
 	}
@@ -144,13 +145,13 @@ func (c *cluster) votersLeft(n *Incident) (at corrected.Time, lost claim.Nodes, 
 	for _, v := range gap.Voters {
 		now := c.state().Nodes[v].At(at)
 		servesNobody := func(o states.Outage) bool {
-			return o.What == report.OutageMember && o.Nodes[0] == v && o.From() < gap.From()-startSlack && o.To() >= at
+			return o.What == chronicle.AnswersNoReads && o.Nodes[0] == v && o.From() < gap.From()-startSlack && o.To() >= at
 		}
-		if now.State != report.StateRemoved {
+		if now.Condition.IsOfMember() {
 			voters++
 		}
 		// Missing lines can leave a node's state unknown, although the lines of the gap show that it did not answer.
-		wentAway := now.State == report.StateUnknown && slices.Contains(silentIn(gap), v) &&
+		wentAway := now.Condition == chronicle.Unknown && slices.Contains(silentIn(gap), v) &&
 			slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return f.Shares(claim.Nodes{v}) })
 		if now.Absent() || wentAway || slices.ContainsFunc(n.Outages, servesNobody) {
 			lost = append(lost, v)

@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/analyze"
@@ -15,7 +16,6 @@ import (
 	"tabletop/replay/internal/infer/tables"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/threshold"
-	"tabletop/replay/report"
 )
 
 // effect is an observation that a fault may explain, such as a change of leader or a failed client operation.
@@ -76,7 +76,7 @@ func (c *cluster) effects() (all []effect) {
 	for _, o := range c.state().Outages {
 		if n := incidentOf[o.Fault]; n != nil {
 			n.Outages = append(n.Outages, o)
-		} else if o.What == report.OutageMember && o.Fault == nil {
+		} else if o.What == chronicle.AnswersNoReads && o.Fault == nil {
 			all = append(all, outageEffect(o))
 		}
 	}

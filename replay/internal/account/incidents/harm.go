@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/leadership"
@@ -30,7 +31,7 @@ func (c *cluster) harms(n *Incident) claim.Claims {
 		}
 	}
 	add(true, c.wrongAnswers(n))
-	add(true, longest(n.outagesOf(report.OutageWritesRefused)))
+	add(true, longest(n.outagesOf(chronicle.WritesRefused)))
 	add(true, c.failedCalls(n), n.mostAway(), c.dropped(n), c.timeouts(n), c.failedWithoutLeader(n))
 	if n.Harm != nil {
 		add(n.Harm.Count(query.Unavailable) > 0, c.tabletHarm(n))
@@ -83,11 +84,11 @@ func (n *Incident) absence() claim.Claim {
 func (n *Incident) Suffers(o states.Outage) bool {
 	during := o.Span().Overlaps(n.From, n.To)
 	switch o.What {
-	case report.OutageUnavailable, report.OutageUnderReplicated:
+	case chronicle.Unavailable, chronicle.UnderReplicated:
 		return during && n.Harm != nil
-	case report.OutageFailedRequests:
+	case chronicle.FailedRequests:
 		return during && len(n.Failed) > 0
-	case report.OutageWrongAnswers:
+	case chronicle.WrongAnswers:
 		return n.Wrong > 0 && o.To() >= n.From-tail // The start of a pause is only an estimate.
 	}
 	isSame := func(own states.Outage) bool { return own.From() == o.From() && slices.Equal(own.Nodes, o.Nodes) }
@@ -118,7 +119,7 @@ func nonZero(all ...claim.Claim) claim.Claims {
 	return slices.DeleteFunc(all, func(says claim.Claim) bool { return says.Kind == claim.None })
 }
 
-func (n *Incident) outagesOf(what report.OutageKind) (all claim.Claims) {
+func (n *Incident) outagesOf(what chronicle.OutageKind) (all claim.Claims) {
 	for _, o := range n.Outages {
 		if o.What == what {
 			all = append(all, o.Claim)
@@ -177,7 +178,7 @@ func (c *cluster) withoutLeader(n *Incident) claim.Claim {
 // unserved describes the longest interval in which a member served no requests. It also names the other members that
 // had the same outage at about the same time.
 func (c *cluster) unserved(n *Incident) claim.Claim {
-	all := n.outagesOf(report.OutageMember)
+	all := n.outagesOf(chronicle.AnswersNoReads)
 	if len(all) == 0 {
 		return claim.Claim{}
 	}

@@ -74,7 +74,6 @@ type Incident struct {
 	// Harm and Failed.
 	Outages []states.Outage
 	// ViewsEnd is when further members last logged the lack of a leader, or 0. The report's incident lasts until then.
-	// It is kept apart from To, which decides the turning points and so their numbers.
 	ViewsEnd corrected.Time
 	// TabletEvents and MasterEvents are what happened to Kudu's tables and to its catalog.
 	TabletEvents, MasterEvents claim.Claims
@@ -204,6 +203,9 @@ func Tie(in *Input) (all []*Incident) {
 		c.assignObstacles()
 		for _, n := range c.incidents {
 			c.describe(n)
+			for _, f := range n.Faults {
+				f.Withheld = !n.Names(f)
+			}
 		}
 		c.incidents = slices.DeleteFunc(c.incidents, (*Incident).isHarmless)
 		slices.SortStableFunc(c.incidents, byTime)

@@ -4,13 +4,13 @@ import (
 	"slices"
 
 	"tabletop/engine/trace/query"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/leadership"
 	"tabletop/replay/internal/infer/tables"
 	"tabletop/replay/internal/read/roster"
-	"tabletop/replay/report"
 )
 
 // This file links the problems that remain when the logs end to the incidents that caused them.
@@ -85,7 +85,7 @@ func (n *Incident) lastingOutages() (count int) {
 		}
 	}
 	for _, o := range n.Outages {
-		if o.What == report.OutageWritesRefused && o.Span().Open {
+		if o.What == chronicle.WritesRefused && o.Span().Open {
 			count++
 		}
 	}

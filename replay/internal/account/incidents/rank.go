@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace/query"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
@@ -78,7 +79,7 @@ func (n *Incident) withoutService() int64 {
 	longest := max(n.leaderless(), away.To().Sub(away.From()))
 	for _, o := range n.Outages {
 		length := o.To().Sub(o.From())
-		if o.What == report.OutageMember {
+		if o.What == chronicle.AnswersNoReads {
 			length /= usualMembers
 		}
 		longest = max(longest, length)
@@ -94,7 +95,7 @@ func (n *Incident) failedRequests() bool {
 	if n.timedOut {
 		return true
 	}
-	atMember := func(o states.Outage) bool { return o.What == report.OutageMember }
+	atMember := func(o states.Outage) bool { return o.What == chronicle.AnswersNoReads }
 	return n.Cause.Cause != report.CauseMaintenance && slices.ContainsFunc(n.Outages, atMember)
 }
 

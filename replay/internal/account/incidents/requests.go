@@ -4,13 +4,13 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/analyze"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/roster"
-	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
 
@@ -19,7 +19,7 @@ import (
 // timeouts adds up the request timeouts that servers logged. It returns the zero claim if failed client operations or a
 // member's outage already account for them.
 func (c *cluster) timeouts(n *Incident) claim.Claim {
-	if len(n.Failed) > 0 || len(n.outagesOf(report.OutageMember)) > 0 {
+	if len(n.Failed) > 0 || len(n.outagesOf(chronicle.AnswersNoReads)) > 0 {
 		return claim.Claim{}
 	}
 	return TotalOf(claim.TimedOutAt, c.findingsOf(n, func(f *analyze.Finding) bool { return isOfTimeouts(f.Claim.Kind) }))

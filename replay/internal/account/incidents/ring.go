@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
@@ -107,7 +108,7 @@ func (c *cluster) allDownFrom(last *cause.Fault) (down claim.Span, allAreDown bo
 		return down, false
 	}
 	down = last.Span()
-	runs := func(n roster.NodeIndex) bool { return c.state().Nodes[n].At(down.From.At).State != report.StateDown }
+	runs := func(n roster.NodeIndex) bool { return c.state().Nodes[n].At(down.From.At).Condition != chronicle.Down }
 	if slices.ContainsFunc(c.state().Members, runs) {
 		return down, false
 	}

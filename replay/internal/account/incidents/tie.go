@@ -6,6 +6,7 @@ import (
 	"sort"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/analyze"
 	"tabletop/replay/internal/infer/cause"
@@ -132,7 +133,7 @@ func (c *cluster) addPlanned(f *analyze.Finding) *Incident {
 // removalOf returns the incident in which an effect's node was removed from the cluster, or nil if it is a member. A
 // removal takes a moment, but it explains every request that fails at that node afterwards.
 func (c *cluster) removalOf(e effect) *Incident {
-	if len(e.nodes) != 1 || e.ofLeader || c.state().Nodes[e.nodes[0]].At(e.From).State != report.StateRemoved {
+	if len(e.nodes) != 1 || e.ofLeader || c.state().Nodes[e.nodes[0]].At(e.From).Condition != chronicle.Removed {
 		return nil
 	}
 	removes := func(f *cause.Fault) bool {

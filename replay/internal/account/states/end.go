@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
 	"tabletop/internal/manual"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
@@ -12,7 +13,6 @@ import (
 	"tabletop/replay/internal/infer/support"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
-	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
 
@@ -68,7 +68,7 @@ func (c *cluster) readEnd() {
 		return
 	}
 	end.split = c.findSplit()
-	end.Down = c.endingAs(report.StateDown)
+	end.Down = c.endingAs(chronicle.Down)
 	end.Incomplete = slices.DeleteFunc(c.Evidence.NotWhole(c.Members, c.Extent), c.wasOnlyIdle)
 	state, absent := c.describeLeader(), c.describeAbsent()
 	var remarks claim.Claims
@@ -95,7 +95,7 @@ func (c *cluster) readEnd() {
 	}
 	last := len(state) - 1
 	end.Says = end.Says.With("when", claim.At(c.Evidence.LastLine(c.Members[0]))).With("first", state[:last]).With("state", state[last:])
-	if removed := c.endingAs(report.StateRemoved); len(removed) > 0 {
+	if removed := c.endingAs(chronicle.Removed); len(removed) > 0 {
 		remarks = append(remarks, claim.New(claim.EndRemoved).Of(removed...))
 	}
 	if end.split.Kind != claim.None {
@@ -122,7 +122,7 @@ func (c *cluster) readEnd() {
 // again, so its log also names nodes that left long before it begins.
 func (c *cluster) wasRemoved(n roster.NodeIndex) bool {
 	change := c.Evidence.Reported(roster.None, n, memberChanges).Last()
-	return c.last(n).State == report.StateRemoved || change != nil && change.Kind != text.Admits
+	return c.last(n).Condition == chronicle.Removed || change != nil && change.Kind != text.Admits
 }
 
 // wasOnlyIdle reports whether all that a node's log lacks is lines near the end. A follower may log nothing for hours,
@@ -134,8 +134,8 @@ func (c *cluster) wasOnlyIdle(n roster.NodeIndex) bool {
 }
 
 // endingAs returns the members that are in any of the given states when the logs end.
-func (c *cluster) endingAs(states ...report.NodeState) claim.Nodes {
-	other := func(n roster.NodeIndex) bool { return !slices.Contains(states, c.last(n).State) }
+func (c *cluster) endingAs(states ...chronicle.Condition) claim.Nodes {
+	other := func(n roster.NodeIndex) bool { return !slices.Contains(states, c.last(n).Condition) }
 	return slices.DeleteFunc(slices.Clone(c.Members), other)
 }
 
@@ -152,8 +152,8 @@ func (c *cluster) describeLeader() claim.Claims {
 		return nil
 	}
 	end := &c.End
-	for _, n := range c.endingAs(report.StateLeading) {
-		if end.Leader == roster.None || c.last(n).Term > c.last(end.Leader).Term {
+	for _, n := range c.Members {
+		if last := c.last(n); last.IsLeader() && (end.Leader == roster.None || last.Term > c.last(end.Leader).Term) {
 			end.Leader = n
 		}
 	}
@@ -177,19 +177,16 @@ func (c *cluster) describeAbsent() (all claim.Claims) {
 			all = append(all, claim.New(kind).Of(nodes...))
 		}
 	}
-	// Peers cannot tell why a node does not answer, unless it announced its shutdown to them.
-	isOnlyMissed := func(n roster.NodeIndex) bool {
-		return c.last(n).Inferred && !c.Evidence.Covers(n, c.last(n).From.At)
-	}
+	isOnlyMissed := func(n roster.NodeIndex) bool { return c.isOnlyMissed(n, c.last(n)) }
 	down := slices.DeleteFunc(slices.Clone(c.End.Down), isOnlyMissed)
 	if c.wereAllShutDown(down) {
 		describe(claim.EndStopped, down)
 	} else {
 		describe(claim.NowDown, down)
 	}
-	away := c.endingAs(report.StateSilent, report.StateHung, report.StateCutOff, report.StateDown)
+	away := c.endingAs(chronicle.Silent, chronicle.Paused, chronicle.CutOff, chronicle.Down, chronicle.NotStarted)
 	describe(claim.EndUnreached, slices.DeleteFunc(away, func(n roster.NodeIndex) bool { return slices.Contains(down, n) }))
-	describe(claim.NowSealed, c.endingAs(report.StateSealed))
+	describe(claim.NowSealed, c.endingAs(chronicle.Sealed))
 	all = append(all, c.missedByOneSide()...)
 	// A failed call to an address that no log gives a name tells nothing of a process, which may run at another address.
 	notInDoubt := func(n roster.NodeIndex) bool { return !c.last(n).mayBeBack || c.Evidence.IsOnlyAddress(n) }
@@ -198,6 +195,12 @@ func (c *cluster) describeAbsent() (all claim.Claims) {
 		return claim.Claims{claim.New(claim.EndNoneDown).Of(c.Members...).During(c.end, c.end)}
 	}
 	return all
+}
+
+// isOnlyMissed reports whether only its peers show that a node was down in an interval. They cannot tell why it does not
+// answer, unless it announced its shutdown to them.
+func (c *cluster) isOnlyMissed(n roster.NodeIndex, down Interval) bool {
+	return down.Inferred && !c.Evidence.Covers(n, down.From.At)
 }
 
 // missedByOneSide says which nodes some witnesses cannot reach when the logs end, where the logs do not show which side
@@ -258,14 +261,14 @@ func (c *cluster) noneLeads() bool {
 		return false
 	}
 	for _, n := range voters.all {
-		state := c.last(n).State
-		if state == report.StateDown {
+		state := c.last(n).Condition
+		if state == chronicle.Down {
 			continue
 		}
 		hasFullLog := c.Evidence.Covers(n, c.end) && c.Evidence.Coverage(n).Level == coverage.AllLines
 		leadershipKnown := last != nil || gap != nil
 		neverDeposed := last != nil && last.Node == n && !last.Ended
-		mayStillLead := neverDeposed && state != report.StateSilent && state != report.StateHung
+		mayStillLead := neverDeposed && state != chronicle.Silent && state != chronicle.Paused
 		if !hasFullLog || !leadershipKnown || mayStillLead {
 			return false
 		}
@@ -280,7 +283,7 @@ type voterSet struct {
 }
 
 func (c *cluster) finalVoters() (e voterSet) {
-	removed := func(n roster.NodeIndex) bool { return c.last(n).State == report.StateRemoved }
+	removed := func(n roster.NodeIndex) bool { return c.last(n).Condition == chronicle.Removed }
 	for _, n := range c.Members {
 		if c.Evidence.Node(n).Kind != trace.TabletServer && !removed(n) {
 			e.all = append(e.all, n)
@@ -322,8 +325,8 @@ func (e voterSet) lacksSpare() bool {
 
 // endsEarly reports whether a node's log ends before the other logs, although the node may still be running.
 func (c *cluster) endsEarly(n roster.NodeIndex) bool {
-	state := c.last(n).State
-	return c.Evidence.Coverage(n).EndsEarly && state != report.StateDown && state != report.StateRemoved
+	state := c.last(n).Condition
+	return c.Evidence.Coverage(n).EndsEarly && state != chronicle.Down && state != chronicle.Removed
 }
 
 var showsRole = evidence.Where(func(f *timeline.Fact) bool {

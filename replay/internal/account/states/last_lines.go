@@ -3,12 +3,12 @@ package states
 import (
 	"slices"
 
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
-	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
 
@@ -34,9 +34,9 @@ func (c *cluster) quoteOtherStates() (all claim.Claims) {
 	for _, o := range c.Outages {
 		switch {
 		case !o.Span().Open:
-		case o.What == report.OutageWritesRefused:
+		case o.What == chronicle.WritesRefused:
 			quoteLast(c.Evidence.Own(o.Nodes[0]).Citing(o.Lines))
-		case o.What == report.OutageMember && !c.isMissing(o.Nodes[0]):
+		case o.What == chronicle.AnswersNoReads && !c.isMissing(o.Nodes[0]):
 			quoteLast(c.Evidence.Stated(o.Nodes[0], evidence.ReadWaits))
 		}
 	}

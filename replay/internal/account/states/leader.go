@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/coverage"
@@ -15,7 +16,6 @@ import (
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
-	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
 
@@ -40,7 +40,7 @@ func (c *cluster) markLeaders() {
 	if last := c.lastLeader(); last != nil && c.stillLeads(last) {
 		since := c.startOfLeading(last.Node, claim.At(last.From))
 		c.add(last.Node, Interval{
-			Span: claim.Unended(since, c.end), State: report.StateLeading, Term: last.Term,
+			Span: claim.Unended(since, c.end), Condition: chronicle.Runs, Leads: true, Term: last.Term,
 			Lines: []logfile.Ref{last.First},
 		})
 	} else if work := c.lastWorkOfLeader(); last == nil && work != nil {
@@ -51,7 +51,7 @@ func (c *cluster) markLeaders() {
 		}
 		since := claim.Moment{At: first.At, Bound: claim.Upper}
 		c.add(work.Node, Interval{
-			Span: claim.Unended(since, c.end), State: report.StateLeading, Inferred: true,
+			Span: claim.Unended(since, c.end), Condition: chronicle.Runs, Leads: true, Inferred: true,
 			Lines: []logfile.Ref{work.Ref},
 		})
 	}
@@ -89,7 +89,7 @@ func (c *cluster) firstSignOfLeading(n roster.NodeIndex, known claim.Moment) cla
 func (c *cluster) markLeadership(l *claim.Claim, nextElection corrected.Time) {
 	n := l.Nodes[0]
 	term, _ := l.Value("term").(claim.Number)
-	led := Interval{Span: l.Span(), State: report.StateLeading, Term: uint64(term), Lines: l.Lines}
+	led := Interval{Span: l.Span(), Condition: chronicle.Runs, Leads: true, Term: uint64(term), Lines: l.Lines}
 	led.From = c.startOfLeading(n, c.firstSignOfLeading(n, led.From))
 	if heard, ok := l.Value("heard").(claim.Moment); ok {
 		led.To = heard
@@ -115,11 +115,11 @@ func (c *cluster) presumedUntil(l *claim.Claim, lastSeenLeading, nextElection co
 	n := l.Nodes[0]
 	track, logged := c.Nodes[n], c.Evidence.Node(n).HasLines
 	i := sort.Search(len(track), func(i int) bool { return track[i].To.At > lastSeenLeading })
-	mayLead := func(state report.NodeState) bool {
-		unknownWithoutLog := !logged && state == report.StateUnknown
-		return state == report.StateServing || unknownWithoutLog
+	mayLead := func(state chronicle.Condition) bool {
+		unknownWithoutLog := !logged && state == chronicle.Unknown
+		return state == chronicle.Runs || unknownWithoutLog
 	}
-	for i < len(track) && mayLead(track[i].State) {
+	for i < len(track) && mayLead(track[i].Condition) {
 		i++
 	}
 	until := claim.At(nextElection)
@@ -142,7 +142,7 @@ func (c *cluster) wasFollowed(l *claim.Claim, during corrected.Span) bool {
 	follows := c.Leadership.Group(c.number, l.Group).Follows
 	for _, found := range follows.Within(l.From()-threshold.TooLate, during.From) {
 		now := c.Nodes[found.Node].At(found.At)
-		keptRunning := now.State == report.StateServing && now.Trouble == "" && now.To.At >= during.To-threshold.TooLate
+		keptRunning := now.Condition == chronicle.Runs && now.Trouble == "" && !now.badLink && now.To.At >= during.To-threshold.TooLate
 		campaigns := c.Evidence.Stated(found.Node, evidence.Campaigning).Within(found.At, during.To-threshold.TooLate)
 		if found.Peer == l.Nodes[0] && c.Evidence.FullLog(found.Node) && keptRunning && len(campaigns) == 0 {
 			return true
@@ -238,7 +238,7 @@ func (c *cluster) openGap() *leadership.Gap {
 // ofMinority reports whether only nodes that were cut off reported a leaderless interval. The other nodes may then have
 // had a leader.
 func (c *cluster) ofMinority(gap *leadership.Gap) bool {
-	reaches := func(n roster.NodeIndex) bool { return c.Nodes[n].At(gap.From()).State != report.StateCutOff }
+	reaches := func(n roster.NodeIndex) bool { return c.Nodes[n].At(gap.From()).Condition != chronicle.CutOff }
 	return gap.Kind == claim.KnewNoLeader && len(gap.Nodes) > 0 && !slices.ContainsFunc(gap.Nodes, reaches)
 }
 

@@ -4,22 +4,25 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/read/roster"
-	"tabletop/replay/report"
 )
 
-// mark records that a node had a State or a Trouble during an interval. A node's marks may overlap. An open mark lasts
-// until the logs end.
+// mark records what is known of a node during an interval. A mark without a Condition only adds a Trouble, a bad link or
+// that the node is a learner. A node's marks may overlap. An open mark lasts until the logs end.
 type mark struct{ Interval }
 
-// ranks lists the node states from lowest to highest priority, to decide between overlapping marks. StateUnknown
-// overrides only StateServing, because missing lines do not cancel other evidence.
-var ranks = []report.NodeState{
-	report.StateServing, report.StateUnknown, report.StateLeading, report.StateCutOff, report.StateNoVote,
-	report.StateSealed, report.StateStarting, report.StateStopping, report.StateSilent, report.StateHung,
-	report.StateDown, report.StateRemoved,
+// leading stands for a mark of leadership among the ranks.
+const leading chronicle.Condition = "leading"
+
+// ranks lists the conditions from lowest to highest priority, to decide between overlapping marks. Unknown overrides only
+// Runs, because missing lines do not cancel other evidence.
+var ranks = []chronicle.Condition{
+	chronicle.Runs, chronicle.Unknown, leading, chronicle.CutOff, chronicle.NoVote, chronicle.Sealed, chronicle.Starting,
+	chronicle.Stopping, chronicle.Silent, chronicle.Paused, chronicle.Down, chronicle.NotStarted, chronicle.NotAdded,
+	chronicle.Removed,
 }
 
 func (m *mark) rank() int {
@@ -27,15 +30,18 @@ func (m *mark) rank() int {
 		return 3 * len(ranks)
 	}
 	// The peers have lost contact with this node, so it cannot be presumed to lead. Its unknown state therefore ranks
-	// just above StateLeading.
+	// just above a leadership.
 	if m.mayBeBack {
-		return 3*slices.Index(ranks, report.StateLeading) + 1
+		return 3*slices.Index(ranks, leading) + 1
 	}
 	// Any known fault says more than complaints do.
 	if m.onlyMissed {
-		return 3*slices.Index(ranks, report.StateLeading) + 2
+		return 3*slices.Index(ranks, leading) + 2
 	}
-	return 3 * slices.Index(ranks, m.State)
+	if m.Leads {
+		return 3 * slices.Index(ranks, leading)
+	}
+	return 3 * slices.Index(ranks, m.Condition)
 }
 
 func (c *cluster) add(n roster.NodeIndex, i Interval) {
@@ -55,14 +61,9 @@ func (c *cluster) add(n roster.NodeIndex, i Interval) {
 
 // flatten resolves each node's overlapping marks into one sequence of states.
 func (c *cluster) flatten() {
-	c.Nodes, c.Leading = map[roster.NodeIndex]Track{}, map[roster.NodeIndex][]Interval{}
+	c.Nodes = map[roster.NodeIndex]Track{}
 	for _, n := range c.Members {
 		c.Nodes[n] = trackOf(c.marks[n], c.Extent)
-		for _, m := range c.marks[n] {
-			if m.State == report.StateLeading {
-				c.Leading[n] = append(c.Leading[n], m.Interval)
-			}
-		}
 	}
 }
 
@@ -109,28 +110,39 @@ func trackOf(marks []mark, extent corrected.Span) (track Track) {
 // intervalOf decides a node's state at a moment for which several states have been recorded. It returns that state as an
 // Interval without times, and the mark that had the highest priority.
 func intervalOf(active []*mark) (now Interval, winner *mark) {
-	var trouble *mark
+	var trouble, leadership *mark
+	isLearner, hasBadLink := false, false
 	for _, m := range active {
-		switch {
-		case m.State == "":
+		isLearner, hasBadLink = isLearner || m.Learner, hasBadLink || m.badLink
+		if m.Leads {
+			leadership = m
+		}
+		if m.Trouble != "" {
 			trouble = m
-		case winner == nil || m.rank() >= winner.rank():
+		}
+		if m.Condition != "" && (winner == nil || m.rank() >= winner.rank()) {
 			winner = m
 		}
 	}
-	now.State = report.StateUnknown
+	now.Condition = chronicle.Unknown
 	if winner != nil {
 		now = winner.Interval
 		now.Span = claim.Span{}
 	}
-	if trouble != nil && !now.Absent() && now.State != report.StateRemoved {
-		now.Trouble, now.Lines = trouble.Trouble, trouble.Lines
+	if now.Condition == chronicle.CutOff && leadership != nil {
+		now.Leads, now.Term = true, leadership.Term
+	}
+	isPresent := !now.Absent() && now.Condition.IsOfMember()
+	now.Learner, now.badLink = isLearner && now.Condition.IsOfMember(), hasBadLink && isPresent
+	if trouble != nil && isPresent {
+		now.Trouble, now.Lines, now.fault = trouble.Trouble, trouble.Lines, trouble.fault
 		now.Inferred = now.Inferred || trouble.Inferred
 	}
 	return now, winner
 }
 
 func (i *Interval) sameAs(other Interval) bool {
-	return i.State == other.State && i.Term == other.Term && i.Trouble == other.Trouble &&
-		i.Inferred == other.Inferred && i.mayBeBack == other.mayBeBack
+	return i.Condition == other.Condition && i.Term == other.Term && i.Trouble == other.Trouble &&
+		i.Inferred == other.Inferred && i.mayBeBack == other.mayBeBack && i.Leads == other.Leads &&
+		i.Learner == other.Learner && i.badLink == other.badLink
 }

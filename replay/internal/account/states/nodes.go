@@ -3,6 +3,7 @@ package states
 import (
 	"slices"
 
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
@@ -29,7 +30,7 @@ func (c *cluster) between(from, to corrected.Time) claim.Span {
 func (c *cluster) markLogs() {
 	for _, n := range c.Members {
 		for _, times := range c.Evidence.Disorders(c.number) {
-			c.add(n, Interval{Span: c.between(times.From, times.To+1), State: report.StateUnknown, outOfOrder: true})
+			c.add(n, Interval{Span: c.between(times.From, times.To+1), Condition: chronicle.Unknown, outOfOrder: true})
 		}
 		logs := c.Evidence.Coverage(n)
 		if logs.Level == coverage.NoLines {
@@ -45,35 +46,44 @@ func (c *cluster) markLogs() {
 			from = logs.Lines.From
 		}
 		covered := c.between(min(from, logs.Lines.From), max(min(reach.To, logs.Reach.To), logs.Lines.To)+1)
-		c.add(n, Interval{Span: covered, State: report.StateServing})
+		c.add(n, Interval{Span: covered, Condition: chronicle.Runs})
 		for _, hole := range logs.Holes {
 			if hole.Sign != coverage.NoWriter {
-				c.add(n, Interval{Span: c.between(hole.From, hole.To), State: report.StateUnknown})
+				c.add(n, Interval{Span: c.between(hole.From, hole.To), Condition: chronicle.Unknown})
 			}
 		}
 	}
 }
 
-// stateIn returns the state into which a fault puts a node, or "" if the fault does not change the node's state.
-func stateIn(f *cause.Fault) report.NodeState {
+// conditionIn returns the state into which a fault puts a node, or "" if the fault does not change the node's state.
+func conditionIn(f *cause.Fault) chronicle.Condition {
 	switch f.Kind {
 	case claim.LostContact, claim.CameBackElsewhere, claim.Stopped, claim.EndedAfterError, claim.Exited,
 		claim.FailedToStart, claim.RestartedUnlogged, claim.ProcessMissing:
-		return report.StateDown
+		return chronicle.Down
 	case claim.StoppedAnswering, claim.NeverAnswered, claim.DidNotAnswer, claim.Silent, claim.DiskPolicy:
-		return report.StateSilent
+		return chronicle.Silent
+	case claim.AddedBeforeItRan:
+		return chronicle.NotStarted
 	case claim.Sealed, claim.SealedAfterStart, claim.CameBackEmpty: // markMembership marks sealed and wiped nodes.
 		return ""
 	}
 	switch f.Cause {
 	case report.CauseCrash, report.CauseShutdown:
-		return report.StateDown
+		return chronicle.Down
 	case report.CausePause:
-		return report.StateHung
+		return chronicle.Paused
 	case report.CausePartition:
-		return report.StateCutOff
+		return chronicle.CutOff
 	}
 	return ""
+}
+
+// troubles has the conditions for the faults that hinder a node without stopping it.
+var troubles = map[report.CauseKind]chronicle.Condition{
+	report.CauseSlowDisk: chronicle.SlowDisk,
+	report.CauseError:    chronicle.LogsError,
+	report.CauseUnknown:  chronicle.UnknownFault,
 }
 
 // troubled returns the nodes that a fault hinders without stopping them. It returns nil for faults that are shown in
@@ -98,13 +108,13 @@ func (c *cluster) markFaults() {
 	for i := range c.faults {
 		f := &c.faults[i]
 		toldByPeers := f.Kind == claim.LostContact || f.Kind == claim.ProcessMissing
-		known := Interval{State: stateIn(f), Inferred: f.Basis != claim.Stated || toldByPeers, Lines: f.Lines}
+		known := Interval{Condition: conditionIn(f), Inferred: f.Basis != claim.Stated || toldByPeers, Lines: f.Lines, fault: c.whole[i]}
 		nodes := f.Had()
-		if known.State == "" {
-			known.Trouble, nodes = f.Cause, troubled(f)
+		if known.Condition == "" {
+			known.Trouble, known.badLink, nodes = troubles[f.Cause], f.Cause == report.CauseLink, troubled(f)
 		}
 		// The lines show that a process ended even if they do not confirm how.
-		isGuess := f.Unconfirmed && known.State != report.StateDown
+		isGuess := f.Unconfirmed && known.Condition != chronicle.Down
 		// Lost contact does not show which node had a fault. If only one end shows it, there may have been none.
 		if f.IsOfNetwork() && f.Cause == report.CauseUnknown {
 			if isGuess {
@@ -113,7 +123,7 @@ func (c *cluster) markFaults() {
 			isGuess = true
 		}
 		if isGuess {
-			known = Interval{State: report.StateUnknown}
+			known = Interval{Condition: chronicle.Unknown}
 		}
 		for _, n := range nodes {
 			// This node is in no server log. Only Jepsen's fault injector names it.
@@ -121,10 +131,10 @@ func (c *cluster) markFaults() {
 				continue
 			}
 			for _, span := range f.Spans {
-				if known.State == report.StateDown && c.endedUnseen(n, span) {
+				if known.Condition == chronicle.Down && c.endedUnseen(n, span) {
 					continue // The method markProcesses marks this time as unknown.
 				}
-				if known.State == report.StateCutOff {
+				if known.Condition == chronicle.CutOff {
 					span = c.untilLastComplaint(n, span, f.LastComplaint)
 				}
 				known.Span, known.Open = span, false
@@ -152,14 +162,14 @@ func (c *cluster) markUnreached() {
 		span.Open = c.stillUnreached(u)
 		if u.OneSided {
 			for _, n := range append(claim.Nodes{u.Node}, u.Witnesses...) {
-				c.add(n, Interval{Span: span, State: report.StateUnknown})
+				c.add(n, Interval{Span: span, Condition: chronicle.Unknown})
 			}
 			continue
 		}
 		span = c.untilLastComplaint(u.Node, span, u.Last)
-		c.add(u.Node, Interval{Span: span, State: report.StateSilent, Lines: u.Lines, onlyMissed: true})
+		c.add(u.Node, Interval{Span: span, Condition: chronicle.Silent, Lines: u.Lines, onlyMissed: true})
 		if u.Span.Open && !span.Open && !c.isHeardAfter(u.Node, u.Span.To.At) {
-			c.add(u.Node, Interval{Span: claim.Unended(u.Span.To, c.end), State: report.StateUnknown, mayBeBack: true})
+			c.add(u.Node, Interval{Span: claim.Unended(u.Span.To, c.end), Condition: chronicle.Unknown, mayBeBack: true})
 		}
 	}
 }
@@ -181,7 +191,7 @@ func (c *cluster) untilLastComplaint(n roster.NodeIndex, absence claim.Span, las
 	} else {
 		return absence
 	}
-	c.add(n, Interval{Span: claim.Span{From: absence.To, To: back}, State: report.StateUnknown, mayBeBack: true})
+	c.add(n, Interval{Span: claim.Span{From: absence.To, To: back}, Condition: chronicle.Unknown, mayBeBack: true})
 	return absence
 }
 
@@ -212,7 +222,7 @@ func (c *cluster) markUnnoticed(f *cause.Fault, n roster.NodeIndex) {
 	if last := c.Evidence.Own(n).Until(f.From()).Last(); last != nil {
 		from = max(from, last.At)
 	}
-	c.add(n, Interval{Span: claim.Between(from, f.From()), State: report.StateUnknown})
+	c.add(n, Interval{Span: claim.Between(from, f.From()), Condition: chronicle.Unknown})
 }
 
 // markAfter records a node's state for the time between the last evidence of a fault and the end of the logs. The node
@@ -223,7 +233,7 @@ func (c *cluster) markAfter(f *cause.Fault, n roster.NodeIndex, known Interval) 
 	partitionLasts := func() bool { return c.consideredDown(n) || c.end.Sub(f.To()) < threshold.CauseEstimate }
 	switch {
 	case f.Kind == claim.DiskPolicy && c.consideredDown(n):
-		known.State = report.StateDown
+		known.Condition = chronicle.Down
 	case !f.Span().Open:
 		return
 	case f.Cause == report.CausePartition && !f.Injected && partitionLasts():
@@ -233,7 +243,7 @@ func (c *cluster) markAfter(f *cause.Fault, n roster.NodeIndex, known Interval) 
 	case c.showsLifeAfter(f, n), !mayLast(f):
 		return
 	case !c.lasts(f, n):
-		known = Interval{Span: known.Span, State: report.StateUnknown, mayBeBack: true}
+		known = Interval{Span: known.Span, Condition: chronicle.Unknown, mayBeBack: true}
 	}
 	c.add(n, known)
 }
@@ -286,13 +296,13 @@ func (c *cluster) markProcesses() {
 			continue
 		}
 		if s.Span.From.Bound == claim.Upper { // The process may have ended at any time since its last line.
-			c.add(s.Node, Interval{Span: claim.Between(s.Last, s.Span.From.At), State: report.StateUnknown})
+			c.add(s.Node, Interval{Span: claim.Between(s.Last, s.Span.From.At), Condition: chronicle.Unknown})
 		}
 		if c.endedUnseen(s.Node, s.Span) {
-			c.add(s.Node, Interval{Span: s.Span, State: report.StateUnknown})
+			c.add(s.Node, Interval{Span: s.Span, Condition: chronicle.Unknown})
 		} else if !s.Span.Open {
 			endUnlogged := !s.Process.Stopped && s.Process.Died == nil
-			c.add(s.Node, Interval{Span: s.Span, State: report.StateDown, Inferred: endUnlogged})
+			c.add(s.Node, Interval{Span: s.Span, Condition: chronicle.Down, Inferred: endUnlogged})
 		}
 	}
 	for _, n := range c.Members {
@@ -300,13 +310,13 @@ func (c *cluster) markProcesses() {
 		if end == nil {
 			continue
 		}
-		after := Interval{Span: claim.Unended(claim.At(end.At), c.end), State: report.StateDown}
+		after := Interval{Span: claim.Unended(claim.At(end.At), c.end), Condition: chronicle.Down}
 		after.Inferred = !end.Stopped && end.Died == nil
 		switch {
 		case end.Drained:
-			after.State = report.StateSilent
+			after.Condition = chronicle.Silent
 		case c.mayBeBackUnseen(n, end):
-			after = Interval{Span: after.Span, State: report.StateUnknown, mayBeBack: true}
+			after = Interval{Span: after.Span, Condition: chronicle.Unknown, mayBeBack: true}
 		}
 		c.add(n, after)
 	}
@@ -342,57 +352,4 @@ func (c *cluster) consideredDown(n roster.NodeIndex) bool {
 	return slices.ContainsFunc(c.Members, func(m roster.NodeIndex) bool {
 		return c.Evidence.Covers(m, c.end) && slices.ContainsFunc(c.Evidence.PeerViews(m), open)
 	})
-}
-
-// markMembership marks the intervals in which a node was sealed, had lost its vote, or had been removed from the
-// cluster.
-func (c *cluster) markMembership() {
-	for _, n := range c.Members {
-		for _, seal := range c.Evidence.Seals(n) {
-			c.add(n, Interval{Span: c.between(seal.From, seal.To), State: report.StateSealed, Lines: seal.Lines})
-		}
-		for _, wipe := range c.Evidence.Wipes(n) {
-			if c.Evidence.LostVote(n, wipe.At) {
-				c.add(n, Interval{Span: c.between(wipe.At, wipe.Votes), State: report.StateNoVote, Inferred: true})
-			}
-		}
-	}
-	for _, change := range c.removals() {
-		n := change.Nodes[0]
-		removed := c.between(change.From(), c.readmission(n, change.To()))
-		c.add(n, Interval{Span: removed, State: report.StateRemoved, Lines: change.Lines})
-	}
-}
-
-// removals returns the claims that a member was removed from the cluster. They include the removed member's own report,
-// since no other log may mention the removal.
-func (c *cluster) removals() (all claim.Claims) {
-	for i := range c.Findings {
-		f := &c.Findings[i]
-		removes := f.Claim.Kind == claim.TakenOut || f.Claim.Kind == claim.Removed
-		if removes && f.Cluster == c.number {
-			all = append(all, f.Claim)
-		}
-	}
-	return all
-}
-
-// readmission returns when a removed node was added to the cluster again, or timeline.Forever if it was not.
-func (c *cluster) readmission(n roster.NodeIndex, removed corrected.Time) corrected.Time {
-	for i := range c.Findings {
-		says := &c.Findings[i].Claim
-		adds := says.Kind == claim.Added || says.Kind == claim.AddedAsLearner || says.Kind == claim.GivenVote
-		// Only the old identity was removed.
-		isNewMember := says.Kind == claim.NewIdentity
-		if (adds || isNewMember) && says.Nodes[0] == n && says.To() > removed {
-			return max(removed, says.From())
-		}
-	}
-	// The line that added the node may be missing. Peers talk only to members, so later contact also shows that it is
-	// back.
-	back := c.Evidence.About(n).After(removed + threshold.ShutdownTime).Find(c.Evidence.ShowsUp)
-	if back == nil {
-		return timeline.Forever
-	}
-	return back.At
 }

@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
@@ -13,7 +14,6 @@ import (
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
-	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
 
@@ -42,7 +42,7 @@ func (c *cluster) obstacles() []Obstacle {
 	}
 	for i, o := range all {
 		isUnresponsive := func(n roster.NodeIndex) bool {
-			return c.last(n).State == report.StateSilent || c.last(n).State == report.StateHung
+			return c.last(n).Condition == chronicle.Silent || c.last(n).Condition == chronicle.Paused
 		}
 		// Advise checking the unresponsive server first, which is cheaper than any repair.
 		if c.ofKudu() && slices.ContainsFunc(o.Nodes, isUnresponsive) {
@@ -96,7 +96,7 @@ func (c *cluster) obstaclesOfMasters() (all []Obstacle) {
 	}
 	// Report a master that is no longer able to vote even if it is also down, because a restart will not fix that.
 	hasVote := func(n roster.NodeIndex) bool {
-		return !c.Evidence.LostVote(n, c.end) || c.last(n).State == report.StateRemoved
+		return !c.Evidence.LostVote(n, c.end) || c.last(n).Condition == chronicle.Removed
 	}
 	if voteless := slices.DeleteFunc(slices.Clone(c.Members), hasVote); len(voteless) > 0 {
 		add(claim.New(claim.LacksVote).Of(voteless...), false)

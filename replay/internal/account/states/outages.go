@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tabletop/engine/check"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
@@ -13,7 +14,6 @@ import (
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
-	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
 
@@ -21,7 +21,7 @@ import (
 // Claim holds only the time span, and cannot be written as a sentence.
 type Outage struct {
 	claim.Claim
-	What   report.OutageKind
+	What   chronicle.OutageKind
 	Gap    *leadership.Gap // Gap is set if the outage is an interval without a working leader.
 	ViewOf *leadership.Gap // ViewOf is set if the outage is a further member's view of such an interval.
 	Fault  *cause.Fault    // Fault is set if a fault is itself the outage, such as an etcd alarm.
@@ -44,9 +44,9 @@ func (c *cluster) findOutages() {
 	slices.SortStableFunc(c.Outages, func(a, b Outage) int { return cmp.Compare(a.From(), b.From()) })
 }
 
-var kindsOfGaps = map[claim.Kind]report.OutageKind{
-	claim.NoLeader:   report.OutageNoLeader,
-	claim.NoMajority: report.OutageNoMajority,
+var kindsOfGaps = map[claim.Kind]chronicle.OutageKind{
+	claim.NoLeader:   chronicle.NoLeader,
+	claim.NoMajority: chronicle.NoMajority,
 }
 
 // addGaps adds an outage for each interval in which the cluster had no leader, or its leader had no majority. It skips
@@ -57,10 +57,10 @@ func (c *cluster) addGaps() {
 			for i := range gaps {
 				gap := &gaps[i]
 				besideLeader := c.ofMinority(gap) && slices.ContainsFunc(c.Members, func(n roster.NodeIndex) bool {
-					return c.Nodes[n].At(gap.From()).State == report.StateLeading
+					return c.Nodes[n].At(gap.From()).IsLeader()
 				})
 				if gap.Outage() && !besideLeader && !c.Causes.Calm(c.number, gap.From()) {
-					what := cmp.Or(kindsOfGaps[gap.Kind], report.OutageNoLeaderKnown)
+					what := cmp.Or(kindsOfGaps[gap.Kind], chronicle.KnowsNoLeader)
 					c.Outages = append(c.Outages, Outage{Claim: gap.Claim, What: what, Gap: gap})
 				}
 			}
@@ -79,7 +79,7 @@ var namesLeader = evidence.OfKind(text.LeaderIs)
 // until its last such line.
 func (c *cluster) addOtherViews() {
 	for _, o := range c.Outages {
-		if o.What != report.OutageNoLeaderKnown || c.ofKudu() {
+		if o.What != chronicle.KnowsNoLeader || c.ofKudu() {
 			continue
 		}
 		for _, n := range c.Members {
@@ -114,10 +114,10 @@ func (c *cluster) addStated() {
 			span.Open = span.Open && !endUnlogged
 			says := claim.New(claim.WritesRefused).Of(f.Nodes...).Over(span).By(f.Lines...).
 				With("endUnlogged", claim.Flag(endUnlogged))
-			c.Outages = append(c.Outages, Outage{Claim: says, What: report.OutageWritesRefused, Fault: f})
+			c.Outages = append(c.Outages, Outage{Claim: says, What: chronicle.WritesRefused, Fault: f})
 		case operation.Kind == claim.Defragmented && f.Role == cause.Explains && !f.Span().Open:
 			says := operation.As(claim.ServedNobody)
-			c.Outages = append(c.Outages, Outage{Claim: says, What: report.OutageMember, Fault: f})
+			c.Outages = append(c.Outages, Outage{Claim: says, What: chronicle.AnswersNoReads, Fault: f})
 		}
 	}
 }
@@ -134,10 +134,10 @@ func (c *cluster) addMembers() {
 	ofCluster := slices.Clone(c.Outages)
 	for _, n := range c.Members {
 		for _, says := range c.throughSyncs(n, fromFirstTimeout(c.Evidence.UnansweredReads(n))) {
-			state := c.Nodes[n].At(says.From().Add(threshold.TooLate)).State
-			ran := state != report.StateHung && state != report.StateDown
+			state := c.Nodes[n].At(says.From().Add(threshold.TooLate)).Condition
+			ran := state != chronicle.Paused && state != chronicle.Down
 			if ran && outlasts(says.Span(), ofCluster) && !c.Causes.Calm(c.number, says.From()) {
-				c.Outages = append(c.Outages, Outage{Claim: says, What: report.OutageMember})
+				c.Outages = append(c.Outages, Outage{Claim: says, What: chronicle.AnswersNoReads})
 			}
 		}
 	}
@@ -202,20 +202,18 @@ func (c *cluster) addTablets() {
 			continue
 		}
 		var all []Outage
-		for i, counts := range table.Counts {
-			span := claim.Unended(claim.At(c.Tables.At(counts.Since)), c.end)
-			if i+1 < len(table.Counts) {
-				span = claim.Between(span.From.At, c.Tables.At(table.Counts[i+1].Since))
+		health := c.Tables.Health(table)
+		for i, counts := range health {
+			span := claim.Unended(counts.Since, c.end)
+			if i+1 < len(health) {
+				span = claim.Span{From: counts.Since, To: claim.At(health[i+1].Since.At)}
 			}
-			o := Outage{
-				Claim: claim.Claim{}.Over(span), What: report.OutageUnavailable,
-				Table: table.Name, Count: counts.Unavailable,
-			}
+			o := Outage{Claim: claim.Claim{}.Over(span), What: chronicle.Unavailable, Table: table.Name, Count: counts.Unavailable}
 			if o.Count == 0 {
-				o.What, o.Count = report.OutageUnderReplicated, counts.UnderReplicated
+				o.What, o.Count = chronicle.UnderReplicated, counts.UnderReplicated
 			}
 			if !table.AtLeast {
-				o.Total = table.SizeAt(counts.Since)
+				o.Total = counts.Size
 			}
 			if o.Count > 0 && !c.Causes.Calm(c.number, o.From()) {
 				all = appendJoined(all, o)
@@ -246,7 +244,7 @@ func appendJoined(all []Outage, o Outage) []Outage {
 	return all
 }
 
-// extendToSilence corrects the start of outages during which the whole cluster was down. No node was running to log such
+// extendToSilence corrects the start of a time without a leader during which the whole cluster was down. No node was running to log such
 // an outage, so it seems to begin at the restart. Its start is moved back to the last line logged before the stop.
 func (c *cluster) extendToSilence() {
 	for _, f := range c.faults {
@@ -255,8 +253,7 @@ func (c *cluster) extendToSilence() {
 		}
 		for i := range c.Outages {
 			o := &c.Outages[i]
-			total := o.What == report.OutageNoLeader || o.What == report.OutageUnavailable
-			if total && f.Whole.From < o.From() && o.From() <= f.Whole.To+threshold.TooLate {
+			if o.What == chronicle.NoLeader && f.Whole.From < o.From() && o.From() <= f.Whole.To+threshold.TooLate {
 				span := o.Span()
 				span.From = claim.Moment{At: f.Whole.From, Bound: claim.Lower}
 				o.Claim = o.Over(span)
@@ -275,12 +272,12 @@ func (c *cluster) addClients() {
 			wrong = append(wrong, corrected.Span{From: f.Claim.To(), To: f.Claim.To()})
 		}
 	}
-	c.addRequests(report.OutageFailedRequests, failed)
-	c.addRequests(report.OutageWrongAnswers, wrong)
+	c.addRequests(chronicle.FailedRequests, failed)
+	c.addRequests(chronicle.WrongAnswers, wrong)
 }
 
 // addRequests adds an outage for each burst of requests that closely follow each other.
-func (c *cluster) addRequests(what report.OutageKind, requests []corrected.Span) {
+func (c *cluster) addRequests(what chronicle.OutageKind, requests []corrected.Span) {
 	slices.SortFunc(requests, func(a, b corrected.Span) int { return cmp.Compare(a.From, b.From) })
 	for i, r := range requests {
 		if i == 0 || c.Outages[len(c.Outages)-1].To()+threshold.PromptRead < r.From {

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
-	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
 
@@ -34,9 +34,9 @@ func (c *cluster) markRing() {
 		switch {
 		case f.Notice <= 0, f.Unconfirmed:
 		case f.Kind == claim.ProcessMissing:
-			c.add(f.Nodes[0], Interval{Span: claim.Span{From: f.Began(), To: f.Span().From}, State: report.StateSilent, Lines: f.Lines})
+			c.add(f.Nodes[0], Interval{Span: claim.Span{From: f.Began(), To: f.Span().From}, Condition: chronicle.Silent, Lines: f.Lines})
 		default:
-			c.add(f.Nodes[0], Interval{Span: claim.Between(f.Began().At, f.From()), State: report.StateStopping, Lines: f.Lines})
+			c.add(f.Nodes[0], Interval{Span: claim.Between(f.Began().At, f.From()), Condition: chronicle.Stopping, Lines: f.Lines})
 		}
 	}
 	for i := range c.Findings {
@@ -44,7 +44,7 @@ func (c *cluster) markRing() {
 		if c.Findings[i].Cluster == c.number && (says.Kind == claim.ReportedDrops || says.Kind == claim.ReportedTimeouts) {
 			within, _ := says.Value("within").(claim.Length)
 			covered := c.between(says.To().Add(-within.US), says.To())
-			c.add(says.Nodes[0], Interval{Span: covered, Trouble: report.CauseError, Lines: says.Lines})
+			c.add(says.Nodes[0], Interval{Span: covered, Trouble: chronicle.LogsError, Lines: says.Lines})
 		}
 	}
 }
@@ -57,11 +57,11 @@ func (c *cluster) markStart(n roster.NodeIndex, process roster.Incarnation) {
 	}
 	start := c.Evidence.Corrected(n, process.From)
 	if ready := c.Evidence.Ready(n, start); ready != nil {
-		c.add(n, Interval{Span: claim.Between(start, ready.At), State: report.StateStarting})
+		c.add(n, Interval{Span: claim.Between(start, ready.At), Condition: chronicle.Starting})
 	} else if process.Died != nil && process.Died.Starting {
-		c.add(n, Interval{Span: claim.Between(start, c.Evidence.Corrected(n, process.Died.At)), State: report.StateStarting})
+		c.add(n, Interval{Span: claim.Between(start, c.Evidence.Corrected(n, process.Died.At)), Condition: chronicle.Starting})
 	} else {
-		c.add(n, Interval{Span: c.between(start, c.firstInRing(n, start, c.end+1)), State: report.StateUnknown})
+		c.add(n, Interval{Span: c.between(start, c.firstInRing(n, start, c.end+1)), Condition: chronicle.Unknown})
 	}
 }
 
@@ -80,7 +80,7 @@ func (c *cluster) firstInRing(n roster.NodeIndex, from, to corrected.Time) corre
 func (c *cluster) markDying(n roster.NodeIndex, process roster.Incarnation) {
 	if process.Died != nil {
 		dying := claim.Between(c.Evidence.Corrected(n, process.Died.At), c.Evidence.Corrected(n, process.End()))
-		c.add(n, Interval{Span: dying, State: report.StateStopping})
+		c.add(n, Interval{Span: dying, Condition: chronicle.Stopping})
 	}
 }
 
@@ -100,10 +100,10 @@ func (c *cluster) markUndetected() {
 				continue
 			}
 			from := i.From.At - detectionTime
-			if last := c.Evidence.Own(n).Before(i.From.At).Last(); last != nil && i.State == report.StateDown {
+			if last := c.Evidence.Own(n).Before(i.From.At).Last(); last != nil && i.Condition == chronicle.Down {
 				from = max(from, last.At)
 			}
-			c.add(n, Interval{Span: claim.Between(from, i.From.At), State: report.StateUnknown})
+			c.add(n, Interval{Span: claim.Between(from, i.From.At), Condition: chronicle.Unknown})
 		}
 	}
 }
@@ -137,7 +137,7 @@ func (c *cluster) timesAway(n roster.NodeIndex) (all []Away) {
 		return nil
 	}
 	for k, i := range c.Nodes[n] {
-		isFirstStart := i.State == report.StateStarting && (k == 0 || !c.Nodes[n][k-1].Absent())
+		isFirstStart := i.Condition == chronicle.Starting && (k == 0 || !c.Nodes[n][k-1].Absent())
 		mayHaveRun := i.From.Bound == claim.Lower
 		if !i.Absent() || isFirstStart || mayHaveRun {
 			continue
@@ -159,7 +159,7 @@ func (c *cluster) knownAwayUntil(n roster.NodeIndex, i Interval) corrected.Time 
 	if i.Open {
 		to = c.countedDownUntil(n, from)
 	}
-	if i.State == report.StateStarting {
+	if i.Condition == chronicle.Starting {
 		to = c.firstInRing(n, from, to)
 	}
 	ownLeaves := slices.DeleteFunc(slices.Clone(c.Evidence.Stated(n, leaves).Until(from)), func(f *timeline.Fact) bool {
@@ -216,7 +216,7 @@ func (c *cluster) awayAtOnce(away []Away, from, to corrected.Time) claim.Claim {
 		i := c.Nodes[a.Node].At(from)
 		says.Nodes = append(says.Nodes, a.Node)
 		says = says.By(i.Lines[:min(1, len(i.Lines))]...)
-		if i.State == report.StateCutOff || i.State == report.StateSilent {
+		if i.Condition == chronicle.CutOff || i.Condition == chronicle.Silent {
 			unreached++
 		}
 		if c.wasJoining(a.Node, from) {
@@ -265,8 +265,8 @@ func (c *cluster) describeRest() (all claim.Claims) {
 		return nil
 	}
 	partial := c.Evidence.NotWhole(c.Members, corrected.Span{From: c.end, To: c.end})
-	well := slices.DeleteFunc(c.endingAs(report.StateServing), func(n roster.NodeIndex) bool {
-		return slices.Contains(partial, n) || c.last(n).Trouble != "" || c.missedLately(n)
+	well := slices.DeleteFunc(c.endingAs(chronicle.Runs), func(n roster.NodeIndex) bool {
+		return slices.Contains(partial, n) || c.last(n).Trouble != "" || c.last(n).badLink || c.missedLately(n)
 	})
 	if len(well) == 0 {
 		return nil
@@ -274,7 +274,7 @@ func (c *cluster) describeRest() (all claim.Claims) {
 	var up, unknown claim.Nodes
 	for _, n := range c.Members {
 		switch {
-		case slices.Contains(well, n), c.last(n).State == report.StateRemoved:
+		case slices.Contains(well, n), c.last(n).Condition == chronicle.Removed:
 		case c.isCountedUp(n, well):
 			up = append(up, n)
 		default:

@@ -6,12 +6,12 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/analyze"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/threshold"
-	"tabletop/replay/report"
 )
 
 // Assess adapts a situation to the state of the cluster when its logs end. The operator reads the advice after that, so
@@ -130,7 +130,7 @@ func (c *cluster) unreachedMembers() claim.Nodes {
 	if !c.Evidence.OfEtcdServer(c.Members[0]) || c.Causes.Calm(c.number, c.end) {
 		return nil
 	}
-	all := c.endingAs(report.StateSilent, report.StateHung, report.StateCutOff)
+	all := c.endingAs(chronicle.Silent, chronicle.Paused, chronicle.CutOff, chronicle.NotStarted)
 	for _, says := range c.missedByOneSide() {
 		all = append(all, says.Nodes...)
 	}
@@ -171,7 +171,7 @@ func (c *cluster) leftOutOfForcedRepairs() (all claim.Nodes) {
 	return slices.Compact(slices.Sorted(slices.Values(all)))
 }
 
-func (c *cluster) isDown(n roster.NodeIndex) bool { return c.last(n).State == report.StateDown }
+func (c *cluster) isDown(n roster.NodeIndex) bool { return c.last(n).Condition == chronicle.Down }
 
 func every[T any](all []T, holds func(T) bool) bool {
 	return !slices.ContainsFunc(all, func(one T) bool { return !holds(one) })
@@ -180,9 +180,7 @@ func every[T any](all []T, holds func(T) bool) bool {
 // takesPart reports whether the logs show a node to be an active member when they end. If nothing is known about a
 // node, both takesPart and isMissing are false.
 func (c *cluster) takesPart(n roster.NodeIndex) bool {
-	state := c.last(n).State
-	isActive := state == report.StateServing || state == report.StateLeading
-	return isActive && !c.Evidence.LostVote(n, c.end)
+	return c.last(n).Condition == chronicle.Runs && !c.Evidence.LostVote(n, c.end)
 }
 
 // wasSplit reports whether the members ever had different cluster ids, or two leaders in the same term.

@@ -1,8 +1,8 @@
-// Package states works out the state of each node and each cluster over time. It combines the results of earlier import
-// stages, and infers no faults itself.
+// Package states works out the condition of each node and each cluster over time, and writes the cluster's chronicle. It
+// combines the results of earlier import stages, and infers no faults itself.
 //
-// Each piece of knowledge about a node is recorded as a mark, which is a state with an interval. Where marks overlap,
-// the more severe state wins, in the order given by ranks. A cluster's end state is its state at the last instant of
+// Each piece of knowledge about a node is recorded as a mark, which is a condition with an interval. Where marks overlap,
+// the more severe condition wins, in the order given by ranks. A cluster's end state is its state at the last instant of
 // the logs.
 package states
 
@@ -10,6 +10,7 @@ import (
 	"sort"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/loglines"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/analyze"
@@ -28,12 +29,14 @@ type Cluster struct {
 	Extent  corrected.Span
 	Members claim.Nodes
 	Nodes   map[roster.NodeIndex]Track
-	// Leading has the times in which each node believed that it led. Nodes lacks those in which it was cut off.
-	Leading map[roster.NodeIndex][]Interval
 	Outages []Outage // Outages is ordered by start time.
 	// Overlaps has the times in which several nodes of a ring were away, ordered by start time.
 	Overlaps []Overlap
-	End      End
+	// MemberChanges has the additions, promotions and removals of members, in order of time.
+	MemberChanges claim.Claims
+	End           End
+
+	work *cluster
 }
 
 // Track is the sequence of one node's states. Its intervals follow each other without gaps, and the last one is open.
@@ -42,16 +45,24 @@ type Track []Interval
 // Interval is a period in which a node's state did not change.
 type Interval struct {
 	claim.Span
-	State    report.NodeState
+	// Condition is Down for any process that has ended, and Runs for a node that only has some Trouble.
+	Condition chronicle.Condition
+	Trouble   chronicle.Condition // Trouble hinders a node without stopping it. It is empty if there is none.
+	// Leads is true if the node believed that it led. A leader that is cut off does so until it steps down.
+	Leads    bool
 	Term     uint64
-	Trouble  report.CauseKind
+	Learner  bool
 	Inferred bool
 	Lines    []logfile.Ref
+	// fault is the one that shows the condition or the trouble, or nil.
+	fault *cause.Fault
+	// badLink is true if one of the node's links failed.
+	badLink bool
 
 	// mayBeBack is true if the node went missing, but could have returned without any log showing it. The state is then
-	// StateUnknown.
+	// Unknown.
 	mayBeBack bool
-	// onlyMissed is true if the state is StateSilent because peers complained, and no fault is known.
+	// onlyMissed is true if the condition is Silent because peers complained, and no fault is known.
 	onlyMissed bool
 	// outOfOrder is true if the state is unknown because the lines cannot be put in order.
 	outOfOrder bool
@@ -61,7 +72,7 @@ type Interval struct {
 // interval.
 func (t Track) At(at corrected.Time) Interval {
 	if len(t) == 0 {
-		return Interval{State: report.StateUnknown}
+		return Interval{Condition: chronicle.Unknown}
 	}
 	return t[max(0, sort.Search(len(t), func(i int) bool { return t[i].From.At > at })-1)]
 }
@@ -74,26 +85,22 @@ func (t Track) Within(span corrected.Span) Track {
 
 // Shows reports whether the interval has a state into which a fault puts its nodes.
 func (i Interval) Shows(f *cause.Fault) bool {
-	switch state := stateIn(f); {
+	switch state := conditionIn(f); {
 	case f.Kind == claim.StoppedAnswering, f.IsOfNetwork() && f.Cause == report.CauseUnknown:
-		return i.State == report.StateSilent || i.State == report.StateDown && f.Kind == claim.StoppedAnswering
-	case state == report.StateDown || f.Wipe != nil || f.Reason == report.Sealed:
-		return i.Absent() && i.State != report.StateCutOff && i.State != report.StateHung
+		return i.Condition == chronicle.Silent || i.Condition == chronicle.Down && f.Kind == claim.StoppedAnswering
+	case state == chronicle.Down || f.Wipe != nil || f.Reason == report.Sealed:
+		return i.Absent() && i.Condition != chronicle.CutOff && i.Condition != chronicle.Paused
 	case state != "":
-		return i.State == state
+		return i.Condition == state
 	}
-	return i.Trouble == f.Cause || i.State == report.StateRemoved && f.Kind == claim.Removed
+	return i.Trouble != "" && i.Trouble == troubles[f.Cause] || i.Condition == chronicle.Removed && f.Kind == claim.Removed
 }
 
-// Absent reports whether the node is still a member, but is known to be unable to take part.
-func (i Interval) Absent() bool {
-	switch i.State {
-	case report.StateCutOff, report.StateNoVote, report.StateSealed, report.StateStarting, report.StateStopping,
-		report.StateSilent, report.StateHung, report.StateDown:
-		return true
-	}
-	return false
-}
+// Absent reports whether the node is a member, but is known to be unable to take part.
+func (i Interval) Absent() bool { return i.Condition.IsAway() }
+
+// IsLeader reports whether the node led, and was in contact with its cluster.
+func (i Interval) IsLeader() bool { return i.Leads && i.Condition == chronicle.Runs }
 
 // Input holds the results of the earlier stages of an import.
 type Input struct {
@@ -116,6 +123,7 @@ type cluster struct {
 	groups []*leadership.Group
 	group  *leadership.Group // This is the most recent of those Raft groups, or nil for a system without Raft.
 	faults []cause.Fault     // faults has a separate entry for each node of a shared fault.
+	whole  []*cause.Fault    // whole has the fault of which each of those entries is a part.
 	marks  map[roster.NodeIndex][]mark
 }
 
@@ -134,14 +142,17 @@ func Of(in Input, count int) []Cluster {
 	}
 	for i := range in.Causes.Faults {
 		f := &in.Causes.Faults[i]
-		clusters[f.Cluster].faults = append(clusters[f.Cluster].faults, f.Each()...)
+		c := &clusters[f.Cluster]
+		for _, part := range f.Each() {
+			c.faults, c.whole = append(c.faults, part), append(c.whole, f)
+		}
 	}
 	all := make([]Cluster, count)
 	for i := range clusters {
 		c := &clusters[i]
 		c.Input, c.number, c.marks = in, i, map[roster.NodeIndex][]mark{}
 		c.find()
-		c.End.version = c.lastVersion()
+		c.End.version, c.work = c.lastVersion(), c
 		all[i] = c.Cluster
 	}
 	return all
@@ -157,11 +168,13 @@ func (c *cluster) find() {
 	c.end = c.Extent.To
 
 	// First find when each node took part in the cluster.
+	c.findMemberChanges()
 	c.markLogs()
 	c.markFaults()
 	c.markUnreached()
 	c.markProcesses()
 	c.markMembership()
+	c.markAdditions()
 	c.markRing()
 	c.flatten()
 	c.markUndetected()

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"encoding/json"
 	"slices"
 	"time"
 
@@ -18,19 +17,14 @@ import (
 // from the trace's stored report those faults that the events do not show, such as bad links and slow disks. It returns
 // nil if the states were saved, or if there is no usable report.
 func Faults(t *trace.Trace, r *report.Report, index map[string]roster.NodeIndex) (all []cause.Fault) {
-	var s stored
-	err := json.Unmarshal(t.Header.Report, &s)
+	s, err := decode(t.Header.Report)
 	usable := err == nil && s.Version <= storedVersion && s.TraceHash == r.TraceHash
-	if !usable || s.States != nil || s.validate(t, r) != nil {
+	if !usable || s.chronicles != nil || s.validate(t, r) != nil {
 		return nil
 	}
 	inEvents := []report.CauseKind{report.CausePause, report.CauseCrash, report.CauseShutdown, report.CauseMaintenance}
 	for _, n := range s.Incidents {
-		parts := n.Cause.Parts
-		if len(parts) == 0 {
-			parts = []report.Cause{n.Cause}
-		}
-		for _, k := range parts {
+		for _, k := range n.Cause.Each() {
 			unrecognised := k.Kind == report.CauseUnknown && len(k.Candidates) == 0
 			if !slices.Contains(inEvents, k.Kind) && !unrecognised {
 				all = append(all, faultOf(k, n.Cluster, index))
@@ -53,6 +47,9 @@ func faultOf(k report.Cause, cluster int, index map[string]roster.NodeIndex) cau
 		if n, ok := index[id]; ok {
 			f.Nodes = append(f.Nodes, n)
 		}
+	}
+	for _, ends := range k.Links {
+		f.Links = append(f.Links, [2]roster.NodeIndex{index[ends[0]], index[ends[1]]})
 	}
 	for _, s := range k.Spans {
 		f.Spans = append(f.Spans, claim.Between(timeOf(s.From), timeOf(s.To)))

@@ -12,6 +12,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/infer/settings"
 	"tabletop/replay/report"
 )
@@ -32,14 +33,16 @@ type stored struct {
 	Names        []string             `json:"names,omitempty"` // The stored sentences call the servers by these names.
 	Leaders      []report.Leader      `json:"leaders,omitempty"`
 	Withheld     []report.Withheld    `json:"withheld,omitempty"`
-	Stops        [][]report.Stop      `json:"stops,omitempty"` // There is one list for each incident.
 	AtEnd        []report.EndState    `json:"at_end,omitempty"`
-	States       []report.States      `json:"states,omitempty"`
+	Chronicles   json.RawMessage      `json:"chronicles,omitempty"`
+	Stories      []report.Story       `json:"stories,omitempty"`     // There is one for each incident.
 	GraveLines   []report.GraveLine   `json:"grave_lines,omitempty"` // Only the last errors of processes are stored.
 	Observations []report.Observation `json:"observations,omitempty"`
 	// LetteredHash is the hash that reports show. It is computed with the nodes named by letters instead of by their
 	// display names. It is stored only if it differs from TraceHash.
 	LetteredHash string `json:"lettered_hash,omitempty"`
+
+	chronicles []*chronicle.Chronicle // These are the decoded Chronicles.
 }
 
 type storedFinding struct {
@@ -55,7 +58,7 @@ type storedCall struct {
 	Server    string `json:"server,omitempty"`
 }
 
-const storedVersion = 1
+const storedVersion = 2
 
 // Extras are the results of an import that are stored but are not part of report.Report.
 type Extras struct {
@@ -70,17 +73,17 @@ type Extras struct {
 func Save(t *trace.Trace, hash string, r *report.Report, extras Extras) {
 	const maxBytes = 12 << 20
 	s := stored{
-		Version:   storedVersion,
-		TraceHash: hash,
-		Incidents: r.Incidents,
-		Headlines: extras.Headlines,
-		Settings:  extras.Settings,
-		Unlogged:  extras.Unlogged,
-		Leaders:   r.Leaders,
-		Withheld:  r.Withheld,
-		Stops:     report.StopsOf(r.Incidents),
-		AtEnd:     r.AtEnd,
-		States:    r.States,
+		Version:    storedVersion,
+		TraceHash:  hash,
+		Incidents:  r.Incidents,
+		Headlines:  extras.Headlines,
+		Settings:   extras.Settings,
+		Unlogged:   extras.Unlogged,
+		Leaders:    r.Leaders,
+		Withheld:   r.Withheld,
+		Stories:    report.StoriesOf(r.Incidents),
+		AtEnd:      r.AtEnd,
+		Chronicles: chronicle.Encode(r.Chronicles...),
 
 		Observations: r.Observations,
 	}
@@ -115,7 +118,7 @@ func Save(t *trace.Trace, hash string, r *report.Report, extras Extras) {
 		}
 		// The report is too large, so try again without these lists. Little is lost, because the trace's events and the
 		// incidents' steps hold nearly the same information.
-		s.Leaders, s.Stops, s.States = nil, nil, nil
+		s.Leaders, s.Stories, s.Chronicles = nil, nil, nil
 	}
 	r.Limits = append(r.Limits,
 		"there are too many incidents and findings for a trace to keep: read again, it tells only of pauses and crashes")
@@ -128,8 +131,7 @@ func Load(t *trace.Trace, r *report.Report) (*Extras, error) {
 	if len(t.Header.Report) == 0 {
 		return nil, nil
 	}
-	var s stored
-	err := json.Unmarshal(t.Header.Report, &s)
+	s, err := decode(t.Header.Report)
 	ofOtherEvents := err == nil && s.TraceHash != r.TraceHash
 	if s.Version > storedVersion || ofOtherEvents {
 		r.Limits = append(r.Limits,
@@ -144,7 +146,7 @@ func Load(t *trace.Trace, r *report.Report) (*Extras, error) {
 	r.Withheld = append(r.Withheld, s.Withheld...)
 	r.GraveLines, r.Observations = s.GraveLines, append(r.Observations, s.Observations...)
 	r.TraceHash = cmp.Or(s.LetteredHash, r.TraceHash)
-	report.SetStops(r.Incidents, s.Stops)
+	report.SetStories(r.Incidents, s.Stories)
 	if len(s.Names) == len(r.Nodes) {
 		for i, name := range s.Names {
 			r.Nodes[i].Name = name
@@ -153,8 +155,8 @@ func Load(t *trace.Trace, r *report.Report) (*Extras, error) {
 	if len(s.AtEnd) == r.Clusters {
 		r.AtEnd = s.AtEnd
 	}
-	if s.States != nil {
-		r.States = s.States
+	if s.chronicles != nil {
+		r.SetChronicles(s.chronicles)
 	}
 	if s.Leaders != nil {
 		r.Leaders = s.Leaders
@@ -168,6 +170,19 @@ func Load(t *trace.Trace, r *report.Report) (*Extras, error) {
 		extras.Findings = append(extras.Findings, f.inTrace(t))
 	}
 	return extras, nil
+}
+
+// decode reads a stored report of any version up to the present one.
+func decode(text json.RawMessage) (*stored, error) {
+	s := &stored{}
+	if err := json.Unmarshal(text, s); err != nil {
+		return s, err
+	}
+	if s.Version < storedVersion {
+		return s, s.upgrade(text)
+	}
+	s.chronicles = chronicle.Decode(s.Chronicles)
+	return s, nil
 }
 
 // inTrace converts a stored finding to the form that refers to the nodes and events of the trace.
@@ -204,8 +219,8 @@ func (s *stored) validate(t *trace.Trace, r *report.Report) error {
 			return fmt.Errorf("incident %d", i+1)
 		}
 	}
-	for i, stops := range s.Stops {
-		if slices.ContainsFunc(stops, isInvalidStop) {
+	for i, story := range s.Stories {
+		if slices.ContainsFunc(story.Stops, isInvalidStop) {
 			return fmt.Errorf("the stops of incident %d", i+1)
 		}
 	}
@@ -221,9 +236,9 @@ func (s *stored) validate(t *trace.Trace, r *report.Report) error {
 			return fmt.Errorf("leader %d", i+1)
 		}
 	}
-	for _, states := range s.States {
-		if outOfRange(states.Cluster, r.Clusters) || !validTimes(states.From, states.To) {
-			return fmt.Errorf("the states of cluster %d", states.Cluster)
+	for _, c := range s.chronicles {
+		if outOfRange(c.Cluster, r.Clusters) {
+			return fmt.Errorf("the states of cluster %d", c.Cluster)
 		}
 	}
 	badOperation := func(c storedCall) bool { return outOfRange(c.Operation, len(r.Operations)) }
@@ -245,6 +260,4 @@ func validTimes(stamps ...string) bool {
 	return true
 }
 
-func isInvalidStop(stop report.Stop) bool {
-	return !validTimes(stop.At) || stop.Caption == "" || slices.ContainsFunc(stop.Observed, isInvalidStop)
-}
+func isInvalidStop(stop report.Stop) bool { return !validTimes(stop.At) || stop.Caption == "" }

@@ -9,9 +9,9 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/incidents"
-	"tabletop/replay/internal/account/turning"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/numeric"
+	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/threshold"
 )
 
@@ -22,7 +22,8 @@ const fewestStops, mostStops = 5, 8
 type weight int
 
 const (
-	essential weight = iota
+	vital weight = iota // It is a cause that the brief names, or the gravest harm.
+	essential
 	important
 	useful
 	minor
@@ -45,11 +46,17 @@ type candidate struct {
 	earlier *candidate
 }
 
+// stop is a stop of the chronicle with its words, and the lines that its claims cite.
+type stop struct {
+	chronicle.Stop
+	caption, note, watch string
+	lines                []logfile.Ref
+}
+
 // search finds the stops of one incident between two times of its chronicle.
 type search struct {
 	*writer
 	incident   *incidents.Incident
-	points     []turning.Point
 	remarks    []remark
 	from, to   trace.Time
 	candidates []candidate
@@ -92,9 +99,10 @@ func ofKind(kinds ...chronicle.EventKind) func(chronicle.Event) bool {
 	return func(e chronicle.Event) bool { return slices.Contains(kinds, e.Kind) }
 }
 
-func (s *search) stops() []chronicle.Stop {
+func (s *search) stops() (stops []stop) {
 	s.addChanges()
 	s.addLinks()
+	s.addOtherFaults()
 	s.addDeposals()
 	s.addHarms()
 	s.addElections()
@@ -106,9 +114,12 @@ func (s *search) stops() []chronicle.Stop {
 	slices.SortStableFunc(s.candidates, func(a, b candidate) int { return cmp.Or(cmp.Compare(a.at, b.at), isHarm(a)-isHarm(b)) })
 	chosen, untold := s.choose(slices.DeleteFunc(slices.Clone(s.candidates), s.precedesItsPicture))
 
-	stops := []chronicle.Stop{s.opening()}
+	previous := s.opening()
+	hasStates := len(s.members) > 0
+	if hasStates || len(chosen) == 0 {
+		stops = append(stops, previous)
+	}
 	for i, c := range chosen {
-		previous := stops[len(stops)-1]
 		c.at = max(c.at, previous.At+1)
 		harm := s.harmInWords(c.at)
 		tellsIt := func(other candidate) bool {
@@ -117,13 +128,15 @@ func (s *search) stops() []chronicle.Stop {
 		isOld := harm == s.harmInWords(previous.At) && s.incident.Rolling == nil
 		stop := s.stopOf(c, isOld || slices.ContainsFunc(chosen[i:], tellsIt))
 		s.addSkippedTurns(&stop, untold, previous.At)
-		stop.Note = joined(s.meanwhile(untold, previous.At, c.at), stop.Note)
-		stops = append(stops, stop)
+		stop.note = joined(s.meanwhile(untold, previous.At, c.at), stop.note)
+		stops, previous = append(stops, stop), stop
 	}
-	previous := stops[len(stops)-1].At
-	end := s.ending(max(s.to, previous+1))
-	s.addSkippedTurns(&end, untold, previous)
-	end.Note = joined(s.meanwhile(untold, previous, end.At), end.Note)
+	if !hasStates {
+		return stops
+	}
+	end := s.ending(max(s.to, previous.At+1))
+	s.addSkippedTurns(&end, untold, previous.At)
+	end.note = joined(s.meanwhile(untold, previous.At, end.At), end.note)
 	s.End = max(s.End, end.At)
 	return append(stops, end)
 }
@@ -138,7 +151,7 @@ func (s *search) precedesItsPicture(c candidate) bool {
 }
 
 // addSkippedTurns names the servers of a rolling restart whose turns came since the previous stop, and got none.
-func (s *search) addSkippedTurns(stop *chronicle.Stop, untold []candidate, previous trace.Time) {
+func (s *search) addSkippedTurns(stop *stop, untold []candidate, previous trace.Time) {
 	var nodes []chronicle.NodeRef
 	for _, c := range untold {
 		if c.says.Kind == claim.NowInTurn && previous < c.at && c.at <= stop.At {
@@ -146,8 +159,8 @@ func (s *search) addSkippedTurns(stop *chronicle.Stop, untold []candidate, previ
 		}
 	}
 	if len(nodes) > 0 {
-		stop.Caption = joined(s.sentence(claim.New(claim.NowHadTurns).Of(s.nodesOf(nodes...)...), false), stop.Caption)
-		stop.Watch = s.watch(chronicle.Stop{Nodes: append(nodes, stop.Nodes...)})
+		stop.caption = joined(s.sentence(claim.New(claim.NowHadTurns).Of(s.nodesOf(nodes...)...), false), stop.caption)
+		stop.watch = s.watch(chronicle.Stop{Nodes: append(nodes, stop.Nodes...)})
 	}
 }
 
@@ -236,8 +249,8 @@ func (s *search) sentence(says claim.Claim, showsLine bool) string {
 
 // stopOf writes the stop of a candidate. The picture shows a harm as soon as it begins, so the stop of a fault tells of
 // it too, unless another stop does.
-func (s *search) stopOf(c candidate, harmIsTold bool) chronicle.Stop {
-	stop := chronicle.Stop{At: c.at, Phase: c.phase}
+func (s *search) stopOf(c candidate, harmIsTold bool) stop {
+	stop := stop{Stop: chronicle.Stop{At: c.at, Phase: c.phase}}
 	var sentences []string
 	for _, part := range []*candidate{c.earlier, &c} {
 		if part == nil {
@@ -248,14 +261,15 @@ func (s *search) stopOf(c candidate, harmIsTold bool) chronicle.Stop {
 		}
 		sentences = append(sentences, s.sentence(part.says, len(part.events) > 0), s.sentence(part.then, false))
 		stop.Nodes, stop.Events = append(stop.Nodes, part.nodes...), append(stop.Events, part.events...)
-		stop.Note = cmp.Or(s.Teller.Words.Note(part.says), stop.Note)
+		stop.lines = append(stop.lines, part.says.Lines...)
+		stop.note = cmp.Or(s.Teller.Words.Note(part.says), stop.note)
 	}
 	if stop.Phase == trace.PhaseFault && !harmIsTold {
 		sentences = append(sentences, s.harmInWords(c.at))
 	}
 	stop.Nodes = slices.Compact(slices.Sorted(slices.Values(stop.Nodes)))
 	stop.Events = slices.Compact(slices.Sorted(slices.Values(stop.Events)))
-	stop.Caption, stop.Watch = joined(sentences...), s.watch(stop)
+	stop.caption, stop.watch = joined(sentences...), s.watch(stop.Stop)
 	return stop
 }
 

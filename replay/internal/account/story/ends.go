@@ -5,7 +5,6 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
-	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
@@ -13,7 +12,7 @@ import (
 
 // This file writes a story's first and last stops, which describe the whole cluster.
 
-func (s *search) opening() chronicle.Stop {
+func (s *search) opening() stop {
 	at := max(s.from, s.firstSign()-threshold.TooLate)
 	for _, c := range s.changes() {
 		at = max(0, min(at, c.from-1))
@@ -29,17 +28,18 @@ func (s *search) opening() chronicle.Stop {
 		at = earlier
 	}
 	now := s.Moment(at)
-	stop := chronicle.Stop{At: at, Phase: trace.PhaseBefore}
+	stop := stop{Stop: chronicle.Stop{At: at, Phase: trace.PhaseBefore}}
+	first := s.incident.Faults[0]
 	says := claim.New(claim.NowBefore).
-		With("noticedLate", s.points[0].Says.Value("noticedLate")).
+		With("noticedLate", claim.Flag(first.Span().From.Bound == claim.Upper || first.Kind == claim.StoppedAnswering)).
 		With("rolling", claim.Flag(s.incident.Rolling != nil))
 	// Logs may begin when the incident is already under way.
-	if s.points[0].Phase != trace.PhaseBefore || s.harmAt(at).Kind != claim.None {
+	if s.corrected(at) >= s.incident.From || s.harmAt(at).Kind != claim.None {
 		says = says.As(claim.NowAtFirst)
 	}
-	stop.Caption = s.sentence(says.With("state", claim.Quote(now.Summary())), false)
+	stop.caption = s.sentence(says.With("state", claim.Quote(now.Summary())), false)
 	if leader := now.Leader(); leader != 0 && now.State(leader).Inferred && now.State(leader).Condition == chronicle.Runs {
-		stop.Note = "That " + s.Node(leader).Name + " still leads is inferred, because an idle leader writes no line."
+		stop.note = "That " + s.Node(leader).Name + " still leads is inferred, because an idle leader writes no line."
 	}
 	return stop
 }
@@ -66,16 +66,15 @@ func (s *search) firstSign() trace.Time {
 	return first
 }
 
-func (s *search) ending(at trace.Time) chronicle.Stop {
+func (s *search) ending(at trace.Time) stop {
 	now, n := s.Moment(at), s.incident
-	stop := chronicle.Stop{At: at, Phase: trace.PhaseEnd}
-	stop.Watch = s.watch(stop)
-	last := s.points[len(s.points)-1]
-	isOpen := slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return f.Span().Open }) || s.anyStaysUnknown(now)
-	isAfter := slices.Contains([]claim.Kind{claim.NowAfter, claim.NowLogsEnd, claim.NowNextBegun}, last.Says.Kind)
+	stop := stop{Stop: chronicle.Stop{At: at, Phase: trace.PhaseEnd}}
+	stop.watch = s.watch(stop.Stop)
+	isOpen := isUnended(n) || s.anyStaysUnknown(now)
+	hadSlowDisk := n.Cause.Cause == report.CauseSlowDisk // No line says that a disk is fast again.
 	// A cluster whose leader is unknown is not known to have recovered.
 	serves := now.Leader() != 0 || s.System == chronicle.Ring || s.IsOfTablets()
-	hasEnded := isAfter && !isOpen && n.Cause.Kind != claim.Unrecognised
+	hasEnded := !hadSlowDisk && !isOpen && len(n.Obstacles) == 0 && n.Cause.Kind != claim.Unrecognised
 	isOver := hasEnded && serves && now.IsHealthy()
 	logsGoOn := s.corrected(at) < s.cluster.Extent.To-threshold.ReorderWindow
 	// The brief and the post-mortem open with this claim.
@@ -86,7 +85,7 @@ func (s *search) ending(at trace.Time) chronicle.Stop {
 	switch {
 	case isOver:
 		says = says.As(claim.NowIsOver)
-	case last.Says.Kind == claim.NowAfterLastSign && now.IsHealthy():
+	case hadSlowDisk && logsGoOn && now.IsHealthy():
 		says, isOpen = says.As(claim.NowAfterLastSign), false
 	case !logsGoOn && s.cluster.End.Unknown():
 		says = atEnd
@@ -103,8 +102,8 @@ func (s *search) ending(at trace.Time) chronicle.Stop {
 	} else if logsGoOn && (!now.IsHealthy() || !s.cluster.End.IsWell()) {
 		outlook = claim.New(claim.Gist).With("brief", claim.Brief{Claim: atEnd})
 	}
-	stop.Caption = joined(s.sentence(says, false), s.sentence(doubt, false))
-	stop.Note = joined(s.laterReturns(now), s.sentence(outlook, false), s.inAll())
+	stop.caption = joined(s.sentence(says, false), s.sentence(doubt, false))
+	stop.note = joined(s.laterReturns(now), s.sentence(outlook, false), s.inAll())
 	return stop
 }
 
@@ -116,8 +115,8 @@ func (s *search) inAll() string {
 		return s.costOfRolling()
 	}
 	var besides claim.Claims
-	for _, other := range s.Incidents {
-		isTold := other != n && other.Cluster == n.Cluster && s.from < s.time(other.From) && s.time(other.From) < s.to
+	for _, other := range s.incidentsDuring(n.Cluster, s.covered) {
+		isTold := other != n && s.from < s.time(other.From) && s.time(other.From) < s.to
 		if isTold && other.Damage.Kind != claim.None && len(besides) < mostOthers {
 			besides = append(besides, other.WorstHarm)
 		}
@@ -172,9 +171,12 @@ func (s *search) costOfRolling() string {
 func (s *search) laterReturns(now chronicle.Moment) string {
 	const most = 3
 	var sentences []string
-	for i, n := range s.members {
-		back, returns := returnAfter(s.cluster.Nodes[n], s.corrected(now.At))
-		if returns && now.State(chronicle.NodeRef(i+1)).Condition.IsAway() && len(sentences) < most {
+	whole := s.chronicleOf(s.number).Moment(s.cluster.Time(s.corrected(now.At)))
+	for i, n := range s.cluster.Members {
+		ref := chronicle.NodeRef(i + 1)
+		fault, _ := whole.Fault(ref)
+		if whole.State(ref).Condition.IsAway() && fault.To != chronicle.Unended && len(sentences) < most {
+			back := s.cluster.Nodes[n].At(s.cluster.Extent.From.Add(int64(fault.To)))
 			sentences = append(sentences, s.sentence(claim.New(claim.NowBackLater).Of(n).Over(back.Span), false))
 		}
 	}

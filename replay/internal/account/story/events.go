@@ -23,6 +23,7 @@ type cited struct {
 	ref logfile.Ref
 	// silent is set instead of a line for the start of a pause. The line is that node's last one before the time.
 	silent *silence
+	client *roster.NodeIndex // client is set for an answer.
 }
 
 type silence struct {
@@ -86,6 +87,9 @@ var sources = []struct {
 }
 
 func (w *writer) citeLines() {
+	if len(w.members) == 0 {
+		return
+	}
 	periods := w.periodsOfQuoting()
 	for _, source := range sources {
 		all := w.Evidence.InCluster(w.members[0], source.lines)
@@ -94,6 +98,7 @@ func (w *writer) citeLines() {
 		}
 	}
 	w.citeChanges()
+	w.citeFaults()
 	w.citeSuspicions()
 	w.citeCopies()
 	w.addMemories()
@@ -110,7 +115,7 @@ func (w *writer) periodsOfQuoting() (edges []corrected.Time) {
 		}
 	}
 	for _, o := range w.Outages {
-		if !o.Kind.IsOfClients() {
+		if !o.IsOfClients() {
 			changes = append(changes, o.From)
 		}
 	}
@@ -216,11 +221,23 @@ func (w *writer) citeChange(n roster.NodeIndex, before, now chronicle.Period) {
 	}
 }
 
+// citeFaults cites the first line of each fault, for those that change no node's condition.
+func (w *writer) citeFaults() {
+	for i := range w.faults {
+		if f := w.factOf(w.faults[i].Lines, w.faults[i].From()); f != nil && w.faults[i].isNamed() {
+			w.cite(chronicle.Remark, f)
+		}
+	}
+}
+
+// mostLinesSearched limits the search among the lines of a claim, which may have thousands.
+const mostLinesSearched = 5
+
 // factOf returns the one of some lines that was written nearest to a time, or nil if none is near.
 func (w *writer) factOf(lines []logfile.Ref, near corrected.Time) (nearest *timeline.Fact) {
-	const mostSearched, reach = 5, 3 * threshold.CauseEstimate
+	const reach = 3 * threshold.CauseEstimate
 	distance := func(f *timeline.Fact) int64 { return max(f.At.Sub(near), near.Sub(f.At)) }
-	for _, line := range lines[:min(len(lines), mostSearched)] {
+	for _, line := range lines[:min(len(lines), mostLinesSearched)] {
 		if line.Log < 0 || w.Evidence.Writer(line) == roster.None {
 			continue
 		}
@@ -239,6 +256,9 @@ func (w *writer) citeSuspicions() {
 	}
 	for _, n := range w.members {
 		for _, v := range w.Evidence.PeerViews(n) {
+			if v.Down.At > w.covered.To || w.Evidence.KnownUntil(v) < w.covered.From {
+				continue
+			}
 			w.cite(chronicle.MarkedDown, &v.Down)
 			if v.End == evidence.PeerUp {
 				w.cite(chronicle.MarkedUp, v.Last)

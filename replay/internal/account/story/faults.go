@@ -6,7 +6,6 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
-	"tabletop/replay/internal/account/turning"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/threshold"
@@ -25,6 +24,22 @@ type change struct {
 	fault *fault
 }
 
+// presentKinds has the caption for the beginning of a kind of fault. Any other kind keeps the brief's sentence, so that its
+// cautious wording is not lost.
+var presentKinds = map[claim.Kind]claim.Kind{
+	claim.Paused:           claim.NowPaused,
+	claim.Crashed:          claim.NowCrashed,
+	claim.ShutDown:         claim.NowShutDown,
+	claim.StoppedAnswering: claim.NowSilent,
+	claim.Sealed:           claim.NowSealed,
+	claim.SlowSync:         claim.NowSlowDisk,
+	claim.SlowDisk:         claim.NowSlowDisk,
+	claim.SlowMachine:      claim.NowSlowMachine,
+	claim.CutOff:           claim.NowCutOff,
+	claim.Split:            claim.NowSplit,
+	claim.LinkFailed:       claim.NowLinkFailed,
+}
+
 // onsets has the caption for the start of a condition that no named fault explains. Any other such change gets no stop.
 var onsets = map[chronicle.Condition]claim.Kind{
 	chronicle.Crashed:  claim.NowDown,
@@ -40,18 +55,19 @@ var onsets = map[chronicle.Condition]claim.Kind{
 
 // returns has the caption for the end of a condition. The end of any other gets no stop, because no line shows it.
 var returns = map[chronicle.Condition]claim.Kind{
-	chronicle.Crashed:  claim.NowStarts,
-	chronicle.Exited:   claim.NowStarts,
-	chronicle.Stopped:  claim.NowStarts,
-	chronicle.Stopping: claim.NowStarts,
-	chronicle.Down:     claim.NowStarts,
-	chronicle.Starting: claim.NowStarted,
-	chronicle.Paused:   claim.NowWakes,
-	chronicle.Silent:   claim.NowHeardAgain,
-	chronicle.CutOff:   claim.NowHealed,
-	chronicle.NoVote:   claim.NowTakesPart,
-	chronicle.Sealed:   claim.NowUnsealed,
-	chronicle.Removed:  claim.NowTakesPart,
+	chronicle.Crashed:    claim.NowStarts,
+	chronicle.Exited:     claim.NowStarts,
+	chronicle.Stopped:    claim.NowStarts,
+	chronicle.Stopping:   claim.NowStarts,
+	chronicle.Down:       claim.NowStarts,
+	chronicle.NotStarted: claim.NowStartsAtLast,
+	chronicle.Starting:   claim.NowStarted,
+	chronicle.Paused:     claim.NowWakes,
+	chronicle.Silent:     claim.NowHeardAgain,
+	chronicle.CutOff:     claim.NowHealed,
+	chronicle.NoVote:     claim.NowTakesPart,
+	chronicle.Sealed:     claim.NowUnsealed,
+	chronicle.Removed:    claim.NowTakesPart,
 }
 
 // changes returns the changes of condition during the story. A time of unknown state in between does not count.
@@ -167,7 +183,7 @@ func (s *search) addChanges() {
 
 // beginningOf returns the brief's claim about a fault, for the one of its spans that begins at some time.
 func (s *search) beginningOf(f *fault, at trace.Time) claim.Claim {
-	says, _ := turning.Present(&f.Fault)
+	says := f.As(cmp.Or(presentKinds[f.Kind], f.Kind)).With("oneLink", claim.Flag(len(f.Links) == 1))
 	if i, _ := spanNear(f, s.corrected(at)); i > 0 {
 		says = says.Over(f.Spans[i]).With("again", claim.Flag(true))
 		says.Lines = nil // They may be those of another span.
@@ -215,7 +231,7 @@ func (s *search) addFault(c change, isAgain bool) {
 	case isAgain:
 		fault.weight = minor
 	case s.isBlamed(c.fault):
-		fault.weight = essential
+		fault.weight = vital
 	case c.is.TakesPart():
 		fault.weight = useful
 	}
@@ -327,7 +343,7 @@ func (s *search) addLinks() {
 			ends = append(ends, l[:]...)
 		}
 		for k, span := range f.Spans {
-			during, _ := s.span(span)
+			during := s.span(span)
 			s.addCut(f, s.refsOf(ends), during, k > 0)
 			back := candidate{at: during.To, phase: trace.PhaseReturn, weight: minor, nodes: s.refsOf(ends)}
 			if k == len(f.Spans)-1 {
@@ -346,11 +362,37 @@ func (s *search) addCut(f *fault, ends []chronicle.NodeRef, during chronicle.Spa
 	if isAgain {
 		cut.weight = minor
 	} else if s.isBlamed(f) {
-		cut.weight = essential
+		cut.weight = vital
 	}
 	cut.at, cut.events = s.evidenceOf(change{from: during.From, to: during.From}, func(e chronicle.Event) bool {
 		isAcross := e.Kind == chronicle.FailedCall && slices.Contains(cut.nodes, e.To) || e.Kind == chronicle.Campaign
 		return isAcross && e.At < during.To && slices.Contains(cut.nodes, e.From)
 	})
 	s.add(cut)
+}
+
+// addOtherFaults adds the named faults of the story's time that change no node's condition, such as a full quota, or lost
+// contact that is not known to be either node's fault.
+func (s *search) addOtherFaults() {
+	for i := range s.faults {
+		f := &s.faults[i]
+		nodes, during := s.refsOf(f.Had()), s.span(f.Span())
+		isTold := func(c candidate) bool {
+			isOfNode := slices.ContainsFunc(c.nodes, func(n chronicle.NodeRef) bool { return slices.Contains(nodes, n) })
+			isThen := during.Overlaps(c.at-threshold.CauseEstimate, c.at+trace.Time(f.Notice)+threshold.CauseEstimate)
+			return c.phase == trace.PhaseFault && isOfNode && isThen
+		}
+		if !f.isNamed() && !slices.Contains(s.incident.Blamed, f.whole) || f.Kind == claim.Unrecognised || f.Kind == claim.Withheld {
+			continue
+		}
+		if slices.ContainsFunc(s.candidates, isTold) {
+			continue
+		}
+		other := candidate{at: during.From, phase: trace.PhaseFault, weight: important, nodes: nodes, says: s.beginningOf(f, during.From)}
+		if s.isBlamed(f) {
+			other.weight = vital
+		}
+		s.showLine(&other, threshold.TooLate)
+		s.add(other)
+	}
 }

@@ -7,7 +7,6 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/incidents"
-	"tabletop/replay/internal/account/turning"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/threshold"
 )
@@ -51,7 +50,7 @@ func (s *search) harmAt(at trace.Time) claim.Claim {
 		}
 	}
 	if now.TabletCounts().Suffer() {
-		return turning.Health(now.TabletCounts())
+		return health(now.TabletCounts())
 	}
 	for i, o := range s.Outages {
 		if o.Has(at) && len(o.Nodes) > 0 && len(now.Suffering(o.Kind)) > 0 {
@@ -59,6 +58,21 @@ func (s *search) harmAt(at trace.Time) claim.Claim {
 		}
 	}
 	return claim.Claim{}
+}
+
+// health returns the caption for the health of a cluster's tablets.
+func health(t chronicle.TabletCounts) claim.Claim {
+	bound := claim.Exact
+	if t.AtLeast {
+		bound = claim.Lower
+	}
+	return claim.New(claim.NowTablets).
+		With("total", claim.Counted(t.Total)).
+		With("several", claim.Flag(t.Total > 1)).
+		With("partial", claim.Flag(t.AtLeast)).
+		With("unavailable", claim.Count{N: t.Unavailable, Bound: bound}).
+		With("anyUnavailable", claim.Flag(t.Unavailable > 0)).
+		With("underReplicated", claim.Count{N: t.UnderReplicated, Bound: bound})
 }
 
 // majorityLostAt says that too few voters are left at a time, or returns the zero claim. Their leader takes a moment to
@@ -113,12 +127,12 @@ func (s *search) keepReturnThatEnds(harm chronicle.Span) {
 	}
 }
 
-// weightOfHarm is essential for the first harm that is found. The kinds of harm are searched from the gravest down.
+// weightOfHarm is vital for the first harm that is found. The kinds of harm are searched from the gravest down.
 func (s *search) weightOfHarm(otherwise weight) weight {
-	if slices.ContainsFunc(s.candidates, func(c candidate) bool { return c.phase == trace.PhaseHarm && c.weight == essential }) {
+	if slices.ContainsFunc(s.candidates, func(c candidate) bool { return c.phase == trace.PhaseHarm && c.weight == vital }) {
 		return otherwise
 	}
-	return essential
+	return vital
 }
 
 func (s *search) addHarmOfLine(i int, says claim.Claim) {
@@ -176,7 +190,7 @@ func (s *search) addOutage(chosen func(chronicle.Outage) bool) {
 	if s.harmAt(harm.at).Kind != claim.None {
 		s.add(harm)
 	}
-	if harm.weight == essential {
+	if harm.weight == vital {
 		s.keepReturnThatEnds(o.Span)
 	}
 }
@@ -220,7 +234,7 @@ func (s *search) addWorstOfTablets() {
 		return
 	}
 	suffered := harms[i].Shortened()
-	whole, _ := s.span(suffered.Span())
+	whole := s.span(suffered.Span())
 	count, _ := suffered.Value("count").(claim.Count)
 	var worst chronicle.TabletCounts
 	var during chronicle.Span
@@ -241,7 +255,7 @@ func (s *search) addWorstOfTablets() {
 	if !worst.Suffer() {
 		return
 	}
-	harm := candidate{at: s.afterItsFault(during), phase: trace.PhaseHarm, weight: essential, says: turning.Health(worst)}
+	harm := candidate{at: s.afterItsFault(during), phase: trace.PhaseHarm, weight: s.weightOfHarm(essential), says: health(worst)}
 	harm.tellsHarm = s.harmAt(harm.at).Kind == claim.NowTablets
 	// Different tablets may have suffered at different times, so the brief can count more than any picture has.
 	harm.then = claim.New(claim.NowInAll).With("what", suffered)
@@ -274,8 +288,8 @@ func (s *search) addOverlap() {
 	for _, c := range s.candidates {
 		if now := s.Moment(c.at); c.phase == trace.PhaseFault && now.SeveralAreAway() {
 			says := s.harmAt(c.at)
-			s.add(candidate{at: c.at, phase: trace.PhaseHarm, weight: essential, tellsHarm: true, says: says, nodes: now.Away()})
-			whole, _ := s.span(says.Span())
+			s.add(candidate{at: c.at, phase: trace.PhaseHarm, weight: s.weightOfHarm(essential), tellsHarm: true, says: says, nodes: now.Away()})
+			whole := s.span(says.Span())
 			s.keepReturnThatEnds(whole)
 			return
 		}
@@ -297,7 +311,7 @@ func (s *search) addWrongAnswer() {
 			With("result", claim.Quote(e.Result)).
 			With("serverUnknown", claim.Flag(e.Inferred || e.From == 0)).
 			With("presumed", claim.Flag(e.Inferred))
-		s.add(candidate{at: e.At, phase: trace.PhaseHarm, weight: essential, events: []int{i}, says: says})
+		s.add(candidate{at: e.At, phase: trace.PhaseHarm, weight: s.weightOfHarm(essential), events: []int{i}, says: says})
 	}
 }
 
@@ -321,7 +335,7 @@ func (s *search) addFailedRequest() {
 		With("lasted", claim.Exactly(last.To.Sub(failed[0].From)))
 	harm := candidate{at: e.At, phase: trace.PhaseHarm, weight: s.weightOfHarm(important), says: says, events: []int{all[first]}}
 	s.add(harm)
-	if harm.weight == essential {
+	if harm.weight == vital {
 		s.keepReturnThatEnds(chronicle.Span{From: e.At, To: s.time(last.To)})
 	}
 }

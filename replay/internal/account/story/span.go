@@ -3,10 +3,13 @@ package story
 import (
 	"slices"
 
+	"tabletop/engine/check"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/account/states"
-	"tabletop/replay/internal/account/turning"
 	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/leadership"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
@@ -14,79 +17,151 @@ import (
 
 // This file decides which time a story covers.
 
-// spanOf returns the time of an incident, or of its whole rolling restart. It goes on until the other faults of that time
-// are over too. If one lasts so long that the incident would shrink to a line in the chart, the last stop tells of its end.
-func (t *Teller) spanOf(n *incidents.Incident, points []turning.Point) corrected.Span {
+// justBefore is how long before its first fault a story begins at the latest, in microseconds.
+const justBefore = 100
+
+// spanOf returns the time of an incident, or of its whole rolling restart. It begins before the faults whose effects it
+// would show, and goes on until those of its time are over. If one lasts so long that the incident would shrink to a line
+// in the chart, the first or the last stop only mentions it.
+func (t *Teller) spanOf(n *incidents.Incident) corrected.Span {
 	const leastFollowed = 120_000_000
-	cluster := &t.States[n.Cluster]
-	told := corrected.Span{From: points[0].At, To: t.endOf(n, points[len(points)-1].At)}
+	told := t.ownSpan(n)
 	if steps := n.Rolling; steps != nil {
-		if first := t.Points(steps[0]); len(first) > 0 {
-			told.From = min(told.From, first[0].At)
-		}
-		told.To = max(told.To, t.lastStopOf(steps[len(steps)-1]))
+		told = corrected.Span{From: t.ownSpan(steps[0]).From, To: max(told.To, t.ownSpan(steps[len(steps)-1]).To)}
 	}
-	told.From = max(told.From, cluster.Extent.From)
-	limit := told.To.Add(max(leastFollowed, told.To.Sub(told.From)))
-	for before := told.From; before < told.To; {
-		before = told.To
-		for _, other := range t.Incidents {
-			isUnderWay := other.Cluster == n.Cluster && other.From <= before && before < other.To
-			if isUnderWay && other.To <= limit && !other.IsOnlyGuess() {
+	c, cluster := t.chronicleOf(n.Cluster), t.statesOf(n.Cluster)
+	if c == nil {
+		return told
+	}
+	began, reach := cluster.Extent.From, max(leastFollowed, told.To.Sub(told.From))
+	limit := corrected.Span{From: max(began, told.From.Add(-reach)), To: told.To.Add(reach)}
+	for before := (corrected.Span{}); before != told; {
+		before = told
+		for _, trouble := range c.Moment(cluster.Time(before.From)).Troubles() {
+			if from := began.Add(int64(trouble.From)); from > limit.From {
+				told.From = min(told.From, from-justBefore)
+			}
+		}
+		for _, trouble := range c.Moment(cluster.Time(before.To)).Troubles() {
+			if trouble.To <= cluster.Time(limit.To) {
+				told.To = max(told.To, began.Add(int64(trouble.To)))
+			}
+		}
+		for _, other := range t.incidentsDuring(n.Cluster, corrected.Span{From: before.To, To: before.To}) {
+			if other.To <= limit.To && !other.IsOnlyGuess() {
 				told.To = max(told.To, other.To)
 			}
 		}
-		for _, member := range cluster.Members {
-			if back, returns := returnAfter(cluster.Nodes[member], before); returns && back.From.At <= limit {
-				told.To = max(told.To, back.From.At)
-			}
+	}
+	return corrected.Span{From: max(told.From, began), To: max(told.To, began+1)}
+}
+
+// ownSpan returns the time from just before an incident's first fault until the cluster has recovered from it.
+func (t *Teller) ownSpan(n *incidents.Incident) corrected.Span {
+	told := corrected.Span{From: n.From, To: max(n.To, n.ViewsEnd)}
+	for _, f := range n.Blamed {
+		told.From = min(told.From, f.Began().At)
+	}
+	if n.Harm != nil {
+		told.From = min(told.From, n.Harm.Began())
+		if outcome := n.Harm.Outcome(); outcome.Kind == claim.TabletsRecovered {
+			told.To = max(told.To, outcome.To())
 		}
 	}
+	if n.Cause.Cause == report.CauseSlowDisk { // The disk is drawn as slow until its last slow sync is over.
+		told.To = max(told.To, n.Cause.To()+1)
+	}
+	horizon := t.horizonOf(n)
+	for _, at := range t.aftermathOf(n) {
+		if at <= horizon {
+			told.To = max(told.To, at)
+		}
+	}
+	told.To = max(told.To, t.nextLeader(n.Cluster, told.To, horizon))
+	told.To = max(told.To, t.lastHints(n, told.To, horizon))
+	logsEnd := t.statesOf(n.Cluster).Extent.To
+	if t.chronicleOf(n.Cluster) != nil && (len(n.Obstacles) > 0 || isUnended(n) && logsEnd <= horizon) {
+		told.To = max(told.To, logsEnd)
+	}
+	told.From -= justBefore
 	return told
 }
 
-func (t *Teller) lastStopOf(n *incidents.Incident) corrected.Time {
-	points := t.Points(n)
-	if len(points) == 0 {
-		return n.To
+// horizonOf returns the last time at which a line can still belong to the recovery from an incident.
+func (t *Teller) horizonOf(n *incidents.Incident) corrected.Time {
+	const aftermath = 60_000_000
+	horizon := min(n.To+aftermath, t.nextIncident(n.Cluster, n.To)-1)
+	if teardown, ok := t.Causes.Teardown[n.Cluster]; ok && teardown > n.To {
+		return min(horizon, teardown-1)
 	}
-	return t.endOf(n, points[len(points)-1].At)
+	return horizon
 }
 
-// returnAfter returns the interval in which a node that is away at some time next takes part.
-func returnAfter(track states.Track, at corrected.Time) (states.Interval, bool) {
-	// The state is unknown from the last sign of a fault until the node is next heard from.
-	now := track.At(at)
-	if now.State == report.StateUnknown {
-		now = track.At(now.From.At - 1)
+// aftermathOf returns the times of those effects of an incident that may come after its end.
+func (t *Teller) aftermathOf(n *incidents.Incident) (all []corrected.Time) {
+	rebuilt, _ := n.SoftState.Value("parts").(claim.Claims)
+	for _, says := range slices.Concat(rebuilt, n.TabletEvents, n.MasterEvents) {
+		all = append(all, max(says.ShownAt, says.From()))
 	}
-	if !now.Absent() {
-		return states.Interval{}, false
-	}
-	later := track.Within(corrected.Span{From: at, To: track[len(track)-1].From.At})
-	takesPart := func(i states.Interval) bool { return i.State == report.StateServing || i.State == report.StateLeading }
-	if i := slices.IndexFunc(later, takesPart); i >= 0 {
-		return later[i], true
-	}
-	return states.Interval{}, false
-}
-
-// endOf returns the time of a story's last stop. A ring hands over its hints some seconds after a node is back, which
-// belongs to the recovery unless another incident has begun.
-func (t *Teller) endOf(n *incidents.Incident, lastPoint corrected.Time) corrected.Time {
-	end, until := lastPoint, lastPoint+threshold.RejoinTime
-	for _, next := range t.Incidents {
-		if next.Cluster == n.Cluster && next.From > n.From {
-			until = min(until, next.From-1)
+	for _, i := range n.Findings {
+		if f := &t.Findings[i]; check.Contradicts(f.Kind) || f.Claim.Kind == claim.ReportedDrops {
+			all = append(all, f.Claim.To())
 		}
 	}
+	for _, f := range n.Faults {
+		if !isOpen(f) {
+			all = append(all, f.To())
+		}
+	}
+	return all
+}
+
+// nextLeader returns when a cluster that has no known leader at some time soon gets one, or else that same time.
+func (t *Teller) nextLeader(cluster int, at, horizon corrected.Time) corrected.Time {
+	c, tracks := t.chronicleOf(cluster), t.statesOf(cluster)
+	if c == nil || c.Moment(tracks.Time(at)).Leader() != 0 {
+		return at
+	}
+	soon := corrected.Span{From: at, To: min(horizon, at+threshold.RejoinTime)}
+	elected := soon.To + 1
+	for _, n := range tracks.Members {
+		if later := tracks.Nodes[n].Within(soon); slices.ContainsFunc(later, states.Interval.IsLeader) {
+			elected = min(elected, later[slices.IndexFunc(later, states.Interval.IsLeader)].From.At)
+		}
+	}
+	if elected > soon.To {
+		return at
+	}
+	return elected
+}
+
+// lastHints returns when a ring has handed over its hints, which it does some seconds after a node is back.
+func (t *Teller) lastHints(n *incidents.Incident, back, horizon corrected.Time) corrected.Time {
+	end := back
 	for _, node := range n.Suffered() {
 		if int(node) >= len(t.Evidence.Roster.Nodes) || !t.Evidence.InRing(node) {
 			continue
 		}
-		if last := t.Evidence.Reported(roster.None, node, handoffs).After(lastPoint).Until(until).Last(); last != nil {
+		if last := t.Evidence.Reported(roster.None, node, handoffs).After(back).Until(min(horizon, back+threshold.RejoinTime)).Last(); last != nil {
 			end = max(end, last.At)
 		}
 	}
 	return end
+}
+
+// isUnended reports whether the logs show no end of one of an incident's faults, or of its time without a leader.
+func isUnended(n *incidents.Incident) bool {
+	return slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return isOpen(f) || f.Kind == claim.NoSpaceEndUnlogged }) ||
+		slices.ContainsFunc(n.Gaps, func(g *leadership.Gap) bool { return g.Span().Open })
+}
+
+// withMargins returns the time of a story's chart. It must not show the beginning of an incident that the story does not tell.
+func (t *Teller) withMargins(cluster int, told corrected.Span) corrected.Span {
+	margin := corrected.Time(max(threshold.TooLate, told.To.Sub(told.From)/16))
+	covered := corrected.Span{From: told.From - margin, To: min(told.To+margin, t.nextIncident(cluster, told.To)-threshold.PromptRead)}
+	if extent := t.statesOf(cluster).Extent; t.chronicleOf(cluster) != nil {
+		covered = corrected.Span{From: max(covered.From, extent.From), To: min(covered.To, extent.To)}
+	}
+	covered.To = max(covered.To, told.To)
+	return covered
 }

@@ -1,137 +1,167 @@
 // Package story tells an incident in five to eight stops: the healthy cluster, each fault, the harm, and the recovery or
-// what is still wrong.
+// what is still wrong. They are the incident's only stops, for the page, the exports and the JSON's steps.
 //
-// It first writes a chronicle from the report's own states, outages and evidence (states.go, events.go, memory.go). It
-// then looks for the moments worth a stop in that chronicle (faults.go, harm.go, recovery.go, remarks.go), and chooses
-// among them (choose.go). So a caption says only what the picture shows at its time. Each caption is a claim, which is
-// checked and worded as those of the brief are.
-//
-// The stops have no numbers that talks or links could rely on. Those belong to package turning.
+// It cuts the story's time (span.go) out of the cluster's chronicle (window.go), and adds log lines to that window
+// (events.go, memory.go, clients.go). It then looks for the moments worth a stop (faults.go, harm.go, recovery.go,
+// remarks.go), and chooses among them (choose.go). So a caption says only what the picture shows at its time. Each caption
+// is a claim, which is checked and worded as those of the brief are.
 package story
 
 import (
 	"cmp"
 	"slices"
+	"sort"
 
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/account/loglines"
 	"tabletop/replay/internal/account/states"
-	"tabletop/replay/internal/account/turning"
 	"tabletop/replay/internal/account/words"
 	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/verify"
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/read/logfile"
-	"tabletop/replay/internal/read/roster"
-	"tabletop/replay/internal/threshold"
-	"tabletop/replay/report"
+	"tabletop/replay/internal/read/timeline"
 )
 
-// Teller writes the chronicles of one import.
+// Teller tells the stories of one import.
 type Teller struct {
-	*turning.Finder
-	Words *words.Writer
-	Lines *loglines.Reader
+	incidents.Input
+	Incidents  []*incidents.Incident  // Incidents has those of all clusters, in order of time.
+	Chronicles []*chronicle.Chronicle // Chronicles has one for each cluster that has logs.
+	Trace      *trace.Trace
+	Refs       []logfile.Ref // Refs has the log line of each event of the trace.
+	Origin     corrected.Time
+	Checker    *verify.Checker
+	Words      *words.Writer
+	Lines      *loglines.Reader // Lines is nil if the input was a trace, which has no lines to quote.
+
+	// The following are computed on demand, because each story needs them and a report can have thousands.
+	reach []corrected.Time // reach has the last time of each incident, or of an earlier one that lasts longer.
+	wrong map[trace.EventID]bool
 }
 
-// writer collects one chronicle.
-type writer struct {
-	*Teller
-	*chronicle.Chronicle
-	number  int
-	cluster *states.Cluster
-	covered corrected.Span
-	refs    map[roster.NodeIndex]chronicle.NodeRef
-	members claim.Nodes // members has the node of each entry of Chronicle.Nodes.
-	faults  []fault
-	outages []states.Outage // outages has the report's outage for each entry of Chronicle.Outages.
-	cited   []cited
+// Story is an incident, stop by stop.
+type Story struct {
+	Stops []Stop
+
+	window *writer
 }
 
-// newWriter returns a writer whose chronicle has the states of a cluster. It returns nil if no node has any.
-func (t *Teller) newWriter(cluster int, covered corrected.Span) *writer {
-	if cluster >= len(t.States) || len(t.States[cluster].Nodes) == 0 || covered.To <= covered.From {
-		return nil
-	}
-	w := &writer{
-		Teller: t, number: cluster, cluster: &t.States[cluster], covered: covered, refs: map[roster.NodeIndex]chronicle.NodeRef{},
-	}
-	w.Chronicle = &chronicle.Chronicle{
-		Origin: report.Stamp(logfile.Shown(int64(covered.From))),
-		End:    w.time(covered.To),
-	}
-	w.faults = w.findFaults()
-	w.addNodes()
-	w.addOutages()
-	w.addCuts()
-	w.addSuspicions()
-	w.addTablets()
-	return w
+// Stop is a moment at which a story pauses.
+type Stop struct {
+	At    corrected.Time
+	Phase trace.Phase
+	// Note explains the caption. Watch says where to look during the step to the stop.
+	Caption, Note, Watch string
+	Nodes                claim.Nodes // Nodes are those that the stop is about.
+	// Lines are the evidence. The first Shown of them were written at the time of the stop, and are worth quoting.
+	Lines     []logfile.Ref
+	Shown     int
+	OfClients bool // OfClients is true if the stop is about a client's request.
 }
 
-// time converts a time of the report to one of the chronicle.
-func (w *writer) time(at corrected.Time) trace.Time { return trace.Time(at.Sub(w.covered.From)) }
-
-func (w *writer) corrected(at trace.Time) corrected.Time { return w.covered.From.Add(int64(at)) }
-
-// Whole returns a chronicle of all of a cluster's logs, without stops. It is for a lesson that has its own stops, and
-// whose logs are short. It returns nil if no node has a log.
-func (t *Teller) Whole(cluster int) *chronicle.Chronicle {
-	if cluster >= len(t.States) {
-		return nil
-	}
-	covered := t.States[cluster].Extent
-	isOwn := func(e trace.Event) bool { return e.Node != 0 && t.Trace.Node(e.Node).Cluster == cluster }
-	if first := slices.IndexFunc(t.Trace.Events, isOwn); first >= 0 {
-		covered.From = min(covered.From, t.Origin.Add(int64(t.Trace.Events[first].At)))
-	}
-	w := t.newWriter(cluster, covered)
-	if w == nil {
-		return nil
-	}
-	w.addPrelude()
-	w.alignWithTrace()
-	w.citeLines()
-	w.citeCalls()
-	w.citeAnswers(func(trace.EventID) bool { return true })
-	w.addEvents()
-	w.quote(len(w.Events))
-	return w.Chronicle
-}
-
-// Of returns the chronicle of an incident with the stops of its story, or nil if the incident has no states to draw.
-// Besides the lines of the stops, it quotes up to moreLines others.
-func (t *Teller) Of(n *incidents.Incident, points []turning.Point, moreLines int) *chronicle.Chronicle {
-	if len(points) == 0 || n.Cluster >= len(t.States) {
-		return nil
-	}
-	extent := t.States[n.Cluster].Extent
-	told := t.spanOf(n, points)
-	margin := corrected.Time(max(threshold.TooLate, told.To.Sub(told.From)/16))
-	covered := corrected.Span{From: max(extent.From, told.From-margin), To: max(told.To, min(extent.To, told.To+margin))}
-	// The chart must not show the beginning of an incident that the story does not tell.
-	for _, next := range t.Incidents {
-		if next.Cluster == n.Cluster && next.From > told.To {
-			covered.To = max(told.To, min(covered.To, next.From-threshold.PromptRead))
+// Of tells the story of an incident.
+func (t *Teller) Of(n *incidents.Incident) *Story {
+	told := t.spanOf(n)
+	w := t.newWriter(n.Cluster, t.withMargins(n.Cluster, told))
+	for _, f := range n.Blamed {
+		for _, ref := range w.refsOf(f.Had()) {
+			w.Node(ref).Blamed = true
 		}
 	}
-	w := t.newWriter(n.Cluster, covered)
-	if w == nil {
-		return nil
-	}
 	w.citeLines()
-	w.citeHigherTerms(n)
-	w.citeClients(n, points)
-	remarks := t.remarksOn(n, points)
-	w.citeRemarks(remarks)
+	w.citeHigherTerms()
+	w.citeClients(n)
+	s := &search{writer: w, incident: n, from: w.time(told.From), to: w.time(told.To)}
+	s.remarks = s.findRemarks()
+	w.citeRemarks(s.remarks)
 	w.addEvents()
-	s := &search{writer: w, incident: n, points: points, remarks: remarks, from: w.time(told.From), to: w.time(told.To)}
-	w.Stops = s.stops()
-	w.quote(moreLines)
-	return w.Chronicle
+	story := &Story{window: w}
+	for _, stop := range s.stops() {
+		w.Stops, story.Stops = append(w.Stops, stop.Stop), append(story.Stops, w.told(stop))
+	}
+	return story
 }
+
+func (w *writer) told(stop stop) Stop {
+	told := Stop{
+		At: w.corrected(stop.At), Phase: stop.Phase, Caption: stop.caption, Note: stop.note, Watch: stop.watch,
+		Nodes: w.nodesOf(stop.Nodes...),
+	}
+	for _, i := range slices.Backward(stop.Events) {
+		line := w.cited[i]
+		if told.OfClients = told.OfClients || line.Kind.IsOfClient(); line.ref.Log >= 0 {
+			told.Lines = append(told.Lines, line.ref)
+		}
+		if len(w.members) == 0 && line.client != nil { // Without a picture, the client is all that there is to point at.
+			told.Nodes = claim.Nodes{*line.client}
+		}
+	}
+	told.Shown, told.Lines = len(told.Lines), append(told.Lines, stop.lines...)
+	return told
+}
+
+// Picture returns the chronicle from which the stops are drawn, with their lines and up to moreLines others. It has no
+// nodes if only a client history is known. Call it only once.
+func (s *Story) Picture(moreLines int) *chronicle.Chronicle {
+	s.window.quote(moreLines)
+	return s.window.Chronicle
+}
+
+func (t *Teller) statesOf(cluster int) *states.Cluster {
+	if cluster >= len(t.States) {
+		return &states.Cluster{}
+	}
+	return &t.States[cluster]
+}
+
+func (t *Teller) chronicleOf(cluster int) *chronicle.Chronicle {
+	if i := slices.IndexFunc(t.Chronicles, func(c *chronicle.Chronicle) bool { return c.Cluster == cluster }); i >= 0 {
+		return t.Chronicles[i]
+	}
+	return nil
+}
+
+// incidentsDuring returns the incidents of a cluster that overlap some time, or have left a fault that does.
+func (t *Teller) incidentsDuring(cluster int, during corrected.Span) (all []*incidents.Incident) {
+	lastOf := func(n *incidents.Incident) corrected.Time {
+		if slices.ContainsFunc(n.Faults, isOpen) {
+			return timeline.Forever
+		}
+		return n.To
+	}
+	for i := len(t.reach); i < len(t.Incidents); i++ {
+		if t.reach = append(t.reach, lastOf(t.Incidents[i])); i > 0 {
+			t.reach[i] = max(t.reach[i], t.reach[i-1])
+		}
+	}
+	first, _ := slices.BinarySearch(t.reach, during.From)
+	for _, n := range t.Incidents[first:] {
+		if n.From > during.To {
+			break
+		}
+		if n.Cluster == cluster && (n.To >= during.From || lastOf(n) >= during.From) {
+			all = append(all, n)
+		}
+	}
+	return all
+}
+
+// nextIncident returns when the first incident of a cluster after some time begins, or timeline.Forever.
+func (t *Teller) nextIncident(cluster int, after corrected.Time) corrected.Time {
+	for _, n := range t.Incidents[sort.Search(len(t.Incidents), func(i int) bool { return t.Incidents[i].From > after }):] {
+		if n.Cluster == cluster {
+			return n.From
+		}
+	}
+	return timeline.Forever
+}
+
+func isOpen(f *cause.Fault) bool { return f.Span().Open }
 
 // quote reads the lines of the stops' events again, and those of up to more others, which it spreads evenly. It drops the
 // remaining events, unless they fill a memory.
@@ -146,7 +176,7 @@ func (w *writer) quote(more int) {
 	places := make([]int, len(w.Events))
 	for i, e := range w.Events {
 		isQuoted := needed[i] || (i+1)*more/spare > i*more/spare
-		if isQuoted {
+		if isQuoted && w.Lines != nil {
 			e.Line = w.cited[i].read(w.Lines)
 		}
 		if isQuoted || fillsMemory(e.Kind) {

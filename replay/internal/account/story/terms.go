@@ -29,10 +29,10 @@ func (w *writer) citeCalls() {
 		w.cite(chronicle.Refusal, f)
 	}
 	// The end of a pause is dated just before the line that shows it. A stop at that time must have the line too.
-	const justBefore = 1000
+	const atOnce = 1000
 	for i := first; i < len(w.cited); i++ {
 		if e := &w.cited[i].Event; e.To != 0 {
-			if since := w.Moment(e.At).State(e.To).From; e.At-since <= justBefore {
+			if since := w.Moment(e.At).State(e.To).From; e.At-since <= atOnce {
 				e.At = since
 			}
 		}
@@ -40,8 +40,12 @@ func (w *writer) citeCalls() {
 }
 
 // citeHigherTerms cites each line in which a running leader hears of the higher term that deposes it.
-func (w *writer) citeHigherTerms(n *incidents.Incident) {
-	for _, i := range n.Findings {
+func (w *writer) citeHigherTerms() {
+	var findings []int
+	for _, n := range w.incidentsDuring(w.number, w.covered) {
+		findings = append(findings, n.Findings...)
+	}
+	for _, i := range findings {
 		found := &w.Findings[i]
 		if found.Kind != check.LeaderDeposed || incidents.OfOneTablet(found) {
 			continue

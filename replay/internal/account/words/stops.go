@@ -109,6 +109,7 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowLastSign:     "this is the last sign of the fault at {nodes} in this incident",
 	claim.NowOver:         "{planned:the operation|the fault} at {nodes} is over",
 	claim.NowMarkedUp:     marks + " as up again",
+	claim.NowStartsAtLast: "{nodes} {nodes:starts|start} for the first time",
 	claim.NowStarted:      "{nodes} {nodes:has|have} finished starting",
 	claim.NowTakesPart:    "{nodes} {nodes:takes|take} part again",
 	claim.NowHints:        "{senders} {senders:has|have} sent {nodes} hints, which are writes that it had missed",

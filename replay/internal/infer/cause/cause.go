@@ -24,6 +24,8 @@ type Fault struct {
 	Injected bool // Injected is true if Jepsen's nemesis caused the fault.
 	// Unconfirmed is true if the fault fails the test of evidence. Only the full report and the JSON then tell of it.
 	Unconfirmed bool
+	// Withheld is true if the fault's incident does not name it. Package incidents decides that.
+	Withheld bool
 	// Holds is true for a state that lasts without being logged again, such as a process being down. If the logs show no
 	// end of such a fault, it still held when they ended.
 	Holds bool
@@ -157,6 +159,9 @@ func (f *Fault) Situation() claim.Situation {
 // Stated reports whether a line says what the cause was.
 func (f *Fault) Stated() bool { return f.Basis == claim.Stated && f.Cause != report.CauseUnknown }
 
+// EndsProcess reports whether the fault is that a process ended itself with an error.
+func (f *Fault) EndsProcess() bool { return f.Kind == claim.Exited || f.Kind == claim.FailedToStart }
+
 // IsOfNetwork reports whether the fault is that messages were lost.
 func (f *Fault) IsOfNetwork() bool {
 	return f.Cause == report.CauseLink || f.Cause == report.CausePartition ||
@@ -186,4 +191,15 @@ func (f *Fault) Had() claim.Nodes {
 		return f.Nodes[:1]
 	}
 	return f.Nodes
+}
+
+// Silences returns, for each cluster, the times in which all its nodes with logs were down together.
+func (r *Result) Silences() map[int][]corrected.Span {
+	all := map[int][]corrected.Span{}
+	for i := range r.Faults {
+		if f := &r.Faults[i]; f.Whole != nil && !slices.Contains(all[f.Cluster], *f.Whole) {
+			all[f.Cluster] = append(all[f.Cluster], *f.Whole)
+		}
+	}
+	return all
 }

@@ -420,6 +420,7 @@ const (
 	NowInTurn
 	NowLasts
 	NowStarted
+	NowStartsAtLast
 	NowTakesPart
 	NowHints
 	NowFilled

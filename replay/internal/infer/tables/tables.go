@@ -28,6 +28,7 @@ type Result struct {
 	t      *trace.Trace
 	refs   []logfile.Ref
 	origin corrected.Time
+	health map[*query.TableHistory][]Counts
 }
 
 // Spell is an interval in which one tablet was unhealthy. A new interval begins when the tablet's health changes or it
@@ -48,9 +49,14 @@ type Spell struct {
 	Unseen    bool        // Unseen means that the logs cannot confirm the tablet's health at the interval's end.
 	Uncovered bool        // Uncovered means that the interval ends where the logs lose track of a failed server.
 	Deleted   bool        // Deleted means that the interval ended with the deletion of the tablet.
+	Gone      bool        // Gone means that every replica was on a disk that has been emptied.
 	Election  *Election   // Election is the election that replaced a lost leader, or nil.
 	Copies    []Copy
 	Led       corrected.Time // Led is when the tablet had a leader again, if that was soon after it recovered.
+
+	// Earliest is when the tablet may have become unavailable. It is before From if the whole cluster was down, since no
+	// node was left to log that.
+	Earliest corrected.Time
 
 	event trace.EventID // event is the trace event at which the interval began.
 }
@@ -73,14 +79,16 @@ type Copy struct {
 	Line           logfile.Ref      // Line is the log line that began the copy.
 }
 
-// Read derives the history of all tablets from a trace. The log line of event i is refs[i].
-func Read(t *trace.Trace, refs []logfile.Ref, origin corrected.Time, facts []timeline.Fact) *Result {
+// Read derives the history of all tablets from a trace. The log line of event i is refs[i]. Silences has,
+// for each cluster, the times in which all its nodes were down.
+func Read(t *trace.Trace, refs []logfile.Ref, origin corrected.Time, facts []timeline.Fact, silences map[int][]corrected.Span) *Result {
 	r := &Result{Tablets: new(query.TabletReader).Read(t), t: t, refs: refs, origin: origin}
 	for _, tablet := range r.All {
 		r.addTablet(tablet)
 	}
 	slices.SortStableFunc(r.Spells, func(a, b *Spell) int { return cmp.Compare(a.From, b.From) })
 	slices.SortStableFunc(r.Unexplained, func(a, b Copy) int { return cmp.Compare(a.From, b.From) })
+	r.countHealth(silences)
 	r.findMoves(facts)
 	r.findAdditions(facts)
 	return r
@@ -229,6 +237,7 @@ func (r *Result) nextInterval(open *Spell, before, s query.TabletStatus) *Spell 
 	}
 	next := &Spell{Open: true, Health: s.Health, Lost: lost, Latest: roster.None, Line: logfile.NoLine, event: s.Since}
 	next.From, next.To = r.At(s.Since), r.origin.Add(int64(r.t.End()))
+	next.Earliest = next.From
 	switch {
 	case newly >= 0:
 		next.Latest = lost[newly]
