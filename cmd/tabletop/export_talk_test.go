@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/cmd/tabletop/internal/site"
 	"tabletop/internal/testkit/testsize"
 )
 
@@ -26,13 +27,13 @@ func talkWithLogs(t *testing.T, text string) string {
 }
 
 func TestATalksHandoutHasItsWordsAndNotItsNotes(t *testing.T) {
-	file := talkWithLogs(t, "version 2\ncard <b>Hello</b>\n note : secret\nlogs last week incident=1 stops=2-3\n"+
+	file := talkWithLogs(t, "version 4\ncard <b>Hello</b>\n note : secret\nlogs last week incident=1 stops=2-3\n"+
 		" caption 3 : Ours.\n")
 	status, page, stderr := call("export", file, "--to", "handout", "--out", "-")
 	require.Zero(t, status, stderr)
 	assert.Contains(t, stderr, "log lines")
 	assert.Contains(t, page, "&lt;b&gt;Hello")
-	assert.Contains(t, page, "The leader m3 is paused")
+	assert.Contains(t, page, "m3 is paused")
 	assert.Contains(t, page, "<h3>3. Ours.</h3>")
 	assert.Equal(t, 2, strings.Count(page, "<img "))
 	assert.NotContains(t, page, "secret")
@@ -68,7 +69,6 @@ func TestVersion4NamesTheStopsOfLogsAsThePageDoes(t *testing.T) {
 	story := sentences("version 4\nlogs last week incident=2\n")
 	require.Greater(t, len(story), 4)
 	assert.Equal(t, []string{story[1], "Ours.", story[3]}, sentences("version 4\nlogs last week incident=2 stops=2-4\n caption 3 : Ours.\n"))
-	assert.NotEqual(t, story[1:4], sentences("version 3\nlogs last week incident=2 stops=2-4\n"))
 }
 
 func TestATalksMistakesAreReportedTogether(t *testing.T) {
@@ -139,15 +139,24 @@ func TestTheRefusalOfALargeCourseNamesTheFileAndTheLimit(t *testing.T) {
 	assert.Equal(t, "tabletop: "+file+": the file has 6000000 bytes: want at most 262144\n", stderr)
 }
 
-func TestATalkPlaysTheStoryOfLogsUnlessItNumbersTheirStops(t *testing.T) {
-	const ofStory, ofNumberedStops = "The incident is over: m1 leads term 7", "The leader m3 is paused"
-	handout := func(part string) string {
-		status, page, stderr := call("export", talkWithLogs(t, "version 2\n"+part), "--to", "handout", "--out", "-")
-		require.Zero(t, status, stderr)
-		return page
+func TestAnEarlierTalkThatPicksStopsOfLogsOpensButIsNotHandedOut(t *testing.T) {
+	const wholeStory = "The incident is over"
+	status, page, stderr := call("export", talkWithLogs(t, "version 2\nlogs last week incident=2\n"), "--to", "handout", "--out", "-")
+	require.Zero(t, status, stderr)
+	assert.Contains(t, page, wholeStory)
+
+	file := talkWithLogs(t, "version 3\nlogs last week incident=2 stops=2,11\n caption 11 : Ours.\n note 2 : Slowly.\n")
+	for _, command := range waysToHandOut(file) {
+		status, _, stderr = call(append(command, "--out", filepath.Join(t.TempDir(), "out"))...)
+		assert.Equal(t, exitFail, status)
+		assert.Regexp(t, `own.course:2: .*pick them again`, stderr)
 	}
-	assert.Contains(t, handout("logs last week incident=1\n"), ofStory)
-	numbered := handout("logs last week incident=1\n caption 3 : Ours.\n")
-	assert.Contains(t, numbered, ofNumberedStops)
-	assert.NotContains(t, numbered, ofStory)
+	own, err := site.OwnScenes(filepath.Dir(file))
+	require.NoError(t, err)
+	assert.Regexp(t, `own.course:2: .*pick them again`, strings.Join(own.Warnings, "\n"))
+	assert.Equal(t, map[string]string{"0": "Stop 2: Slowly."}, own.Course.Parts[0].Notes)
+	sentences := slideSentences(t, own)
+	assert.Contains(t, own.Course.Parts[0].Captions["0"], "Stop 11: Ours.")
+	assert.NotContains(t, strings.Join(sentences, " "), "Ours.")
+	assert.Contains(t, sentences[len(sentences)-1], wholeStory)
 }

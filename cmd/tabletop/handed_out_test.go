@@ -34,7 +34,7 @@ func holdsUnpacked(t *testing.T, data []byte, word string) bool {
 		return true
 	case bytes.HasPrefix(data, []byte("\x00asm")): // A program has the built-in lessons, and nothing of its user's.
 		return false
-	case bytes.HasPrefix(data, []byte("\x1f\x8b")):
+	case bytes.HasPrefix(data, []byte("\x1f\x8b\x08")):
 		packed, err := gzip.NewReader(bytes.NewReader(data))
 		require.NoError(t, err)
 		inner, err := io.ReadAll(packed)
@@ -83,7 +83,7 @@ func waysToHandOut(course string) [][]string {
 
 // markedTalk is like talkWithLogs, with the marker as the name of the table that the clients get wrong answers about.
 func markedTalk(t *testing.T, text string) string {
-	course := talkWithLogs(t, "version 3\n"+text+"\n")
+	course := talkWithLogs(t, "version 4\n"+text+"\n")
 	logs, err := filepath.Glob(filepath.Join(filepath.Dir(course), "last week", "*"))
 	require.NoError(t, err)
 	for _, file := range logs {
@@ -101,7 +101,7 @@ func TestATalkHoldsNothingOfTheStopsThatItOmits(t *testing.T) {
 		assert.Empty(t, filesHolding(t, out, marker), command)
 		assert.Empty(t, filesHolding(t, out, "last week"), command)
 	}
-	for _, command := range waysToHandOut(markedTalk(t, "logs last week incident=2 stops=7-9")) {
+	for _, command := range waysToHandOut(markedTalk(t, "logs last week incident=2 stops=4-7")) {
 		assert.NotEmpty(t, filesHolding(t, handOut(t, command...), marker), command)
 	}
 }

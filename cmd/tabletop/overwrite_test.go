@@ -74,7 +74,7 @@ func eachWriting(t *testing.T, test func(t *testing.T, w writing, inputs string)
 			require.NoError(t, os.CopyFS(filepath.Join(dir, "lab"), os.DirFS(standIn(t, editions["2024"]))))
 			for name, text := range map[string]string{
 				"own.scene": strings.Replace(lesson, "raft-partition", "own", 1), "chat.md": string(links), "graph.png": string(graph),
-				"t.course": "version 3\ncard One\n image graph.png : A graph\nlesson own stops=1\nlogs logs stops=1\n",
+				"t.course": "version 4\ncard One\n image graph.png : A graph\nlesson own stops=1\nlogs logs stops=1\n",
 			} {
 				require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644))
 			}

@@ -2,7 +2,6 @@ package main
 
 import (
 	"encoding/json"
-	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -69,6 +68,21 @@ func assertKeepsCaptions(t *testing.T, courseFile string, talk, withoutCaptions 
 	want := recorded[courseFile]
 	require.NotEmpty(t, want.Captions)
 
+	// The stops of logs have new numbers, so their captions are at the opening of their part.
+	ofLogs := func(c storedCaption) bool { return strings.HasPrefix(c.Part, "logs") }
+	for _, c := range want.Captions {
+		hasIt := func(p course.Part) bool { return strings.Contains(p.Captions["0"], c.Caption) }
+		assert.Equal(t, ofLogs(c), slices.ContainsFunc(talk.Course.Parts, hasIt) && c.Place != "0", c.Caption)
+	}
+	firstOfLogs := want.Captions[slices.IndexFunc(want.Captions, ofLogs)].Caption
+	want.Slides = want.Slides[:slices.IndexFunc(want.Slides, func(s string) bool {
+		return s == firstOfLogs || strings.HasPrefix(s, "Before the incident")
+	})]
+	want.Captions = slices.DeleteFunc(want.Captions, ofLogs)
+	for _, c := range []*course.Packed{talk.Course, withoutCaptions.Course} {
+		c.Parts = slices.DeleteFunc(c.Parts, func(p course.Part) bool { return p.Logs != "" })
+	}
+
 	captioned, plain := slideSentences(t, talk), slideSentences(t, withoutCaptions)
 	if testsize.IsShort() {
 		want.Captions = slices.DeleteFunc(want.Captions, func(c storedCaption) bool { return c.Place == "serial" })
@@ -86,7 +100,8 @@ func readTalk(t *testing.T, file string) site.Own {
 	t.Helper()
 	talk, err := site.ReadTalk(file)
 	require.NoError(t, err)
-	require.Empty(t, talk.Problems)
+	picksStopsOfLogs := func(problem string) bool { return strings.Contains(problem, "pick them again") }
+	require.Empty(t, slices.DeleteFunc(slices.Clone(talk.Problems), picksStopsOfLogs))
 	return talk
 }
 
@@ -123,7 +138,9 @@ func assertKeepsNotesAndQuestions(t *testing.T, courseFile string, course *cours
 	}
 	questions := 0
 	for _, part := range course.Parts {
-		notes = slices.AppendSeq(notes, maps.Values(part.Notes))
+		for _, note := range part.Notes {
+			notes = append(notes, regexp.MustCompile(`^Stop \d+: `).ReplaceAllString(note, ""))
+		}
 		questions += len(part.Asks)
 	}
 	assert.ElementsMatch(t, want, notes)

@@ -135,6 +135,8 @@ type courseReader struct {
 	scene *scenes.Scene
 	stops stopList
 	cures []string
+	// stopsOfStory is the length of an incident's story, if the part's own numbers do not count its stops.
+	stopsOfStory int
 
 	// A "chapter" line has been read, but no part below it yet. These keep its title and line number for the next part.
 	nextChapter     string

@@ -30,11 +30,10 @@ type Part struct {
 	Settings    []trace.Setting
 	Logs        string // a path below the course's folder, with slashes
 	Incident    int    // which incident in the logs to show, counted from 1; 0 means the worst
-	// TurningPoints says that the numbers of an incident's stops count its turning points, as up to version 3, and not the
-	// stops of the story that the page plays.
-	TurningPoints bool
-	Stops         []int // ascending; an empty list means the whole lesson
-	Cures         []string
+	// Unpicked says why the part must not be handed out: it picks stops of logs by numbers that they no longer have.
+	Unpicked string `json:"-"`
+	Stops    []int  // ascending; an empty list means the whole lesson
+	Cures    []string
 	// Captions and Notes are texts that the course's author wrote. The key is a stop's line, or an id from Cures for
 	// the slide that shows that cure. A card's texts have the key "", and a sandbox's note has "0".
 	Captions, Notes map[string]string
@@ -49,8 +48,8 @@ type Part struct {
 	ImageLine               int
 }
 
-// LogReader reads the incident of a part, and returns how many stops it has.
-type LogReader func(Part) (stops int, err error)
+// LogReader reads the incident of a part. It returns how many stops that has, and whether it is a saved post-mortem.
+type LogReader func(Part) (stops int, isSaved bool, err error)
 
 // begin adds a part to the course. It is called even for a line with a mistake, so that the captions below that line
 // are not reported as mistakes too.
@@ -96,7 +95,7 @@ var pathAndOptions = regexp.MustCompile(`^(.*?)((?: \w+ ?= ?[\w.]*(?: ?[-–—�
 
 func (r *courseReader) logs(value string) {
 	halves := pathAndOptions.FindStringSubmatch(value)
-	p := r.begin(Part{Logs: plainPath(halves[1]), TurningPoints: r.version < planVersion})
+	p := r.begin(Part{Logs: plainPath(halves[1])})
 	options := r.options(halves[2], "incident", "stops")
 	if text, isGiven := options["incident"]; isGiven {
 		if p.Incident, _ = strconv.Atoi(text); p.Incident < 1 {
@@ -105,16 +104,20 @@ func (r *courseReader) logs(value string) {
 		}
 	}
 	mistakes := len(r.mistakes)
-	r.chooseStops(p, options) // Which stops the logs have depends on whether the part chooses any.
+	r.chooseStops(p, options)
 	if !fs.ValidPath(p.Logs) {
 		r.addMistake("", "%q is outside the course's folder: want a path below it", halves[1])
 	}
 	if r.readLogs == nil || len(r.mistakes) > mistakes {
 		return
 	}
-	stops, err := r.readLogs(*p)
+	stops, isSaved, err := r.readLogs(*p)
 	if err != nil {
 		r.addMistake("", "%v", err)
+		return
+	}
+	if r.version < planVersion && !isSaved {
+		r.stopsOfStory = stops // The numbers in this part are those of stops that only earlier releases had.
 		return
 	}
 	r.stops = stopsOfIncident(stops)

@@ -16,7 +16,7 @@ func FuzzTalk(f *testing.F) {
 	f.Add("version 4\nchapter A\nlesson sandbox-etcd set=member-count:5\n minutes 3\nlesson KUDU-3266 stops=6,inbox\n")
 	known := scenes.Outlines()
 	f.Fuzz(func(t *testing.T, text string) {
-		c, err := Parse("own.course", []byte(text), known, func(Part) (int, error) { return 4, nil })
+		c, err := Parse("own.course", []byte(text), known, func(Part) (int, bool, error) { return 4, false, nil })
 		if c == nil {
 			assert.NotEmpty(t, scenes.MistakesOf(err))
 			for _, line := range scenes.ErrorLines(err) {

@@ -85,6 +85,9 @@ func (r *courseReader) endPart() {
 	if p == nil {
 		return
 	}
+	if r.stopsOfStory > 0 {
+		r.showWholeStory(p)
+	}
 	if r.scene != nil {
 		p.LessonTitle = r.scene.Title
 	}

@@ -5,13 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"path"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 
 	"tabletop/cmd/tabletop/internal/logfs"
 	"tabletop/engine/trace"
@@ -30,24 +28,13 @@ import (
 // Pack parses a course file and embeds the logs and images that the file names. Their paths are relative to dir.
 func Pack(dir, name, text string, among []*scenes.Scene) (*course.Packed, error) {
 	whole := map[int]*trace.Trace{}
-	// The logs of a part are read before the captions below it, which decide what stops it has.
-	outline := sync.OnceValue(func() []course.Part {
-		c, err := course.Parse(name, []byte(text), among, nil)
+	c, err := course.Parse(name, []byte(text), among, func(p course.Part) (int, bool, error) {
+		t, isSaved, err := incidentOf(dir, p)
 		if err != nil {
-			return nil // The mistakes are reported below.
-		}
-		return c.Parts
-	})
-	c, err := course.Parse(name, []byte(text), among, func(p course.Part) (int, error) {
-		isNumbered := p.Stops != nil || slices.ContainsFunc(outline(), func(captioned course.Part) bool {
-			return captioned.Line == p.Line && namesStops(captioned)
-		})
-		t, err := incidentOf(dir, p, isNumbered && p.TurningPoints)
-		if err != nil {
-			return 0, fmt.Errorf("%s: %w", p.Logs, err)
+			return 0, false, fmt.Errorf("%s: %w", p.Logs, err)
 		}
 		whole[p.Line] = t
-		return len(t.Header.Lesson.Stops), nil
+		return len(t.Header.Lesson.Stops), isSaved, nil
 	})
 	if err != nil {
 		return nil, err
@@ -84,20 +71,26 @@ func shownBy(p course.Part, t *trace.Trace) (string, error) {
 	return ndjson.String(), err
 }
 
-// incidentOf returns the trace of the incident that a part of a course names. The part names either a saved post-mortem or
-// logs. A trace from logs has the numbered stops if isNumbered is set, and otherwise the story.
-func incidentOf(dir string, p course.Part, isNumbered bool) (*trace.Trace, error) {
+// incidentOf returns the trace of the incident that a part of a course names, and whether that is a saved post-mortem.
+func incidentOf(dir string, p course.Part) (t *trace.Trace, isSaved bool, err error) {
 	files, err := filesBelow(dir, p.Logs)
 	defer logfs.Close(files)
 	if err != nil {
-		return nil, err
+		return nil, false, err
 	}
 	head := make([]byte, 128)
 	// Ignore the error: a file too short to fill head is not a post-mortem.
 	n, _ := files[0].ReadAt(head, 0)
 	if len(files) == 1 && postmortem.Is(string(head[:n])) {
-		return savedIn(files[0])
+		t, err = savedIn(files[0])
+		return t, true, err
 	}
+	t, err = storyIn(files, p.Incident)
+	return t, false, err
+}
+
+// storyIn returns the story of an incident in some logs. They are counted from 1, and 0 stands for the worst.
+func storyIn(files []source.File, incident int) (*trace.Trace, error) {
 	o := formats.All()
 	o.ReportNames, o.Stops = true, true
 	logs, err := replay.Read(files, o)
@@ -105,12 +98,12 @@ func incidentOf(dir string, p course.Part, isNumbered bool) (*trace.Trace, error
 		return nil, err
 	}
 	all := logs.Report.Incidents
-	if max(1, p.Incident) > len(all) || len(logs.Trace.Events) == 0 {
-		return nil, fmt.Errorf("there is no incident %d to show: these logs have %s", max(1, p.Incident),
+	if max(1, incident) > len(all) || len(logs.Trace.Events) == 0 {
+		return nil, fmt.Errorf("there is no incident %d to show: these logs have %s", max(1, incident),
 			trace.Counted(len(all), "incident"))
 	}
 	worst := slices.IndexFunc(all, func(n report.Incident) bool { return n.Main && n.Rank <= 1 })
-	return storyboard.TellIncident(logs, cmp.Or(p.Incident, max(0, worst)+1)-1), nil
+	return storyboard.TellIncident(logs, cmp.Or(incident, max(0, worst)+1)-1), nil
 }
 
 // savedIn returns the trace of a post-mortem.
@@ -128,13 +121,6 @@ func savedIn(file source.File) (*trace.Trace, error) {
 		return nil, errors.New("it has no stops")
 	}
 	return t, err
-}
-
-// namesStops reports whether a caption or a note of a part refers to a stop by its number.
-func namesStops(p course.Part) bool {
-	isNumber := func(key string) bool { return key != "" && key != "0" }
-	keys := slices.Concat(slices.Collect(maps.Keys(p.Captions)), slices.Collect(maps.Keys(p.Notes)))
-	return slices.ContainsFunc(keys, isNumber)
 }
 
 // filesBelow opens the files at the path name inside dir, and names them relative to dir. It refuses symbolic links

@@ -95,6 +95,11 @@ func toHandOut(files []ownFile) Own {
 				unnamed = append(unnamed, f.name)
 			}
 		}
+		for _, p := range chosen.course.Parts {
+			if p.Unpicked != "" {
+				chosen.problems = append(chosen.problems, p.Unpicked)
+			}
+		}
 		all, _ = (&lastGood{}).offerScenes(named)
 	}
 	all.course, all.problems = chosen.course, append(all.problems, chosen.problems...)
