@@ -1,8 +1,8 @@
 package chart
 
 import (
-	"cmp"
 	"slices"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
@@ -106,18 +106,56 @@ func joinSuccessive(lanes []chronicle.Lane) (fewer []chronicle.Lane) {
 	return append(fewer, shared(successive))
 }
 
-// shared returns one lane for several nodes. Each bar names its node.
+// shared returns one lane for several nodes. Its bars are cut wherever another begins or ends, so that none hides another.
 func shared(lanes []chronicle.Lane) chronicle.Lane {
-	all := chronicle.Lane{Name: "Nodes", Node: lanes[0].Node}
+	all := chronicle.Lane{Name: sharedName, Node: lanes[0].Node}
+	var edges []trace.Time
 	for _, lane := range lanes {
 		all.Blamed = all.Blamed || lane.Blamed
 		for _, b := range lane.Bars {
-			if lane.Name != all.Name {
-				b.Label, b.Short = lane.Name+" "+b.Label, lane.Name
-			}
-			all.Bars = append(all.Bars, b)
+			edges = append(edges, b.From, b.To)
 		}
 	}
-	slices.SortStableFunc(all.Bars, func(a, b chronicle.Bar) int { return cmp.Compare(a.From, b.From) })
+	edges = slices.Compact(slices.Sorted(slices.Values(edges)))
+	for i := 1; i < len(edges); i++ {
+		if piece := barOfAll(lanes, edges[i-1]); piece.Label != "" {
+			piece.Span = chronicle.Span{From: edges[i-1], To: edges[i]}
+			all.Bars = chronicle.Joined(all.Bars, piece)
+		}
+	}
 	return all
+}
+
+const sharedName = "Nodes"
+
+// barOfAll returns a bar that says what some lanes show at a time, with the names of their nodes.
+func barOfAll(lanes []chronicle.Lane, at trace.Time) (bar chronicle.Bar) {
+	const mostNamed = 3
+	var states, labels, shorts []string
+	nodesIn := map[string][]string{}
+	for _, lane := range lanes {
+		for _, b := range slices.Backward(lane.Bars) {
+			if !b.Has(at) {
+				continue
+			}
+			if bar = b; lane.Name == sharedName { // Its labels have the names already.
+				labels, shorts = append(labels, b.Label), append(shorts, b.Short)
+				break
+			}
+			if nodesIn[b.Label] == nil {
+				states = append(states, b.Label)
+			}
+			nodesIn[b.Label] = append(nodesIn[b.Label], strings.Split(lane.Name, ", ")...)
+			break
+		}
+	}
+	for _, state := range states {
+		names := strings.Join(nodesIn[state], ", ")
+		if len(nodesIn[state]) > mostNamed {
+			names = trace.Counted(len(nodesIn[state]), "node")
+		}
+		labels, shorts = append(labels, names+" "+state), append(shorts, names)
+	}
+	bar.Label, bar.Short = strings.Join(labels, "; "), strings.Join(shorts, ", ")
+	return bar
 }

@@ -63,7 +63,11 @@ func LoggedTroubles(n *viewmodel.Node) (all []Worded) {
 		tag = part.Trouble("stale when asked", part.Alarm)
 	}
 	if tag.Words != l.Condition.Wording().Tag {
-		all = append(all, Worded{Tag: tag, Shorter: []string{shortRemarks[l.Wrote.Kind], ""}})
+		short := shortRemarks[l.Wrote.Kind]
+		if l.Wrote.Kind == chronicle.TimedOut && l.Wrote.Words != "" {
+			short = "failed"
+		}
+		all = append(all, Worded{Tag: tag, Shorter: []string{short, ""}})
 	}
 	return all
 }
@@ -80,6 +84,9 @@ func conditionTag(l *viewmodel.LoggedNode) Worded {
 		if l.HadSlowDisk {
 			return Worded{Tag: part.Fact("disk may still be slow", part.Quiet), Shorter: []string{"slow disk?", ""}}
 		}
+		if l.Learner {
+			return Worded{Tag: part.Fact("learner, no vote", part.Quiet), Shorter: []string{"learner"}}
+		}
 		return Worded{}
 	case chronicle.Unknown:
 		if !l.HasLog {
@@ -88,6 +95,8 @@ func conditionTag(l *viewmodel.LoggedNode) Worded {
 			words = "no later line"
 		}
 		return Worded{Tag: part.Says(words, part.Quiet), Shorter: []string{"unknown"}}
+	case chronicle.NotAdded:
+		return Worded{Tag: part.Says("not yet a member", part.Quiet), Shorter: []string{"joins later", ""}}
 	case chronicle.Removed, chronicle.Starting:
 		w.Tag = part.Fact(words, part.Quiet)
 	case chronicle.Paused:
@@ -129,7 +138,7 @@ func Harm(f *viewmodel.Frame) (all []part.Tag) {
 	case now.Outage(chronicle.NoMajority) != nil:
 		all = append(all, part.Trouble("no majority", part.Alarm))
 	case now.Outage(chronicle.WritesRefused) != nil:
-		all = append(all, part.Trouble("refuses all writes", part.Alarm))
+		all = append(all, part.Trouble("cluster refuses all writes", part.Alarm))
 	}
 	if now.LacksMajority() || now.SeveralAreAway() {
 		all = append(all, part.Fact(now.AwayCount(), part.Alarm))

@@ -24,7 +24,7 @@ var lineLabels = map[chronicle.EventKind]string{
 // Line returns the label of the arrow or the tag that stands for a line.
 func Line(c *chronicle.Chronicle, e *chronicle.Event) string {
 	switch words := lineLabels[e.Kind]; {
-	case e.Kind == chronicle.FailedCall, e.Kind == chronicle.Remark:
+	case e.Kind == chronicle.FailedCall, e.Kind == chronicle.Remark, e.Kind == chronicle.TimedOut && e.Words != "":
 		return e.Words
 	case e.Kind == chronicle.MarkedUp && e.To != 0:
 		return "sees " + c.Names([]chronicle.NodeRef{e.To}) + " as up"

@@ -150,7 +150,8 @@ func (g *Picture) drawLinks() {
 	for i := range nodes {
 		for j := range i {
 			isFaulty := func(cut route.Cut) bool { return cut.Links(nodes[i].ID, nodes[j].ID) }
-			if g.Frame.Lens && !believesLinked(&nodes[i], &nodes[j]) || slices.ContainsFunc(g.Routes.Cuts, isFaulty) {
+			isAbsent := nodes[i].JoinsLater() || nodes[j].JoinsLater()
+			if isAbsent || g.Frame.Lens && !believesLinked(&nodes[i], &nodes[j]) || slices.ContainsFunc(g.Routes.Cuts, isFaulty) {
 				continue
 			}
 			from, to := g.Plan.Spot(nodes[j].ID), g.Plan.Spot(nodes[i].ID)

@@ -11,6 +11,9 @@ import (
 
 // drawNode draws a node's disc, without its annotations or its state.
 func (g *Picture) drawNode(n *viewmodel.Node) {
+	if n.JoinsLater() {
+		return
+	}
 	spot, disc := g.Plan.Spot(n.ID), depict.Node(n)
 	if g.Plan.Small {
 		disc.Name = depict.InDisc(n.Name, spot.Radius)

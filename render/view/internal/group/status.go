@@ -34,6 +34,8 @@ func (g *Picture) writeStatuses() {
 		n, spot := &f.Nodes[i], *g.Plan.Spot(f.Nodes[i].ID)
 		var all []annotation.Annotation
 		switch {
+		case n.JoinsLater():
+			continue
 		case n.Logged != nil:
 			all = loggedAnnotations(n)
 		case g.Plan.Kind != grouplayout.Ring:

@@ -124,7 +124,7 @@ func (k *Picture) loggedTroubles() map[trace.NodeID]matrix.Trouble {
 		if n.Logged == nil {
 			continue
 		}
-		trouble := matrix.Trouble{Life: depict.Node(n).Life}
+		trouble := matrix.Trouble{Life: depict.Node(n).Life, HasEnded: n.Logged.Condition.HasEnded()}
 		if tags := depict.LoggedTroubles(n); len(tags) > 0 {
 			trouble.Tone, trouble.Wordings = tags[0].Tone, slices.Concat([]string{tags[0].Words}, tags[0].Shorter, []string{""})
 		}

@@ -53,11 +53,11 @@ func TestLogsShowALostMajorityOnlyOnceItIsLost(t *testing.T) {
 	m := l.model()
 	m.AllMessages = true // This leaves out the chart, which tells what is to come.
 	assert.NotRegexp(t, "vote|No leader|empty", stageWords(l.toStop(m, 1)))
-	restarted := stageWords(l.toStop(m, 3))
+	restarted := stageWords(l.toStop(m, 4))
 	assert.Regexp(t, `empty disk`, restarted)
 	assert.NotContains(t, restarted, "No leader")
 	m.AllMessages = false
-	assert.Regexp(t, `its disk was lost.*votes for itself.*no answer.*No leader:.1 vote, 2 needed`, stageWords(l.toStop(m, 8)))
+	assert.Regexp(t, `no vote, inferred.*down, inferred.*no leader`, stageWords(l.toStop(m, 7)))
 }
 
 func TestAClientShowsTheLocationsThatItKeeps(t *testing.T) {

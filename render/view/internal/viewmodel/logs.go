@@ -104,6 +104,9 @@ type LoggedNode struct {
 	stale bool
 }
 
+// JoinsLater reports whether a chronicle says that the node is not yet a member. Its place in the picture stays empty.
+func (n *Node) JoinsLater() bool { return n.Logged != nil && n.Logged.Condition == chronicle.NotAdded }
+
 // readLogged replaces the node's process and role by those of the chronicle.
 func (n *Node) readLogged() {
 	f := n.Frame
@@ -163,7 +166,7 @@ func (n *Node) readCondition(p chronicle.Period) {
 		n.Process = trace.Paused
 	case k == chronicle.Crashed, k == chronicle.Exited:
 		n.Process = trace.Crashed
-	case k.HasEnded(), k == chronicle.Silent, k == chronicle.Removed, k == chronicle.Stopping:
+	case k.HasEnded(), k == chronicle.Silent, k == chronicle.Stopping, k == chronicle.NotStarted, !k.IsOfMember():
 		n.Process, n.ShutDown = trace.Crashed, true
 	}
 }

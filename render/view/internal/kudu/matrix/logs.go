@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/chronicle"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/paint"
@@ -30,6 +31,7 @@ type Trouble struct {
 	Life     part.Life
 	Tone     part.Tone
 	Wordings []string
+	HasEnded bool // HasEnded is true if the server's process is gone.
 }
 
 const (
@@ -70,9 +72,12 @@ func (c *Chosen) Width(t *trace.Trace) float32 {
 }
 
 func (c *Chosen) gridWidth() float32 {
-	const many = 12
-	if len(c.tablets) == 0 || !c.suffer && len(c.tablets) > many {
+	const many, forCount = 12, 90
+	if len(c.tablets) == 0 {
 		return part.TextPadding
+	}
+	if !c.suffer && len(c.tablets) > many {
+		return forCount
 	}
 	return mostLoggedPitch*float32(len(c.tablets)) + tableGap*float32(c.tables)
 }
@@ -107,7 +112,9 @@ func (m *Matrix) arrangeChosenColumns(in Instant) {
 	if !c.suffer && numberedPitch*float32(len(c.tablets)) > room {
 		kept = nil
 	}
-	m.leftOut = len(c.tablets) - len(kept)
+	if m.leftOut = len(c.tablets) - len(kept); len(kept) == 0 {
+		m.countReplicas(in)
+	}
 	slices.SortStableFunc(kept, func(a, b *query.TabletHistory) int {
 		return cmp.Or(cmp.Compare(a.Table, b.Table), m.hues.ofLogs[a].Number-m.hues.ofLogs[b].Number)
 	})
@@ -134,6 +141,34 @@ func (m *Matrix) arrangeChosenColumns(in Instant) {
 	}
 }
 
+// countReplicas counts the replicas in each row, for a matrix that has no room for columns.
+func (m *Matrix) countReplicas(in Instant) {
+	m.held = make([]int, len(m.Rows))
+	for _, h := range in.Chosen.tablets {
+		status, _ := h.At(in.Event())
+		for _, r := range status.Replicas {
+			m.held[m.row(r.Server)]++
+		}
+	}
+}
+
+// asChronicled returns a column as the chronicle has its servers. The trace learns that a server is gone only from a line
+// about it, and no such line is written while a whole cluster is down.
+func (m *Matrix) asChronicled(in Instant, c column) *column {
+	c.cells = slices.Clone(c.cells)
+	stopped := 0
+	for row, one := range c.cells {
+		if in.Troubles[m.Rows[row].Server].HasEnded {
+			c.cells[row] = cell{stopped: one.stopped + one.unknown + one.runs(), failed: one.failed}
+			stopped += c.cells[row].stopped + one.failed
+		}
+	}
+	if stopped > 0 && 2*stopped >= c.of {
+		c.health = query.Unavailable
+	}
+	return &c
+}
+
 // CountsLine returns the line on which a chronicle's counts of unhealthy tablets stand.
 func (m *Matrix) CountsLine() draw.Rect {
 	return draw.Box(m.area.Min.X, m.Grid.Min.Y-statusHeight-titleHeight, m.area.Dx()+3, titleHeight)
@@ -152,7 +187,7 @@ func (m *Matrix) drawChosenColumns(p *part.Pen, in Instant) {
 			namesEnd = left + p.Write(draw.Box(left, top, right-left, statusHeight), text, t.name)
 		}
 		for _, c := range t.columns {
-			if c.health == query.Unavailable {
+			if c = m.asChronicled(in, *c); c.health == query.Unavailable {
 				p.Shade(draw.Box(c.left+1, m.Grid.Min.Y, m.pitch-2, m.Grid.Dy()), part.Alarm)
 			}
 			for row := range c.cells {
@@ -167,6 +202,16 @@ func (m *Matrix) drawChosenColumns(p *part.Pen, in Instant) {
 				}
 				p.Badge(part.Cross, at, min(6, m.pitch/2.4), part.Alarm)
 			}
+		}
+	}
+	for row, count := range m.held {
+		if box := m.Rows[row].Box; count > 0 {
+			box.Max.X = m.Grid.Max.X
+			words := trace.Counted(count, "replica")
+			if slices.ContainsFunc(in.Chosen.Logs.Tablets, func(t chronicle.TabletCounts) bool { return t.AtLeast }) {
+				words = fmt.Sprint(count, "+ replicas")
+			}
+			p.Write(box, part.Label(part.Quiet).Centred(), words, "")
 		}
 	}
 	wordings := []string{"Servers", ""}

@@ -71,6 +71,7 @@ type Matrix struct {
 	rowOf          []int   // rowOf maps a node's ID to its row index plus 1. It has 0 for a folded server.
 	below          float32 // below is the y coordinate of the line of text under the rows.
 	leftOut        int     // leftOut counts the tablets of a chronicle that have no column.
+	held           []int   // held counts the replicas in each row, if no tablet of a chronicle has a column.
 	numbersCollide bool    // numbersCollide is true if the columns of a chronicle are too narrow for two digits.
 	key            cacheKey
 }
