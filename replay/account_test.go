@@ -28,7 +28,7 @@ func looksOf(c *report.Chart) map[string][]chronicle.Look {
 
 func TestAChartShowsOnlyWhatTheLogsCover(t *testing.T) {
 	r := caseInput(t, "election/one-server-knows-no-leader").report(t)
-	assert.NotContains(t, looksOf(r.Account(r.Ranked()[0]).Chart)["birch.example.test"], chronicle.Leads)
+	assert.NotContains(t, looksOf(r.Account(r.Ranked()[0]).Chart)["birch"], chronicle.Leads)
 
 	r = caseInput(t, "identity/long-names-with-a-common-prefix").report(t)
 	assert.Contains(t, looksOf(r.Account(0).Chart), "control-3")
@@ -50,7 +50,9 @@ func statesProblems(r report.Report) (problems []string) {
 				at = i.To
 			}
 			last := n.Intervals[len(n.Intervals)-1]
-			wrong((last.State == report.StateDown) != slices.Contains(end.Down, n.Node), n.Name, "ends", string(last.State))
+			// The end state also counts a node as down of which its peers show only that it does not answer.
+			isDown := slices.Contains(end.Down, n.Node)
+			wrong(last.State != report.StateSilent && (last.State == report.StateDown) != isDown, n.Name, "ends", string(last.State))
 			wrong(end.Leader != nil && *end.Leader == n.Node && last.State != report.StateLeading, n.Name, "does not end leading")
 			wrong(end.Leaderless != nil && *end.Leaderless && last.State == report.StateLeading, n.Name, "ends leading")
 		}

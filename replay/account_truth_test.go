@@ -95,7 +95,7 @@ func (j truthJudge) states(states report.States) {
 	}
 }
 
-var statedBound = regexp.MustCompile(`(no (?:lasting )?leader for |down for )?at (least|most) ([\d.]+) (m?s)\b`)
+var statedBound = regexp.MustCompile(`(no (?:lasting |running )?leader for |down for )?(?:about [\d.]+ m?s and )?at (least|most) ([\d.]+) (m?s)\b`)
 
 // bounds checks each "at least" against the longest that its subject can have lasted, and each "at most" against the
 // duration of the fault.
@@ -108,6 +108,7 @@ func (j truthJudge) bounds(n report.Incident) {
 		switch {
 		case m[2] == "most" && m[1] == "no lasting leader for ":
 			assert.GreaterOrEqual(j.t, stated+timingSlack, j.longestWithoutLeader(n), m[0])
+		case m[2] == "most" && m[1] == "no running leader for ": // The truth has the pause, and not the election within it.
 		case m[2] == "most":
 			assert.GreaterOrEqual(j.t, stated+timingSlack, j.shortestFault(from, to), m[0])
 		case strings.HasSuffix(m[1], "leader for "):
@@ -181,7 +182,8 @@ func (j truthJudge) steps(n report.Incident) {
 	assert.True(j.t, slices.IsSortedFunc(steps, func(a, b report.Step) int { return strings.Compare(a.At, b.At) }), n.Headline)
 	for _, s := range steps {
 		at := instant(s.At).Add(timingSlack / 10)
-		if tellsOfElection.MatchString(s.Text) && n.Cause.Kind == report.CauseShutdown && n.Cause.Parts == nil {
+		isOwn := s.At >= n.From // A story also tells of the incidents just before its own.
+		if tellsOfElection.MatchString(s.Text) && isOwn && n.Cause.Kind == report.CauseShutdown && n.Cause.Parts == nil {
 			stopped := j.latest(j.names[n.Cause.Nodes[0]], instant(n.From).Add(timingSlack), "stop")
 			assert.False(j.t, at.Before(stopped.TS), "%q comes before its cause", s.Text)
 		}

@@ -179,9 +179,9 @@ func TestTheAuditCatchesPlantedFaults(t *testing.T) {
 			s := &r.Incidents[0].Cause.Parts[0].Spans[0]
 			s.Open, s.To = false, s.To[:14]+"30:00.000000000Z"
 		}},
-		"a wrong count": {"maintenance/defragmentation", "the lines have 3 to 3", func(r *report.Report) {
+		"a wrong count": {"slow-disk/leader-is-slow-but-running", "the lines have", func(r *report.Report) {
 			for i, f := range r.Findings {
-				r.Findings[i].Text = strings.Replace(f.Text, "3 lines about slow", "4 lines about slow", 1)
+				r.Findings[i].Text = strings.Replace(f.Text, " syncs", "0 syncs", 1)
 			}
 		}},
 		"two numbers for one fact": {"crash/logs-that-begin-late", "is elsewhere", func(r *report.Report) {
@@ -202,7 +202,7 @@ func TestTheAuditCatchesPlantedFaults(t *testing.T) {
 			r.Leaders[0].HeardUntil = new("2026-12-26T16:57:31.702105000Z")
 		}},
 		"a quote of another line": {"maintenance/defragmentation", "is not in", func(r *report.Report) {
-			r.Incidents[0].Steps[0].Quote.Line++
+			r.Incidents[0].Steps[1].Quote.Line++
 		}},
 		"an observed line too many": {"observations/one-view-as-cluster", "observed count", func(r *report.Report) {
 			r.Observations[0].Count++

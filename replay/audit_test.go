@@ -302,7 +302,7 @@ var recounted = []struct{ kind, figure, line string }{
 // countsTimeouts reports whether a finding counts requests that timed out. Those are missing from the count of slow
 // requests.
 func countsTimeouts(f report.Finding) bool {
-	return strings.Contains(f.Text, "requests that timed out")
+	return strings.Contains(f.Text, "requests that timed out") || strings.Contains(f.Text, "requests that failed")
 }
 
 var saysEndIsUnknown = regexp.MustCompile(`at least|no end|not in the logs`)
@@ -318,16 +318,17 @@ func (a *audit) finding(f report.Finding) {
 			slices.ContainsFunc(f.Nodes, func(n string) bool { return a.lines[n] == nil }) {
 			continue
 		}
-		lines, counted := 0, regexp.MustCompile(c.line)
+		lines, failed, counted := 0, 0, regexp.MustCompile(c.line)
 		for _, node := range f.Nodes {
 			for _, l := range a.lines[node] {
 				during := clockOf(f.From)-time.Millisecond <= l.at && l.at <= clockOf(f.To)+5*time.Millisecond
 				if during && counted.MatchString(l.text) {
 					lines++
+					failed += strings.Count(l.text, `"error":`)
 				}
 			}
 		}
-		least := lines
+		least := lines - failed // A request that ended in an error may count as failed instead.
 		if strings.Contains(c.line, "candidate") {
 			// A pre-election and the election after it count as one campaign, and each node's last one may have succeeded.
 			least = lines/2 - len(f.Nodes)

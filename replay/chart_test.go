@@ -23,16 +23,17 @@ func lanesOf(t *testing.T, r report.Report) map[string][]chronicle.Look {
 	return all
 }
 
-func TestAChartHasTheLeadersAndOneIncident(t *testing.T) {
-	const leads, paused = chronicle.Leads, chronicle.Look(chronicle.Paused)
+func TestAChartHasTheLeadersAndEveryFaultOfItsTime(t *testing.T) {
+	const leads, paused, noLeader = chronicle.Leads, chronicle.Look(chronicle.Paused), chronicle.Look(chronicle.NoLeader)
 	in := recordedInput(t, "scenes/recorded/kudu-3266-recorded")
 	assert.Equal(t, map[string][]chronicle.Look{
-		"clients": {chronicle.Look(chronicle.WrongAnswers)}, "masters": {chronicle.Look(chronicle.NoLeader)}, "m1": {leads, paused}, "m2": {leads}, "m3": {leads},
-	}, lanesOf(t, in.report(t)), "the pauses of m2 and m3 belong to other incidents")
+		"clients": {chronicle.Look(chronicle.WrongAnswers)}, "masters": {noLeader, noLeader, noLeader},
+		"m1": {leads, paused}, "m2": {leads, paused}, "m3": {paused, leads},
+	}, lanesOf(t, in.report(t)))
 
 	withoutM1 := slices.DeleteFunc(in.logs(), func(f captured) bool { return f.name == "m1.log" })
 	assert.Equal(t, map[string][]chronicle.Look{
-		"clients": {chronicle.Look(chronicle.WrongAnswers)}, "masters": {chronicle.Look(chronicle.NoLeader)}, "m2": {leads, leads}, "m3": {leads},
+		"clients": {chronicle.Look(chronicle.WrongAnswers)}, "masters": {noLeader, noLeader}, "m2": {leads, leads}, "m3": {leads},
 	}, lanesOf(t, read(t, withoutM1, userOptions()).Report), "m2 is not drawn as leading while there was no leader")
 }
 
@@ -44,5 +45,5 @@ func TestACutIsDrawnFromItsEffectToItsLastComplaint(t *testing.T) {
 	cut := own.Nodes[0].Intervals[0]
 	assert.Equal(t, report.StateCutOff, cut.State)
 	// The port was closed from 11:11:20.2 to 11:11:32.3.
-	assert.Equal(t, [2]string{"11:11:21", "11:11:31"}, [2]string{cut.From[11:19], cut.To[11:19]})
+	assert.Equal(t, [2]string{"11:11:22", "11:11:31"}, [2]string{cut.From[11:19], cut.To[11:19]})
 }

@@ -74,8 +74,8 @@
 // the input, such as caveats, are worded where they are found. So are Report.Accidents and the stops of a trace
 // without a report, which have no claims to start from.
 //
-// An incident has two lists of stops. Package turning finds the numbered ones, which links and talks refer to. Package
-// story writes a chronicle of the report's states, outages and lines, and chooses from it the stops of "Watch it". Its
+// Package states writes one chronicle for each cluster, of the whole of its logs. The brief's chart, the report's states and
+// the pictures only read it. Package story cuts an incident's time out of it, and chooses the incident's stops. Their
 // sentences are claims too, which are checked and worded as those of the brief are.
 //
 // Package support decides whether the logs carry an inferred cause or a statement about a whole cluster. If they do

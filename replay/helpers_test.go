@@ -56,13 +56,11 @@ func requireSoundIncidents(t *testing.T, r report.Report) {
 	t.Helper()
 	require.NotNil(t, r.Incidents)
 	require.True(t, slices.IsSortedFunc(r.Incidents, func(a, b report.Incident) int { return strings.Compare(a.From, b.From) }))
-	order := []report.StepKind{report.StepCause, report.StepCluster, report.StepClients}
 	for _, n := range r.Incidents {
 		require.LessOrEqual(t, n.From, n.To, n.Headline)
 		require.NotEmpty(t, n.Cause.Spans, n.Headline)
-		require.Equal(t, report.StepCause, n.Steps[0].Kind, n.Headline)
-		byKind := func(a, b report.Step) int { return slices.Index(order, a.Kind) - slices.Index(order, b.Kind) }
-		require.True(t, slices.IsSortedFunc(n.Steps, byKind), n.Headline)
+		require.NotEmpty(t, n.Steps, n.Headline)
+		require.True(t, slices.IsSortedFunc(n.Steps, func(a, b report.Step) int { return strings.Compare(a.At, b.At) }), n.Headline)
 		main := r.Incidents[r.MainIncident(n.Cluster)]
 		harm, mainHarm := []int{n.WrongAnswers, n.FailedOperations}, []int{main.WrongAnswers, main.FailedOperations}
 		require.LessOrEqual(t, slices.Compare(harm, mainHarm), 0, n.Headline)

@@ -112,7 +112,7 @@ func read(files []source.File, o Options, by rules, run analysis) (*Import, erro
 		Leadership: leadership.Build(known, pauses, campaigns, leaders.Evidence)}
 	in.Tables = tables.Unknown(t)
 	if len(known.CutTabletServers()) == 0 {
-		in.Tables = tables.Read(t, refs, corrected.Time(t.Header.Origin.At), facts, causes.Silences())
+		in.Tables = tables.Read(t, refs, corrected.Time(t.Header.Origin.At), facts, serversOf(causes, known))
 	}
 	in.Checker = verify.New(known, in.Leadership.Leaders, words.Required)
 	made := &inference{
@@ -165,4 +165,8 @@ func Kind(f source.File, o Options) string {
 		}
 	}
 	return logfile.Unknown
+}
+
+func serversOf(causes *cause.Result, known *evidence.Record) tables.Servers {
+	return tables.Servers{Silences: causes.Silences(), Unnoticed: causes.Unnoticed, Wipes: known.Wipes}
 }

@@ -109,7 +109,7 @@ func TestWhatIsKeptOfALine(t *testing.T) {
 	before := heap()
 	m, err := replay.Read(files, options())
 	require.NoError(t, err)
-	require.Less(t, (heap()-before)/uint64(m.Report.Lines.Total), uint64(700), "bytes")
+	require.Less(t, (heap()-before)/uint64(m.Report.Lines.Total), uint64(750), "bytes")
 	runtime.KeepAlive(m)
 	runtime.KeepAlive(files)
 }

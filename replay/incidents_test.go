@@ -2,6 +2,7 @@ package replay_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -111,8 +112,8 @@ func TestAnIncidentHasWhatARehearsalNeeds(t *testing.T) {
 	for _, n := range r.Incidents {
 		failed += n.FailedOperations
 		assert.NotEmpty(t, n.Cause.Refs, n.Headline)
-		assert.Equal(t, report.StepClients, n.Steps[len(n.Steps)-1].Kind, n.Headline)
-		assert.NotEmpty(t, n.Steps[len(n.Steps)-1].Refs, n.Headline)
+		isOfClients := func(s report.Step) bool { return s.Kind == report.StepClients && len(s.Refs) > 0 }
+		assert.True(t, slices.ContainsFunc(n.Steps, isOfClients), n.Headline)
 	}
 	assert.Contains(t, r.Summary[2], fmt.Sprintf("%d of %d client operations failed", failed, len(r.Operations)),
 		"each belongs to one incident")

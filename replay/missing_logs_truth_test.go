@@ -58,7 +58,12 @@ func otherCauses(whole, part report.Report) (wrong []string) {
 		explains := func(w report.Incident) bool {
 			// With more logs a fault may belong to a larger one, of which it is not certain what kind it was.
 			isUndecided := w.Cause.Kind == report.CauseUnknown && overlaps(n.Cause.Spans[0], report.Span{From: w.From, To: w.To})
-			return (hasFault(w, n.Cause) || isUndecided) && hasHarm(w, n)
+			// Only a master's log shows that a server of Kudu was stopped as planned. Without it the reason is left open.
+			stop := n.Cause
+			if strings.Contains(n.Because, "does not say why") {
+				stop.Kind = report.CauseShutdown
+			}
+			return (hasFault(w, n.Cause) || hasFault(w, stop) || isUndecided) && hasHarm(w, n)
 		}
 		if namesCause(n) && n.Cause.Evidence == report.Inferred && !slices.ContainsFunc(whole.Incidents, explains) {
 			wrong = append(wrong, n.Headline)

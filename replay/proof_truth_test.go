@@ -170,7 +170,7 @@ func (j proofJudge) longest(faults []trueFault) (length time.Duration, open bool
 }
 
 var (
-	boundOfFault = regexp.MustCompile(`for at (least|most) (?:(\d+) min )?([\d.]+) (µs|ms|s)\b`)
+	boundOfFault = regexp.MustCompile(`for (?:about [\d.]+ m?s and )?at (least|most) (?:(\d+) min )?([\d.]+) (µs|ms|s)\b`)
 	anyBound     = regexp.MustCompile(`(?i)\bat (least|most) [\d.,]+ (µs|ms|s|min|h|d)`)
 	outOfService = regexp.MustCompile(`was (out of service|away) for at`)
 	wordOrName   = regexp.MustCompile(`[\w.]*\w`)
@@ -236,7 +236,9 @@ func (j proofJudge) lanes(node report.NodeStates, isWhole bool) {
 	for _, i := range node.Intervals {
 		isFaulty := i.Trouble == report.CauseLink || i.Trouble == report.CauseUnknown ||
 			slices.Contains([]report.NodeState{report.StateCutOff, report.StateSilent, report.StateHung}, i.State)
-		if isFaulty && instant(i.To).Sub(instant(i.From)) > time.Second {
+		// A node without a log does not answer while it is down or has a new identity, and the truth lacks some of those times.
+		hasLog := slices.ContainsFunc(j.Files, func(f report.File) bool { return slices.Contains(f.Nodes, node.Node) })
+		if isFaulty && (hasLog || i.State != report.StateSilent) && instant(i.To).Sub(instant(i.From)) > time.Second {
 			// The interval may outlast its fault, because connections come back late.
 			near := j.faultsOf(node.Node, instant(i.To).Add(-bootTime), instant(i.To))
 			assert.NotEmpty(j.t, near, "%s is drawn with a fault (%s %s) until %s", j.names[node.Node], i.State, i.Trouble, i.To)

@@ -42,7 +42,7 @@ type Options struct {
 	// report's TraceHash stays that of the trace with letters, so that it does not depend on what the files are called.
 	// It has no effect together with StageNames.
 	ReportNames bool
-	// Stops gives the worst and the earliest incidents their turning points. That reads parts of the files again.
+	// Stops gives the worst and the earliest incidents the pictures of their stories. That reads parts of the files again.
 	Stops bool
 	// Chronicles puts what the logs show of each cluster into the header of the trace, so that the picture is drawn from that.
 	// It is meant for the short logs of a recorded lesson.

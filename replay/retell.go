@@ -82,7 +82,7 @@ func (done *Import) ofTrace(skipped []source.Skipped, o Options) error {
 	m.Checked = check.CheckBy(t, agreeing(t), check.Shown(t))
 	m.Input = analyze.Input{Record: known, Refs: done.refs, Pauses: pauses, Causes: cause.OfTrace(known, pauses),
 		Leadership: leadership.Build(known, pauses, nil, nil)}
-	m.Tables = tables.Read(t, done.refs, origin, nil, m.Causes.Silences())
+	m.Tables = tables.Read(t, done.refs, origin, nil, serversOf(m.Causes, known))
 	m.Tables.Unexplained = nil // a trace does not keep the lines that would show a plan
 	for _, f := range m.Checked.Findings {
 		m.Findings = append(m.Findings, analyze.OfChecker(f, origin, done.refs))

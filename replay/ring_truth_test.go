@@ -128,17 +128,6 @@ func TestARingsRecordingsAreToldAsTheyHappened(t *testing.T) {
 	}
 }
 
-func TestANodeThatDropsMessagesIsNotDrawnAsWell(t *testing.T) {
-	var log strings.Builder
-	for i := range 4 {
-		log.WriteString(gossiped(10_000+5_000*i, "ScheduledTasks:1", "MessagingMetrics.java",
-			"MUTATION_REQ messages were dropped in last 5000 ms: 30 internal and 10 cross node. "+
-				"Mean internal dropped latency: 2400 ms and Mean cross-node dropped latency: 2600 ms"))
-	}
-	r := read(t, []captured{{"192.0.2.7/system.log", []byte(log.String())}}, userOptions()).Report
-	assert.Equal(t, report.CauseError, r.States[0].Nodes[0].Intervals[0].Trouble)
-}
-
 // statesOf returns the states through which a node went, in order.
 func statesOf(r *report.Report, name string) (all []report.NodeState) {
 	for _, node := range r.States[0].Nodes {
@@ -151,12 +140,13 @@ func statesOf(r *report.Report, name string) (all []report.NodeState) {
 	return slices.Compact(all)
 }
 
-func TestANodeWithoutALogIsDownOnlyOnceItRefusesConnections(t *testing.T) {
+func TestANodeWithoutALogOnlyDoesNotAnswerAsTheBriefSays(t *testing.T) {
 	files := slices.DeleteFunc(slices.Clone(recordedInput(t, "trials/cassandra/join-paused").files), func(f captured) bool {
 		return strings.HasSuffix(f.name, ".ndjson") || strings.Contains(f.name, "10.77.0.4")
 	})
 	r := read(t, files, userOptions()).Report
-	assert.Equal(t, []report.NodeState{report.StateUnknown, report.StateSilent, report.StateDown}, statesOf(&r, "10.77.0.4"))
+	assert.Equal(t, []report.NodeState{report.StateUnknown, report.StateSilent}, statesOf(&r, "10.77.0.4"))
+	assert.Contains(t, r.AtEnd[0].State, "10.77.0.4 does not answer")
 }
 
 func TestANodeThatNeverCameUpIsNotDrawnAsWell(t *testing.T) {

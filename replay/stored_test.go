@@ -47,7 +47,7 @@ func TestASavedTraceKeepsItsAccount(t *testing.T) {
 func TestAReportThatIsNotOfItsTraceIsLeftOut(t *testing.T) {
 	want, file := savedTrace(t, "cases/field/loss-3.6")
 	for name, edit := range map[string][2]string{
-		"a later version": {`"report":{"version":1,`, `"report":{"version":2,"incidents":7,`},
+		"a later version": {`"report":{"version":2,`, `"report":{"version":3,"incidents":7,`},
 		"other events":    {`"trace_hash":"t1-`, `"trace_hash":"t1-0`},
 	} {
 		require.Contains(t, file, edit[0])

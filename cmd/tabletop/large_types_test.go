@@ -32,7 +32,6 @@ func largeTypes() []string {
 		"replay/internal/account/incidents.cluster",
 		"replay/internal/account/states.cluster",
 		"replay/internal/account/story.search",
-		"replay/internal/account/turning.search",
 		"replay/internal/infer/analyze.pass",
 		"replay/internal/infer/cause.finder",
 		"replay/internal/infer/evidence.Record",

@@ -80,7 +80,7 @@ func stages() (all []string) {
 			"infer/verify infer/pause infer/retold infer/cause infer/leadership infer/paxos infer/tracegen infer/tables " +
 			"infer/analyze infer/settings "
 		accounting = "account/advice account/words account/quote account/loglines account/states account/observe " +
-			"account/incidents account/turning account/story " +
+			"account/incidents account/story " +
 			"account/summary account/compose account/store"
 	)
 	for name := range strings.FieldsSeq(helpers + reading + inferring + accounting) {

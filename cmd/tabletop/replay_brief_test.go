@@ -16,7 +16,7 @@ func TestAPipeGetsTheBriefAndFullAddsEverything(t *testing.T) {
 	_, short, _ := call("replay", logs)
 	_, asked, _ := call("replay", logs, "--brief")
 	assert.Equal(t, asked, short)
-	opening, _, _ := strings.Cut(short, "Everything:")
+	opening, _, _ := strings.Cut(short, "What the nodes logged") // The brief may drop quotations to fit a screen.
 	assert.True(t, strings.HasPrefix(all, opening))
 	assert.NotContains(t, short, "Findings")
 	assert.NotContains(t, all, "\x1b")

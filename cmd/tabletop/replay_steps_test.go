@@ -37,6 +37,7 @@ func TestOnlyReadingMatchesMessages(t *testing.T) {
 		"cause.statedFailure",    // It compares the name of a system.
 		"observe.note",           // So does this.
 		"loglines.line",          // It looks at the name of a client.
+		"store.storyOfSteps",     // It reads a field of a stored report.
 		"quote.Operation",        // It picks the fields to show from a line of a client history.
 	}
 	var found []string

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"sort"
 
 	"tabletop/engine/trace"
 )
@@ -155,27 +156,41 @@ func (c *Chronicle) NodeLane(n NodeRef) Lane {
 	node := c.Node(n)
 	bars := c.leaderships(node)
 	for i, p := range node.Periods {
-		if p.Condition.IsFault() {
+		// The chart lacks the reason for such a start, which is usually that the logs begin.
+		isEarlierStart := i == 0 && p.Condition == Starting && !node.Blamed
+		if p.Condition.IsFault() && !isEarlierStart {
 			bars = Joined(bars, barOfFault(p.Condition.Look(), node.spanOf(i), p.Inferred, p.Leads && p.Condition.TakesPart()))
 		}
 	}
 	for _, cut := range c.Cuts {
-		for i, p := range node.Periods {
-			during := node.spanOf(i)
-			during = Span{From: max(during.From, cut.From), To: min(during.To, cut.To)}
-			if (cut.A == n || cut.B == n) && during.From < during.To && !p.Condition.IsAway() {
-				bars = Joined(bars, barOfFault(BadLink, during, cut.Inferred, p.Leads))
-			}
+		if cut.A == n || cut.B == n {
+			bars = node.whilePresent(bars, BadLink, cut.Span, cut.Inferred)
 		}
 	}
+	for _, lost := range node.LostContact {
+		bars = node.whilePresent(bars, LostContact, lost, false)
+	}
+	// The clients' lane does not say at which node requests wait. A fault in the node's own lane would.
+	hasFault := slices.ContainsFunc(bars, func(b Bar) bool { return b.Tone() != Leading })
 	for _, o := range c.Outages {
-		if o.Kind == KnowsNoLeader && slices.Contains(o.Nodes, n) {
+		if (o.Kind == KnowsNoLeader || o.Kind == AnswersNoReads && !hasFault) && slices.Contains(o.Nodes, n) {
 			bars = append(bars, barOf(Look(o.Kind), o.Span))
 		}
 	}
 	lane := c.lane(node.Name, bars)
 	lane.Node, lane.Blamed = n, node.Blamed
 	return lane
+}
+
+// whilePresent adds bars for a trouble of a node's links, during those parts of its time in which the node was not away.
+func (n *Node) whilePresent(bars []Bar, look Look, trouble Span, inferred bool) []Bar {
+	first := max(0, sort.Search(len(n.Periods), func(i int) bool { return n.Periods[i].From > trouble.From })-1)
+	for i := first; i < len(n.Periods) && n.Periods[i].From < trouble.To; i++ {
+		if during, p := n.spanOf(i), n.Periods[i]; !p.Condition.IsAway() {
+			bars = Joined(bars, barOfFault(look, Span{From: max(during.From, trouble.From), To: min(during.To, trouble.To)}, inferred, p.Leads))
+		}
+	}
+	return bars
 }
 
 // spanOf returns the time of a node's period.

@@ -63,6 +63,8 @@ type Node struct {
 	Blamed bool `json:"blamed,omitempty"`
 	// Periods follow each other without a gap, and the first begins at 0.
 	Periods []Period `json:"periods"`
+	// LostContact has the times in which the node and a peer missed each other, and the logs do not show which was at fault.
+	LostContact []Span `json:"lost_contact,omitempty"`
 }
 
 // Period is a time in which a node's state does not change. It lasts until the next period begins.

@@ -9,6 +9,7 @@ const (
 	LeadsAtTimes Look = "leads-at-times"
 	Copied       Look = "copied"
 	BadLink      Look = "bad-link"
+	LostContact  Look = "lost-contact"
 )
 
 // Tone groups the looks by severity. Coloured charts use one colour for each tone.
@@ -43,6 +44,7 @@ var Styles = []Style{
 	{Look(UnderReplicated), "▂", Trouble, "under-replicated"},
 	styleOf(LogsError, "e", Trouble),
 	styleOf(SlowDisk, "~", Trouble),
+	{LostContact, ":", Trouble, "lost contact"},
 	{BadLink, "\\", Trouble, "bad link"},
 	styleOf(UnknownFault, "?", Trouble),
 	{Look(KnowsNoLeader), "n", Harm, "knows no leader"},

@@ -16,7 +16,7 @@ func (c *Chronicle) Between(from, to trace.Time, nodes []NodeRef) *Chronicle {
 	}
 	for i, n := range nodes {
 		node := *c.Node(n)
-		node.Periods = w.periods(node.Periods)
+		node.Periods, node.LostContact = w.periods(node.Periods), w.spans(node.LostContact)
 		part.Nodes, w.refs[n] = append(part.Nodes, node), NodeRef(i+1)
 	}
 	for _, o := range c.Outages {
@@ -25,11 +25,7 @@ func (c *Chronicle) Between(from, to trace.Time, nodes []NodeRef) *Chronicle {
 			part.Outages = append(part.Outages, o)
 		}
 	}
-	for _, copied := range c.Copies {
-		if w.overlaps(copied) {
-			part.Copies = append(part.Copies, w.moved(copied))
-		}
-	}
+	part.Copies = w.spans(c.Copies)
 	part.Cuts, part.Suspicions, part.Tablets = w.links(c.Cuts), w.links(c.Suspicions), w.tablets(c.Tablets)
 	return part
 }
@@ -67,6 +63,15 @@ func (w window) moved(s Span) Span {
 		s.To -= w.from
 	}
 	return s
+}
+
+func (w window) spans(all []Span) (kept []Span) {
+	for _, s := range all {
+		if w.overlaps(s) {
+			kept = append(kept, w.moved(s))
+		}
+	}
+	return kept
 }
 
 func (w window) nodes(all []NodeRef) (kept []NodeRef) {

@@ -160,6 +160,12 @@ func (m Moment) TabletClause() string {
 	switch {
 	case t.Total == 0:
 		return ""
+	case t.Lost > 0 && t.Lost == t.Unavailable && t.UnderReplicated == 0:
+		return some(t.Lost) + " lost for good"
+	case t.Lost > 0 && t.UnderReplicated == 0:
+		return fmt.Sprintf("%s unavailable (%d lost for good)", some(t.Unavailable), t.Lost)
+	case t.Lost > 0:
+		return fmt.Sprintf("%s unavailable (%d lost for good) and %d under-replicated", some(t.Unavailable), t.Lost, t.UnderReplicated)
 	case t.Unavailable > 0 && t.UnderReplicated > 0:
 		return fmt.Sprintf("%s unavailable and %d under-replicated", some(t.Unavailable), t.UnderReplicated)
 	case t.Unavailable > 0:

@@ -276,10 +276,13 @@ func (p *parser) slowSentence(st says) {
 	}
 }
 
-// reasonOfSlow tells the requests that ended with a timeout from those that were only late.
+// reasonOfSlow tells the requests that ended with a timeout or another error from those that were only late.
 func reasonOfSlow(failure []byte) text.Reason {
 	if message.Contains(failure, "timed out") || message.Contains(failure, "deadline exceeded") {
 		return text.ReasonTimedOut
+	}
+	if len(failure) > 0 {
+		return text.ReasonRequestFailed
 	}
 	return text.NoReason
 }

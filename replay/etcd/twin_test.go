@@ -260,6 +260,8 @@ func twinServer(t *testing.T, l twinLine) []text.Statement {
 		slow := text.Statement{Kind: text.Slow, Length: l.length(t, "took"), Text: cut(l.str("prefix") + l.str("request"))}
 		if regexp.MustCompile("timed out|deadline exceeded").MatchString(l.str("error")) {
 			slow.Reason = text.ReasonTimedOut
+		} else if l.str("error") != "" {
+			slow.Reason = text.ReasonRequestFailed
 		}
 		return one(slow)
 	case "waiting for ReadIndex response took too long, retrying":

@@ -44,7 +44,8 @@ func (r *Report) KeyObservations() []Observation {
 
 // isToldBy reports whether an incident did no known harm, and another one already shows its line as an observation.
 func (n *Incident) isToldBy(other *Incident) bool {
-	return n.Harm == "" && len(n.Cause.Refs) > 0 && slices.ContainsFunc(other.Observations, func(o Observation) bool {
+	hasLength := n.Cause.Kind == CauseShutdown || n.Cause.Kind == CauseCrash // One line does not say how long a node was away.
+	return n.Harm == "" && !hasLength && len(n.Cause.Refs) > 0 && slices.ContainsFunc(other.Observations, func(o Observation) bool {
 		return o.Quote != "" && slices.Contains(o.Refs, n.Cause.Refs[0])
 	})
 }

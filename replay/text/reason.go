@@ -92,9 +92,10 @@ const (
 	// ReasonNotJoined notes that an etcd member has tried for the duration Length to announce itself to its cluster. It
 	// serves no clients until it succeeds.
 	ReasonNotJoined
-	ReasonStartFailed // The process died before it had finished starting.
-	ReasonTimedOut    // A Slow statement reports that Count requests timed out.
-	ReasonDropped     // The node dropped messages. Statement.Count says how many, and the text begins with their type.
+	ReasonStartFailed   // The process died before it had finished starting.
+	ReasonTimedOut      // A Slow statement reports that Count requests timed out.
+	ReasonRequestFailed // A Slow statement reports a request that ended with another error than a timeout.
+	ReasonDropped       // The node dropped messages. Statement.Count says how many, and the text begins with their type.
 	// ReasonConfigured notes some of the node's settings, and produces no trace event. Length is the election timeout,
 	// Index the heartbeat interval, and Text the version. Count is the number of seconds after which Kudu replaces an
 	// unavailable replica.

@@ -461,6 +461,8 @@ func (r *tabletReader) replica(t *tabletState, h *holder) (_ TabletReplica, memb
 		replica.Source = h.copy.Source
 	}
 	switch {
+	case h.phase == vocab.ReplicaFailed && r.processes[h.server] == ServerUnknown: // It stays failed whether or not its server runs.
+		replica.Status = ReplicaFailed
 	case r.processes[h.server] != ReplicaRuns:
 		replica.Status = r.processes[h.server]
 	case r.unreached[h.server] != ReplicaRuns:

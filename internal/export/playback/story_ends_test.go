@@ -2,6 +2,7 @@ package playback_test
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"os"
 	"path/filepath"
@@ -54,10 +55,10 @@ func (all truth) unfinished(c *story) (names []string, faults int) {
 // writesOf returns a function that reports whether the recorded clients could write at some time.
 func writesOf(t *testing.T, dir string) func(at time.Time) bool {
 	type entry struct {
-		Kind, Node, What string
-		OK               bool
-		At               time.Time `json:"ts"`
-		Begin, Time      time.Time
+		Kind, Node, What   string
+		OK                 bool
+		At                 time.Time `json:"ts"`
+		Begin, Time, Began time.Time
 	}
 	var all []entry
 	for _, name := range []string{truthFile, "clients.ndjson"} {
@@ -77,7 +78,7 @@ func writesOf(t *testing.T, dir string) func(at time.Time) bool {
 				return true
 			}
 			// A put that hangs is noticed only when it times out.
-			if e.Kind == "serving" && (e.At.Before(at) || !e.OK && e.At.Before(at.Add(dating))) {
+			if e.Kind == "serving" && (e.At.Before(at) || !e.OK && cmp.Or(e.Began, e.At).Before(at.Add(dating))) {
 				serves[e.Node] = e.OK && !done.holds(stopped, e.Node, at)
 			}
 		}

@@ -59,7 +59,7 @@ func TestARollingRestartIsOneStory(t *testing.T) {
 func TestWhatAStoryKeeps(t *testing.T) {
 	for name, test := range map[string]struct{ dir, says, never string }{
 		"the outage with its length, and the return that ended it": {
-			dir: "15307-again", says: `11 of 11 tablets are unavailable\. That lasts about 27 s\..*\nt3 starts again`,
+			dir: "15307-again", says: `11 of 11 tablets are unavailable\. That lasts about 29 s\..*\nt3 starts again`,
 		},
 		"the winner of an election":                  {dir: "15244", says: `m2 asks for votes.*m2 is elected`, never: "m1 asks"},
 		"a lost majority, before the leader notices": {dir: "15121", says: `m3 has shut down cleanly\. That leaves 1 of 3 members`},

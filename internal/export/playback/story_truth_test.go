@@ -89,6 +89,11 @@ func (all truth) allows(name string, k chronicle.Condition, at time.Time) bool {
 	if !slices.ContainsFunc(all, func(d action) bool { return d.Node == name }) {
 		return true // The truth knows this node by another name, or not at all.
 	}
+	// Kudu's tool for adding a master runs it for a moment, before the recorder first starts it.
+	hasStarted := func(d action) bool { return d.Node == name && d.Kind == "start" && d.At.Before(at.Add(-dating)) }
+	if k.HasEnded() && !slices.ContainsFunc(all, hasStarted) {
+		return true
+	}
 	if k == chronicle.Runs {
 		startsThen := func(d action) bool { return d.Kind == "start" && d.Node == name && d.At.Sub(at).Abs() < dating }
 		if slices.ContainsFunc(all, startsThen) { // It may exit again at once.

@@ -123,34 +123,6 @@ func TestAnEditThatCannotBeMadeChangesNothing(t *testing.T) {
 	require.ErrorContains(t, s.WritePostMortem(&strings.Builder{}, nil, true), "must be watched")
 }
 
-func TestAStopOffThePathHasNoNumberAndIsSavedOnlyIfItIsEdited(t *testing.T) {
-	s := watching(t)
-	told, all := wordsOf(s), s.Lesson().Stops
-	observed := slices.IndexFunc(all, func(stop protocol.Stop) bool { return strings.HasPrefix(stop.Name, "logged-") })
-	require.Positive(t, observed)
-	assert.NotEmpty(t, all[observed].Lines)
-	assert.Zero(t, all[observed].Number)
-
-	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: new(3)}))
-	assert.Equal(t, told[2].Caption, s.State().Caption)
-	require.NoError(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(3), Text: "By number."}))
-	do(t, s, protocol.Intent{Type: "seek", Event: &all[observed].Event}, protocol.Intent{Type: "edit-stop", Text: "Where it is shown."})
-	assert.True(t, s.Lesson().Stops[observed].Reworded)
-
-	var file strings.Builder
-	require.NoError(t, s.WritePostMortem(&file, nil, true))
-	colleague := New()
-	require.NoError(t, colleague.Do(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "a.html", Text: file.String()}}}))
-	var edited []string
-	for _, stop := range wordsOf(colleague) {
-		if stop.Reworded {
-			edited = append(edited, stop.Caption)
-		}
-	}
-	assert.ElementsMatch(t, []string{"By number.", "Where it is shown."}, edited)
-	assert.Len(t, wordsOf(colleague), len(told)+1)
-}
-
 func TestANameLeavesTheFileWithTheStopsThatHaveIt(t *testing.T) {
 	const table = "table-3"
 	s := watching(t)

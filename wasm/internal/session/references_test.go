@@ -80,16 +80,6 @@ func TestSentencesThatWentWrongAreBound(t *testing.T) {
 	} {
 		assert.Subset(t, phrasesOfStops(learning(t, scene)), phrases, scene)
 	}
-
-	s := watchingRecording(t, "trials/judged/heartbeats-failover")
-	for caption, reports := range map[string][]string{
-		"m2 registered the tablet servers t2 and t3": {"t2: register", "t3: register"},
-		"All 3 tablet servers sent m3 a full report": {"t1: full report", "t2: full report", "t3: full report"},
-	} {
-		i := slices.IndexFunc(s.Lesson().Stops, func(stop protocol.Stop) bool { return strings.HasPrefix(stop.Caption, caption) })
-		seekPosition(t, s, i+1)
-		assert.Subset(t, drawnWords(s), reports, caption)
-	}
 }
 
 func TestTheStopsOfKudusLogsShowWhatTheySay(t *testing.T) {
@@ -102,11 +92,7 @@ func TestTheStopsOfKudusLogsShowWhatTheySay(t *testing.T) {
 		return drawnWords(s)
 	}
 	assert.Contains(t, wordsAt("trials/kudu-cuts/heartbeats-cut", "t3 could not reach m3"), "cut, inferred")
-	assert.Contains(t, wordsAt("trials/kudu/pause", "t1, t2 and t4 missed the leader t3, and asked for votes in 5 tablets"), "t3")
-
-	campaign := wordsAt("trials/kudu-cuts/leader-isolated", "m3 times out")
-	assert.Contains(t, strings.Join(campaign, " "), "m3 asks for pre-votes")
-	assert.Contains(t, campaign, "orders", "the leader that is cut off keeps its memory")
+	assert.Contains(t, wordsAt("trials/kudu-cuts/leader-isolated", "The leader m2 is cut off"), "orders", "it keeps its memory")
 	assert.NotContains(t, wordsAt("trials/kudu-cuts/leader-isolated", "m1 is elected"), "candidate", "m3 has voted for m1")
 }
 

@@ -65,9 +65,9 @@ func TestAStopOfAStoryDrawsWhatItSays(t *testing.T) {
 		{failover, "t1 has sent m3 its full report", []string{"t1: full report"}, []string{"t2: full report"}},
 		{pair, "separates m3 and the leader m2", []string{"cut off, inferred"}, []string{"stale"}},
 		{pair, "m4 hears of m3's higher term 13", []string{"higher term 13"}, nil},
-		{ring, "mark C as down", []string{"sees C as down"}, []string{"hints"}},
-		{ring, "C dropped", []string{"drops messages"}, nil},
-		{ring, "has sent C hints", []string{"hints"}, []string{"sees C as down"}},
+		{ring, "mark 10.77.0.3 as down", []string{"sees 10.77.0.3 as down"}, []string{"hints"}},
+		{ring, "10.77.0.3 dropped", []string{"drops messages"}, nil},
+		{ring, "has sent 10.77.0.3 hints", []string{"hints"}, []string{"sees 10.77.0.3 as down"}},
 	} {
 		s := watchingRecording(t, c.recording)
 		seekStory(t, s, c.caption)

@@ -135,7 +135,8 @@ func TestTheReasonOfAnUnknownFatalLineIsInTheBrief(t *testing.T) {
 				hasOtherPrograms := name == "minikube.txt" || strings.Contains(files[name], "START logs for container")
 				return isHistory || hasOtherPrograms || strings.HasSuffix(name, "json") || slices.Contains([]string{".xz", ".zip", ".yaml"}, filepath.Ext(name))
 			})
-			if len(names) == 0 {
+			// A line in the middle of a wrapped one becomes a part of that.
+			if len(names) == 0 || strings.Contains(folder, "wrapped") {
 				continue
 			}
 			reason := "novel"

@@ -1,6 +1,7 @@
 package compose
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 
@@ -27,6 +28,7 @@ func (m *Composer) ownStates(n *incidents.Incident, r *report.Report) *report.St
 				node.Intervals = append(node.Intervals, faultyDuring(whole.Nodes[i].Intervals, f)...)
 			}
 		}
+		slices.SortStableFunc(node.Intervals, func(a, b report.StateInterval) int { return cmp.Compare(a.From, b.From) })
 		if node.Intervals = slices.CompactFunc(node.Intervals, hasSameSpan); len(node.Intervals) > 0 {
 			own.Nodes = append(own.Nodes, node)
 		}

@@ -145,8 +145,8 @@ func (m *Composer) incidentReport(n *incidents.Incident) report.Incident {
 		}
 	}
 	entry.Because = m.Words.Rounding().Sentence(n.Because)
-	if n.BeganEarlier.Kind != claim.None {
-		entry.Because += " " + m.Words.Rounding().Sentence(n.BeganEarlier)
+	for _, says := range n.AfterCause {
+		entry.Because += " " + m.Words.Rounding().Sentence(says)
 	}
 	if n.Error != "" {
 		entry.Error, entry.ErrorRefs = m.Words.Quote(n.Error), m.citeFirst(n.ErrorLines)

@@ -74,7 +74,8 @@ func (c *cluster) joinFollowUps(of grouping) {
 	for i, f := range c.faults {
 		for _, before := range c.faults[max(0, i-threshold.MaxNames):i] {
 			switch {
-			case leftSealed(before, f), stoppedTogether(before, f), failedWhenEmpty(before, f):
+			case leftSealed(before, f), stoppedTogether(before, f), failedWhenEmpty(before, f), neverServedSince(before, f),
+				endedInFailure(before, f):
 				of.join(of[before], f)
 			case sameError(before, f):
 				of.join(of[before], f)
@@ -172,6 +173,16 @@ func leftSealed(stop, f *cause.Fault) bool {
 	// few seconds before its start-up banner.
 	const rounding = threshold.StartBanner
 	return f.Kind == claim.SealedAfterStart && stop.Holds && stop.Shares(f.Nodes) && f.From().Sub(stop.To()) < rounding
+}
+
+// endedInFailure reports whether the second fault is the failure of the first, which is a defragmentation.
+func endedInFailure(work, f *cause.Fault) bool {
+	return f.Kind == claim.DefragFailed && work.Cause == report.CauseMaintenance && work.Shares(f.Nodes) && f.From() == work.To()
+}
+
+// neverServedSince reports whether the second fault ended a start of the same node that had not ended the first one's outage.
+func neverServedSince(stop, f *cause.Fault) bool {
+	return f.Value("beforeServing") != nil && stop.Shares(f.Nodes) && stop.ServesAgain() == f.ServesAgain()
 }
 
 // gaps yields the intervals in which the cluster had no leader, or its leader had no majority.

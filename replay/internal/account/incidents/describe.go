@@ -24,13 +24,13 @@ func (c *cluster) describe(n *Incident) {
 	if n.Cause.Kind == claim.Unrecognised {
 		c.standInForCause(n)
 	}
-	n.WorstHarm = n.absence()
 	if !n.Cause.Stated() || n.Cause.Unconfirmed {
 		n.outOfOrder = n.Wrong+len(n.Failed) == 0 && c.Evidence.OutOfOrder(c.number, n.Span)
 	}
 	if n.outOfOrder {
 		n.Because = claim.New(claim.Unrecognised).With("logsMissing", claim.Flag(true))
 		n.Title, n.Headline = n.Because, claim.New(claim.Headline).With("what", n.Because)
+		n.WorstHarm = n.Title
 		return
 	}
 	n.Recovery = c.recovery(n)
@@ -48,27 +48,39 @@ func (c *cluster) describe(n *Incident) {
 	// A leader that came later in the incident may lack a log, which the test of the fault alone cannot know.
 	n.Cause.Unconfirmed = n.Cause.Unconfirmed || n.Guesses() && !n.Cause.Stated()
 	n.Missing = c.missingLogs(n)
-	if !n.diagnosed && n.Missing.Kind != claim.None {
-		for i := range harms {
-			harms[i] = withoutUpperBounds(harms[i])
-		}
+	for i := range harms {
+		harms[i] = n.Supported(harms[i])
 	}
 	faults := c.chainOf(n)
 	if len(harms) > 0 {
 		const most = 4
-		n.WorstHarm = withoutSuccessor(harms[0])
 		n.Damage = claim.New(claim.Dated).With("what", harms[:min(len(harms), most)])
 		n.HurtRequests = c.hurtRequests(n)
 	}
+	n.WorstHarm, n.lostLeadership = n.inFewWords(harms, faults), n.lostLeaders()+len(c.lastStepDown(n)) > 0
 	n.Because, n.Error, n.ErrorLines = c.because(n, faults), faults.rawError, faults.errorLines
 	n.Course = append(c.leadership(n, harms), nonZero(c.noneFailed(n))...)
 	n.TwoLeaders = c.twoLeaders(n)
 	if n.diagnosed && len(harms) > 0 && harms[0].Kind == claim.Dropped {
 		harms = nil // Any fault of a ring makes some messages expire, so the fault says more.
 	}
-	n.BeganEarlier = c.beganEarlier(n)
+	n.AfterCause = nonZero(c.beganEarlier(n), c.deposed(n))
 	n.Title = title(n, harms, faults)
 	n.Headline = c.headline(n, harms, faults)
+}
+
+// deposed says that a higher term began the incident's longest time without a leader. That is the step from its fault to its
+// harm. The claim is zero if no line states it.
+func (c *cluster) deposed(n *Incident) claim.Claim {
+	gap := n.longestGap()
+	for _, i := range n.Findings {
+		f := &c.Findings[i]
+		isDeposal := f.Claim.Kind == claim.Deposed || f.Claim.Kind == claim.DeposedByCampaign
+		if gap != nil && isDeposal && i != n.Told && !OfOneTablet(f) && f.Claim.Span().Overlaps(gap.From()-threshold.PromptRead, gap.From()+threshold.PromptRead) {
+			return f.Claim.Shortened()
+		}
+	}
+	return claim.Claim{}
 }
 
 // standInForCause chooses what to show in place of an unknown cause. It prefers the incident's most important finding,

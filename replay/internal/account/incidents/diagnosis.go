@@ -53,8 +53,10 @@ func (c *cluster) isCovered(n *Incident) bool {
 
 // IsOnlyGuess reports whether nothing is left of an incident without its unconfirmed cause.
 func (n *Incident) IsOnlyGuess() bool {
-	return n.outOfOrder || n.Cause.Unconfirmed && n.Damage.Kind == claim.None
+	return n.outOfOrder || n.Cause.Unconfirmed && n.Damage.Kind == claim.None && !slices.ContainsFunc(n.Blamed, isRestart)
 }
+
+func isRestart(f *cause.Fault) bool { return f.Kind == claim.Restarted }
 
 // Guesses reports whether the incident's fault is of a known kind that the logs do not confirm. No sentence names it.
 func (n *Incident) Guesses() bool { return n.Cause.Cause != report.CauseUnknown && !n.Names(n.Cause) }
@@ -62,13 +64,13 @@ func (n *Incident) Guesses() bool { return n.Cause.Cause != report.CauseUnknown 
 // Diagnosed reports whether the logs carry the incident's cause.
 func (n *Incident) Diagnosed() bool { return n.diagnosed }
 
-// Names reports whether an incident's sentences may name a fault: any confirmed one if the incident is diagnosed, and
-// otherwise one that a line states.
+// Names reports whether an incident's sentences may name a fault: any confirmed one if the incident is diagnosed. Otherwise
+// it must not be the main one, which is in doubt, and a line must state it unless every leader of the incident has a log.
 func (n *Incident) Names(f *cause.Fault) bool {
 	// The states behind an overlap have passed the test of evidence, each for its own node.
 	carriesAll := n.diagnosed || len(n.overlaps) > 0
-	isStatedAside := f.Stated() && f != n.Cause
-	return !f.Unconfirmed && !n.outOfOrder && (carriesAll || isStatedAside)
+	isSureAside := f != n.Cause && (f.Stated() || f.Cause != report.CauseUnknown && len(n.unloggedLeaders) == 0)
+	return !f.Unconfirmed && !n.outOfOrder && (carriesAll || isSureAside)
 }
 
 // asLogged returns what the lines show of a fault that may not be named, or the zero claim if they show nothing that is
@@ -101,12 +103,15 @@ func (c *cluster) isKnownOnlyToPeers(f *cause.Fault) bool {
 	return affectsOnlyItsNodes(f) && !f.Stated() && !f.Injected && !slices.ContainsFunc(f.Nodes, hasLog)
 }
 
-// withoutUpperBounds removes from a harm how long it lasted at most. It may have begun long before the given logs show
-// it, and only a missing log would say so.
-func withoutUpperBounds(harm claim.Claim) claim.Claim {
+// Supported removes from a harm how long it lasted at most, if a missing log could explain it. It may then have begun long
+// before the given logs show it.
+func (n *Incident) Supported(harm claim.Claim) claim.Claim {
+	if n.diagnosed || n.Missing.Kind == claim.None {
+		return harm
+	}
 	for _, name := range []string{"leaderless", "gap"} {
 		if inner, isWrapped := harm.Value(name).(claim.Claim); isWrapped {
-			harm = harm.With(name, withoutUpperBounds(inner))
+			harm = harm.With(name, n.Supported(inner))
 		}
 	}
 	if span := harm.Span(); span.Length().Bound == claim.Upper && len(harm.Spans) == 1 {
@@ -127,7 +132,8 @@ func (n *Incident) showsOutage() bool {
 	gap := n.longestGap()
 	withoutLeader := gap != nil && (gap.Kind == claim.NoLeader || gap.Kind == claim.NoMajority)
 	ofCluster := withoutLeader || n.TwoLeaders.Kind != claim.None || n.Harm.Count(query.Unavailable) > 0
-	return n.Wrong+len(n.Failed) > 0 || len(n.overlaps) > 0 || ofCluster && n.covered
+	isCarried := n.covered || slices.ContainsFunc(n.Faults, n.Names)
+	return n.Wrong+len(n.Failed) > 0 || len(n.overlaps) > 0 || n.Harm.Gone().Kind != claim.None || ofCluster && isCarried
 }
 
 // Observe chooses an incident's observations. The gravest of them becomes the headline, unless the logs carry a
@@ -136,7 +142,7 @@ func (n *Incident) Observe(all *observe.Set, taken map[*observe.Observation]bool
 	n.ByWeight = all.OfIncident(n.Cluster, n.Span, n.Faults)
 	n.Observed = observe.InOrderOfTime(n.ByWeight)
 	missesNode := func(o *observe.Observation) bool { return o.Misses(n.Cause) }
-	if i := slices.IndexFunc(n.ByWeight, missesNode); i >= 0 && n.WorstHarm.Kind == claim.NoHarmLogged {
+	if i := slices.IndexFunc(n.ByWeight, missesNode); i >= 0 && n.Damage.Kind == claim.None && !n.Names(n.Cause) {
 		n.WorstHarm = all.Headline(n.ByWeight[i]).With("when", nil)
 	}
 	least := observe.Detail
@@ -170,9 +176,15 @@ func (n *Incident) Observe(all *observe.Set, taken map[*observe.Observation]bool
 		}
 		n.Logged = observe.Gravest(slices.DeleteFunc(during, isUnfit), least)
 	}
+	if n.Logged != nil && n.Logged.IsFailedCall() && (n.HurtRequests || n.lostLeadership || slices.ContainsFunc(n.Blamed, isRestart)) {
+		n.Logged = nil
+	}
 	if n.Logged != nil {
 		n.Headline = n.Headline.With("what", all.Headline(n.Logged))
 		n.Title = all.Headline(n.Logged).With("when", nil)
+		if n.Damage.Kind == claim.None && len(n.Blamed) == 0 {
+			n.WorstHarm = n.Title
+		}
 	}
 	// The headline already says that the leader stepped down, so the cause must not repeat it.
 	if n.Logged != nil && n.Logged.Kind == claim.WroteResignation && n.Cause.Kind == claim.Unrecognised {

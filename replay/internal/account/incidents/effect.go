@@ -12,6 +12,7 @@ import (
 	"tabletop/replay/internal/infer/analyze"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/infer/leadership"
 	"tabletop/replay/internal/infer/tables"
 	"tabletop/replay/internal/read/roster"
@@ -26,6 +27,8 @@ type effect struct {
 	tail int64
 	// alarming is true if the effect should become an incident of its own when no fault explains it.
 	alarming bool
+	// didHarm is true for a change of leader around which requests failed. It becomes an incident if no other explains it.
+	didHarm bool
 	// open is true if the logs do not show the end of the effect.
 	open bool
 	// ofLeader is true for a change of leader, a leaderless interval or a replica copy. For these effects, the method
@@ -125,7 +128,9 @@ func (c *cluster) findingEffect(i int) effect {
 	if f.Claim.Kind == claim.ReportedDrops || f.Claim.Kind == claim.ReportedTimeouts {
 		e.series = c.seriesOf(i)
 	}
-	if f.Claim.Kind == claim.SlowRequests && e.alarming && f.Serious.To != 0 {
+	// A client that gives up on a slow request makes it fail, so such failures need an explanation as slowness does.
+	wasSlow := f.Claim.Kind == claim.SlowRequests || f.Claim.Value("otherError") == claim.Flag(true)
+	if wasSlow && e.alarming && f.Serious.To != 0 {
 		node := f.Claim.Nodes
 		if !c.explainsSlowness(node, f.Serious.From) || !c.explainsSlowness(node, f.Serious.To) {
 			e.unexplained = true
@@ -148,15 +153,20 @@ func (c *cluster) findingEffect(i int) effect {
 func (c *cluster) changeEffect(change leadership.Change) effect {
 	during, old := corrected.Span{From: change.From(), To: change.To()}, change.Nodes[:1]
 	lacking, _ := c.Evidence.Uncovered(old, during)
+	failed := c.Evidence.InCluster(old[0], evidence.FailedRequests).Within(during.From-threshold.TooLate, during.To+tail)
 	return effect{
 		Span:     during,
 		nodes:    old,
 		tail:     tail,
 		alarming: !change.HandedOver && len(lacking) > 0,
+		didHarm:  !change.HandedOver && len(failed) > 0,
 		ofLeader: true,
 		addTo: func(n *Incident) {
 			n.Changes = append(n.Changes, change)
 			n.To = max(n.To, change.To())
+			if n.Cause.Kind == claim.Unrecognised && len(failed) > 0 { // No fault says for how long the incident lasts.
+				n.To = max(n.To, failed.Last().At)
+			}
 		},
 	}
 }

@@ -14,7 +14,6 @@ import (
 	"tabletop/replay/internal/infer/tables"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/threshold"
-	"tabletop/replay/report"
 )
 
 // This file describes the harm of an incident: who could not be served, and for how long.
@@ -30,7 +29,7 @@ func (c *cluster) harms(n *Incident) claim.Claims {
 			lesser = append(lesser, nonZero(says...)...)
 		}
 	}
-	add(true, c.wrongAnswers(n))
+	add(true, n.Harm.Gone(), c.wrongAnswers(n))
 	add(true, longest(n.outagesOf(chronicle.WritesRefused)))
 	add(true, c.failedCalls(n), n.mostAway(), c.dropped(n), c.timeouts(n), c.failedWithoutLeader(n))
 	if n.Harm != nil {
@@ -61,25 +60,6 @@ func (c *cluster) harms(n *Incident) claim.Claims {
 	return append(all, c.lastStepDown(n)...)
 }
 
-// withoutSuccessor returns the short wording of a harm, without the node that took over.
-func withoutSuccessor(harm claim.Claim) claim.Claim {
-	switch harm.Kind {
-	case claim.Replaced, claim.ReplacedInUnknownTerm, claim.HandedOver, claim.SteppedDownForTerm, claim.LostLeadership:
-		harm = claim.New(claim.LedNoLonger).Of(harm.Nodes[0])
-	}
-	return claim.New(claim.Gist).With("brief", claim.Brief{Claim: harm.Shortened()})
-}
-
-// absence stands for an incident that did no other harm. It says for how long a node was away, if a line states that.
-func (n *Incident) absence() claim.Claim {
-	f, paused := n.Cause, n.Cause.Cause == report.CausePause
-	stopped := f.Cause == report.CauseCrash || f.Cause == report.CauseShutdown && f.Reason != report.Sealed
-	if !f.Stated() || !stopped && !paused {
-		return claim.New(claim.NoHarmLogged)
-	}
-	return f.Claim.As(claim.WasAway).With("paused", claim.Flag(paused))
-}
-
 // Suffers reports whether an outage of the incident's cluster is part of the incident's harm.
 func (n *Incident) Suffers(o states.Outage) bool {
 	during := o.Span().Overlaps(n.From, n.To)
@@ -87,7 +67,7 @@ func (n *Incident) Suffers(o states.Outage) bool {
 	case chronicle.Unavailable, chronicle.UnderReplicated:
 		return during && n.Harm != nil
 	case chronicle.FailedRequests:
-		return during && len(n.Failed) > 0
+		return during && (len(n.Failed) > 0 || n.timedOut)
 	case chronicle.WrongAnswers:
 		return n.Wrong > 0 && o.To() >= n.From-tail // The start of a pause is only an estimate.
 	}

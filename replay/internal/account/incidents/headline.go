@@ -34,11 +34,37 @@ func title(n *Incident, harms claim.Claims, k chain) claim.Claim {
 	return n.harmBecause(harms[:1], causes, k).With("when", claim.If(beginsLater, harms[0].Span().From))
 }
 
+// inFewWords stands for an incident in the account of another. It gives the worst harm, and the faults without their details.
+func (n *Incident) inFewWords(harms claim.Claims, k chain) claim.Claim {
+	faults := slices.DeleteFunc(shortenAndMerge(k.beforeHarm()), func(f claim.Claim) bool { return f.Kind == claim.Unrecognised })
+	switch {
+	case len(harms) > 0 && len(faults) > 0:
+		return n.harmBecause(claim.Claims{withoutSuccessor(harms[0])}, notAfter(faults, harms[:1]), k)
+	case len(harms) > 0:
+		return withoutSuccessor(harms[0])
+	case len(faults) > 0 && IsPlain(k.faults[0]) && (len(k.faults) == 1 || k.faults[0].Value("outOfService") != nil):
+		// How long the node was away matters most.
+		return claim.New(claim.Gist).With("brief", claim.Brief{Claim: k.faults[0]})
+	case len(faults) > 0:
+		return claim.New(claim.Dated).With("what", firstFew(faults))
+	}
+	return claim.New(claim.SomeFault)
+}
+
+// withoutSuccessor returns the short wording of a harm, without the node that took over.
+func withoutSuccessor(harm claim.Claim) claim.Claim {
+	switch harm.Kind {
+	case claim.Replaced, claim.ReplacedInUnknownTerm, claim.HandedOver, claim.SteppedDownForTerm, claim.LostLeadership:
+		harm = claim.New(claim.LedNoLonger).Of(harm.Nodes[0])
+	}
+	return claim.New(claim.Gist).With("brief", claim.Brief{Claim: harm.Shortened()})
+}
+
 // BeyondHeadline returns the details of an incident that its headline leaves out, so that a summary can add them. The
 // given function tells whether the headline already has the words of a claim.
 func (n *Incident) BeyondHeadline(repeats func(headline, other claim.Claim) bool) claim.Claims {
 	harms, _ := n.Damage.Value("what").(claim.Claims)
-	all := slices.Concat(harms, claim.Claims{n.Because}, nonZero(n.BeganEarlier), n.Course)
+	all := slices.Concat(harms, claim.Claims{n.Because}, n.AfterCause, n.Course)
 	return slices.DeleteFunc(all, func(detail claim.Claim) bool { return repeats(n.Headline, detail) })
 }
 

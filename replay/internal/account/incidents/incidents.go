@@ -28,6 +28,7 @@ type Incident struct {
 	Faults         []*cause.Fault // Faults includes Cause, and is in order of time.
 	Main           bool           // Main is true for the incident that hurt its cluster's clients most.
 	Rolling        Rolling        // Rolling is set if the incident is one step of a rolling restart.
+	Work           claim.Claims   // Work has the steps of a planned change of members, if the incident is one.
 	Findings       []int
 	Changes        []leadership.Change
 	Gaps           []*leadership.Gap
@@ -57,10 +58,10 @@ type Incident struct {
 	// Damage says who could not be served, and is zero if no harm is known. Because gives the reason. The headline is a
 	// short form of both.
 	Damage, Because claim.Claim
-	// WorstHarm stands for the incident in a list beside the one that is explained. It names no cause and no successor.
+	// WorstHarm stands for the incident in a list beside the one that is explained. It has the fault in a few words.
 	WorstHarm claim.Claim
-	// BeganEarlier is set if only the failure detector of a ring dates the first fault. It is told after Because.
-	BeganEarlier claim.Claim
+	// AfterCause is told after Because: that only a failure detector dates the fault, or how the fault deposed the leader.
+	AfterCause claim.Claims
 	// HurtRequests is true if Damage tells of requests that failed, were slow or were not served.
 	HurtRequests bool
 	// Error is the logged error behind the cause, if Because gives only its innermost reason.
@@ -95,6 +96,7 @@ type Incident struct {
 	unhealthyIntervals []*tables.Spell
 	alarming           bool // alarming is true if the incident has a finding that a healthy cluster would not have.
 	slowed             bool // slowed is true if servers logged requests that were seriously slow.
+	lostLeadership     bool // lostLeadership is true if a leader lost its place without handing over.
 	timedOut           bool // timedOut is true if servers logged request timeouts.
 }
 
@@ -208,6 +210,7 @@ func Tie(in *Input) (all []*Incident) {
 			}
 		}
 		c.incidents = slices.DeleteFunc(c.incidents, (*Incident).isHarmless)
+		c.joinMemberChanges()
 		slices.SortStableFunc(c.incidents, byTime)
 		c.findRollingRestarts(c.incidents)
 		all = append(all, c.incidents...)

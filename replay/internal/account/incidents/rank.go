@@ -30,7 +30,8 @@ func (n *Incident) severity() []int64 {
 	count := func(things int) int64 { return int64(things) }
 	whether := func(holds bool) int64 { return int64(numeric.Bit(holds)) }
 	return []int64{
-		// Clients were misled, or could not be served.
+		// Data was lost, or clients were misled or could not be served.
+		whether(n.Harm.Gone().Kind != claim.None),
 		count(n.Wrong),
 		whether(!n.outOfOrder),
 		whether(n.lastingOutages() > 0),
@@ -53,7 +54,7 @@ func (n *Incident) severity() []int64 {
 		whether(n.weight() >= costLeader),
 		count(n.Harm.Count(query.UnderReplicated)),
 		count(n.droppedWrites()),
-		whether(n.slowed),
+		whether(n.slowed || len(n.Outages) > 0),
 		count(int(n.weight())),
 		whether(n.Cause.Stated() || n.Cause.Span().From.Bound != claim.Lower), // Otherwise only a gap in a log shows it.
 		n.To.Sub(n.From),
@@ -144,6 +145,10 @@ const (
 	needsOperator // The problem does not go away until an operator acts.
 )
 
+func isUnplanned(f *cause.Fault) bool {
+	return f.Cause != report.CauseShutdown && f.Cause != report.CauseMaintenance
+}
+
 func (n *Incident) weight() causeWeight {
 	kind := n.Cause.Cause
 	isSealed := n.Situation().Advice == claim.Advice(claim.Sealed)
@@ -156,7 +161,7 @@ func (n *Incident) weight() causeWeight {
 		return costLeader
 	case kind == report.CauseUnknown:
 		return unknownFault
-	case kind == report.CauseShutdown, kind == report.CauseMaintenance:
+	case !slices.ContainsFunc(n.Faults, isUnplanned):
 		return deliberate
 	}
 	return knownFault

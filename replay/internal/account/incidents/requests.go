@@ -4,25 +4,40 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/analyze"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/threshold"
 	"tabletop/replay/text"
 )
 
 // This file sums up what the servers logged about requests that failed or were slow.
 
-// timeouts adds up the request timeouts that servers logged. It returns the zero claim if failed client operations or a
-// member's outage already account for them.
+// timeouts adds up the request timeouts that servers logged. It returns the zero claim if failed client operations
+// already account for them, or a member's outage that lasted at least half as long.
 func (c *cluster) timeouts(n *Incident) claim.Claim {
-	if len(n.Failed) > 0 || len(n.outagesOf(chronicle.AnswersNoReads)) > 0 {
+	if len(n.Failed) > 0 {
 		return claim.Claim{}
 	}
-	return TotalOf(claim.TimedOutAt, c.findingsOf(n, func(f *analyze.Finding) bool { return isOfTimeouts(f.Claim.Kind) }))
+	all := c.findingsOf(n, func(f *analyze.Finding) bool { return isOfTimeouts(f.Claim.Kind) })
+	says := TotalOf(claim.TimedOutAt, all)
+	if len(all) == 0 {
+		return says
+	}
+	from, to, otherError := all[0].Began, all[0].Claim.To(), false
+	for _, f := range all {
+		from, to, otherError = min(from, f.Began), max(to, f.Claim.To()), otherError || f.Claim.Value("otherError") == claim.Flag(true)
+	}
+	if unserved := c.unserved(n); unserved.Kind != claim.None && !isMuchLonger(to.Sub(from), unserved) {
+		return claim.Claim{}
+	}
+	// The length of one request is only the client's patience, if others failed before and after it.
+	longest, _ := says.Value("longest").(claim.Length)
+	period := claim.If(to.Sub(from) > max(2*longest.US, threshold.CauseEstimate), claim.AtLeast(to.Sub(from)))
+	return says.During(from, to).With("period", period).With("otherError", claim.Flag(otherError))
 }
 
 // slowness adds up the requests that were seriously slow. It returns the zero claim if requests also failed or there
@@ -39,10 +54,14 @@ func (c *cluster) slowness(n *Incident) claim.Claim {
 	if unserved.Kind == claim.None {
 		return slow
 	}
-	if lasted := slow.To().Sub(slow.From()); lasted > 2*unserved.To().Sub(unserved.From()) && !unserved.Span().Open {
+	if lasted := slow.To().Sub(slow.From()); isMuchLonger(lasted, unserved) {
 		return slow.With("lasted", claim.Length{US: lasted, Bound: claim.About})
 	}
 	return claim.Claim{}
+}
+
+func isMuchLonger(length int64, outage claim.Claim) bool {
+	return length > 2*outage.To().Sub(outage.From()) && !outage.Span().Open
 }
 
 func isSeriousSlowness(f *analyze.Finding) bool { return f.Claim.Kind == claim.SlowRequests && f.Grave }
@@ -142,6 +161,9 @@ func (c *cluster) explainsSlowness(nodes claim.Nodes, at corrected.Time) bool {
 		longGone := s.fault.Holds && s.fault.Span().Open && at.Sub(s.From) > recovery
 		return !longGone || s.fault.Shares(nodes)
 	}
-	during := func(o states.Outage) bool { return o.Span().Overlaps(at-recovery, at+startSlack) }
+	during := func(o states.Outage) bool {
+		isOfTheseRequests := o.Kind == claim.RequestsTimedOut
+		return !isOfTheseRequests && o.Span().Overlaps(at-recovery, at+startSlack)
+	}
 	return slices.ContainsFunc(c.around(at, at+tail, recovery), explains) || slices.ContainsFunc(c.state().Outages, during)
 }

@@ -1,10 +1,12 @@
 package incidents
 
 import (
+	"cmp"
 	"slices"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/roster"
@@ -24,12 +26,21 @@ func (c *cluster) findRollingRestarts(all []*Incident) {
 	unexplained := slices.Concat(c.unexplainedRounds(all, trace.Master), c.unexplainedRounds(all, trace.TabletServer))
 	isOther := func(n *Incident) bool { return !n.isOrderlyRestart() && !slices.Contains(unexplained, n) }
 	for _, steps := range inRuns(slices.DeleteFunc(slices.Clone(all), isOther), betweenOrderlySteps) {
+		slices.SortStableFunc(steps, func(a, b *Incident) int { return cmp.Compare(a.turn(), b.turn()) })
 		if steps.HasSeveralNodes() && !steps.overlaps() {
 			for _, n := range steps {
 				n.Rolling = steps
 			}
 		}
 	}
+}
+
+// turn returns when an incident has begun at the latest. An idle server may have run for long after its last line.
+func (n *Incident) turn() corrected.Time {
+	if n.Cause.Span().From.Bound == claim.Lower {
+		return n.Cause.To()
+	}
+	return n.From
 }
 
 // isRestartOfOne reports whether an incident is only that one node stopped and returned, and needs no attention.
@@ -43,18 +54,22 @@ func (n *Incident) isOrderlyRestart() bool {
 	return slices.Contains(orderly, n.Cause.Kind) && n.isRestartOfOne()
 }
 
-// unexplainedRounds returns the restarts that no line explains, but in which every Kudu server of a kind had one turn,
-// and nothing else happened meanwhile. Crashes would hardly do that.
+// unexplainedRounds returns the restarts that no line explains, but in which every Kudu server of a kind that has a log
+// had one turn, and nothing else happened meanwhile. Crashes would hardly do that.
 func (c *cluster) unexplainedRounds(all []*Incident, kind trace.NodeKind) (steps []*Incident) {
 	const fewest = 3
 	isOther := func(n *Incident) bool {
-		isRestart := n.isOrderlyRestart() || n.Cause.IsUnexplainedStop() && n.isRestartOfOne()
-		return !isRestart || len(n.Cause.Spans) > 1 || c.Nodes[n.Cause.Nodes[0]].Kind != kind
+		isTurn := n.isOrderlyRestart() || n.Cause.IsUnexplainedStop() && n.isRestartOfOne()
+		return !isTurn || len(n.Cause.Spans) > 1 || c.Nodes[n.Cause.Nodes[0]].Kind != kind
 	}
 	servers := slices.DeleteFunc(slices.Clone(c.state().Members), func(n roster.NodeIndex) bool { return c.Nodes[n].Kind != kind })
+	lacksLog := func(n roster.NodeIndex) bool { return !c.Nodes[n].HasLines }
+	logged := slices.DeleteFunc(slices.Clone(servers), lacksLog)
+	isOfUnlogged := func(n *Incident) bool { return len(n.Cause.Nodes) == 1 && lacksLog(n.Cause.Nodes[0]) }
 	for _, run := range inRuns(slices.DeleteFunc(slices.Clone(all), isOther), betweenUnexplainedSteps) {
-		isRound := len(servers) >= fewest && len(run) == len(servers) && len(run.nodes()) == len(servers)
-		if isRound && slices.Index(all, run[len(run)-1])-slices.Index(all, run[0]) == len(run)-1 {
+		isRound := len(servers) >= fewest && 2*len(run) > len(servers) && len(run) == len(logged) && len(run.nodes()) == len(run)
+		between := slices.DeleteFunc(slices.Clone(all[slices.Index(all, run[0]):slices.Index(all, run[len(run)-1])+1]), isOfUnlogged)
+		if isRound && len(between) == len(run) {
 			steps = append(steps, run...)
 		}
 	}
@@ -87,7 +102,7 @@ func (r Rolling) HasSeveralNodes() bool { return len(r.nodes()) > 1 }
 
 func (r Rolling) overlaps() bool {
 	for i := 1; i < len(r); i++ {
-		if r[i].Cause.From() < r[i-1].Cause.To() {
+		if r[i].turn() < r[i-1].Cause.To() && r[i].Cause.From() < r[i-1].Cause.To() {
 			return true
 		}
 	}

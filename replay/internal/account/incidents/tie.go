@@ -37,7 +37,7 @@ type span struct {
 // assignEffects adds each effect, such as an outage or a change of leader, to the incident that explains it.
 //
 //  1. An alarming effect goes to the fault that explains it, or else to a planned operation under way when it began.
-//  2. The remaining alarming effects form incidents of unknown cause.
+//  2. The remaining alarming effects form incidents of unknown cause, and so do changes of leader that cost requests.
 //  3. The other effects go to any incident that explains them, including the incidents from step 2.
 func (c *cluster) assignEffects() {
 	c.indexSpans()
@@ -68,14 +68,30 @@ func (c *cluster) assignEffects() {
 	}
 
 	c.indexSpans()
+	effects = slices.DeleteFunc(effects, func(e effect) bool { return e.alarming })
+	effects = c.addHarmfulChanges(effects)
+	c.indexSpans()
 	for _, e := range effects {
-		if e.alarming {
-			continue
-		}
 		if n := c.owner(e); n != nil {
 			e.addTo(n)
 		}
 	}
+}
+
+// addHarmfulChanges makes incidents of the changes of leader that cost requests and belong to none. It returns the other effects.
+func (c *cluster) addHarmfulChanges(effects []effect) (others []effect) {
+	var latest *Incident
+	for _, e := range effects {
+		if !e.didHarm || c.owner(e) != nil {
+			others = append(others, e)
+			continue
+		}
+		if latest == nil || e.From.Sub(latest.To) >= incidentSeparation {
+			latest = c.addUnknown(e.Span)
+		}
+		c.extendUnknown(latest, e)
+	}
+	return others
 }
 
 func (c *cluster) addIncident(f *cause.Fault, during corrected.Span) *Incident {

@@ -150,6 +150,11 @@ func (o *Observation) Misses(f *cause.Fault) bool {
 	return missesPeer && f.Shares(o.peers) && f.Span().Overlaps(o.From, o.To)
 }
 
+// IsFailedCall reports whether the observation is that calls to a peer failed.
+func (o *Observation) IsFailedCall() bool {
+	return o.Kind == claim.WroteUnreached || o.Kind == claim.WrotePeerError
+}
+
 // lateReports returns the first reports of the tablet servers that were late for a new leading master. Until then it
 // did not know their replicas.
 func (s *Set) lateReports(election *Observation) (late []candidate) {

@@ -3,6 +3,7 @@ package observe
 import (
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/infer/failure"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/read/wording"
@@ -71,6 +72,7 @@ var kinds = [claim.Kinds]kind{
 	claim.WroteOlderTerm:   {gravity: Context, by: peer},
 	claim.WroteVoteDenied:  {gravity: Detail, by: peer},
 	claim.WroteStillLed:    {gravity: Context, by: peer},
+	claim.WroteLease:       {gravity: Context, by: peer},
 	claim.WroteNoLeader:    {gravity: Symptom},
 	claim.WroteNoElection:  {gravity: Symptom},
 	claim.WroteLeaderLost:  {gravity: Detail, within: brief},
@@ -91,6 +93,7 @@ var kinds = [claim.Kinds]kind{
 	claim.WroteLateHeartbeat: {gravity: Symptom, by: writer, measured: true},
 	claim.WroteSlowRequest:   {gravity: Symptom, by: writer, measured: true},
 	claim.WroteTimeout:       {gravity: Failure, measured: true},
+	claim.WroteFailedRequest: {gravity: Failure, measured: true},
 	claim.WroteSlowRead:      {gravity: Symptom, measured: true},
 	claim.WroteDrops:         {gravity: Failure},
 	claim.WroteQuota:         {gravity: Cause},
@@ -116,7 +119,7 @@ var kindsOfReasons = map[text.Reason]claim.Kind{
 	text.ReasonDefragments:     claim.WroteDefragmentation,
 	text.ReasonNoQuorum:        claim.WroteResignation,
 	text.ReasonHasLeader:       claim.WroteStillLed,
-	text.ReasonLease:           claim.WroteStillLed,
+	text.ReasonLease:           claim.WroteLease,
 	text.ReasonNoLeader:        claim.WroteNoLeader,
 	text.ReasonRefusesCalls:    claim.WrotePeerError,
 	text.ReasonRemoteError:     claim.WrotePeerError,
@@ -125,6 +128,7 @@ var kindsOfReasons = map[text.Reason]claim.Kind{
 	text.ReasonQueued:          claim.WroteQueuedCall,
 	text.ReasonAveraged:        claim.WroteLateSyncs,
 	text.ReasonTimedOut:        claim.WroteTimeout,
+	text.ReasonRequestFailed:   claim.WroteFailedRequest,
 	text.ReasonDropped:         claim.WroteDrops,
 	text.ReasonNotJoined:       claim.WroteNotJoined,
 	text.ReasonMemberRemoved:   claim.WroteRemoval,
@@ -169,7 +173,7 @@ var kindsOfStatements = [text.Kinds]claim.Kind{
 
 // kindOf returns the kind of observation for a statement, or claim.None if we have no words for it.
 func kindOf(st *text.Statement) claim.Kind {
-	if k, known := kindsOfReasons[st.Reason]; known {
+	if k, known := kindsOfReasons[evidence.Outcome(st.Reason, st.Length)]; known {
 		return k
 	}
 	if _, isFailure := failure.Of(st); isFailure {

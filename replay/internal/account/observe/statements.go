@@ -214,7 +214,7 @@ func (s *Set) entryOf(f *timeline.Fact, k claim.Kind) entry {
 		e.subject = st.Text
 	case claim.WroteMember:
 		e.subject = s.memberRole(f)
-	case claim.WroteSlowRequest, claim.WroteTimeout:
+	case claim.WroteSlowRequest, claim.WroteTimeout, claim.WroteFailedRequest:
 		if s.Evidence.Node(f.Node).OfKudu() {
 			e.subject = st.Text // This is the method that was called.
 		}

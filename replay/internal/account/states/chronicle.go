@@ -42,6 +42,7 @@ func (c *Cluster) Chronicle(naming Naming) *chronicle.Chronicle {
 	}
 	w.addOutages()
 	w.addCuts()
+	w.addLostContact()
 	w.addSuspicions()
 	w.addTabletCounts()
 	w.addCopies()
@@ -98,8 +99,8 @@ func (w *writer) span(s claim.Span) chronicle.Span {
 func (w *writer) addOutages() {
 	for _, o := range w.cluster.Outages {
 		outage := chronicle.Outage{
-			Span: w.span(o.Span()), Kind: o.What, Table: o.Table, Count: o.Count, Total: o.Total,
-			Evidence: w.evidenceOf(o.Span().From, o.Lines), ToBound: BoundOf(o.Span().To),
+			Span: w.span(o.shown()), Kind: o.What, Table: o.Table, Count: o.Count, Total: o.Total,
+			Evidence: w.evidenceOf(o.shown().From, o.Lines), ToBound: BoundOf(o.Span().To),
 		}
 		for _, n := range o.Nodes {
 			if !o.What.IsOfCluster() && w.refs[n] != 0 && !slices.Contains(outage.Nodes, w.refs[n]) {
@@ -121,6 +122,21 @@ func (w *writer) addCuts() {
 			s.Open = s.Open && (f.Injected || w.stillFails(&f))
 			for _, ends := range f.Links {
 				w.Cuts = w.withLink(w.Cuts, s, chronicle.Link{A: w.refs[ends[0]], B: w.refs[ends[1]], Inferred: !f.Stated()})
+			}
+		}
+	}
+}
+
+func (w *writer) addLostContact() {
+	for _, f := range w.faults {
+		if !f.IsOfNetwork() || f.Cause != report.CauseUnknown || f.Unconfirmed || f.Role == cause.Noted {
+			continue
+		}
+		for _, n := range f.Nodes {
+			for _, s := range f.Spans {
+				if s.Open = false; w.refs[n] != 0 { // Without an end, it is known only until the last complaint.
+					w.Node(w.refs[n]).LostContact = append(w.Node(w.refs[n]).LostContact, w.span(s))
+				}
 			}
 		}
 	}
@@ -166,7 +182,9 @@ func (w *writer) addTabletCounts() {
 	var now chronicle.TabletCounts
 	doubts := 0
 	for i, c := range changes {
-		doubt := func(counts tables.Counts) int { return numeric.Bit(counts.Size > 0 && (c.isPartly || counts.Unknown)) }
+		doubt := func(counts tables.Counts) int {
+			return numeric.Bit(counts.Size > 0 && (c.isPartly || counts.Unknown && counts.Unavailable < counts.Size))
+		}
 		doubts += doubt(c.is) - doubt(c.was)
 		now.Total += c.is.Size - c.was.Size
 		now.Unavailable += c.is.Unavailable - c.was.Unavailable

@@ -9,6 +9,7 @@ import (
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/coverage"
 	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/read/wording"
@@ -94,7 +95,7 @@ func troubled(f *cause.Fault) claim.Nodes {
 		return nil
 	case f.Value("unreached") != nil && f.IsOfNetwork(): // markUnreached marks each node for its own time.
 		return nil
-	case f.Kind == claim.CameBackEmpty, f.Kind == claim.NotInConfiguration, isAlarm(f):
+	case f.Kind == claim.CameBackEmpty, f.Kind == claim.NotInConfiguration, f.Kind == claim.ChangeRefused, isAlarm(f):
 		return nil
 	case f.Kind == claim.DifferentClusters: // The lines do not show which of the two is misconfigured.
 		return f.Nodes
@@ -137,8 +138,15 @@ func (c *cluster) markFaults() {
 				if known.Condition == chronicle.CutOff {
 					span = c.untilLastComplaint(n, span, f.LastComplaint)
 				}
+				if first := c.Evidence.First(n); known.Condition == chronicle.NotStarted && c.Evidence.Node(n).HasLines && first < span.To.At {
+					c.add(n, Interval{Span: claim.Span{From: claim.At(first), To: span.To, Open: span.Open}, Condition: chronicle.Starting})
+					span = claim.Between(span.From.At, first)
+				}
 				known.Span, known.Open = span, false
 				c.add(n, known)
+				if known.Condition == chronicle.CutOff && len(nodes) > 1 && !span.Open {
+					c.markUntilHeard(n, span.To)
+				}
 			}
 			if f.Kind == claim.StoppedAnswering {
 				c.markUnnoticed(f, n)
@@ -151,6 +159,24 @@ func (c *cluster) markFaults() {
 	}
 }
 
+// markUntilHeard marks a node that was cut off together with others, if it stays silent when the first of those is back.
+func (c *cluster) markUntilHeard(n roster.NodeIndex, healed claim.Moment) {
+	since := healed.At - threshold.PromptRead
+	silence := claim.Unended(healed, c.end)
+	for _, sign := range []*timeline.Fact{c.Evidence.About(n).From(since).Find(c.Evidence.ShowsUp), c.Evidence.Own(n).From(since).First()} {
+		if sign != nil && sign.At <= silence.To.At {
+			silence = claim.Span{From: healed, To: claim.At(sign.At)}
+		}
+	}
+	complaint := c.Evidence.About(n).Within(healed.At+betweenComplaints/2, silence.To.At).Find(timeline.MissesPeer)
+	switch {
+	case complaint != nil:
+		c.add(n, Interval{Span: silence, Condition: chronicle.Silent, Lines: []logfile.Ref{complaint.Ref}, onlyMissed: true})
+	case silence.Open || silence.To.At.Sub(healed.At) > betweenComplaints:
+		c.add(n, Interval{Span: silence, Condition: chronicle.Unknown, mayBeBack: true})
+	}
+}
+
 // markUnreached marks the times in which most peers failed to reach a node. If the witnesses may be the ones that were
 // cut off, the state of both sides is unknown.
 func (c *cluster) markUnreached() {
@@ -160,6 +186,9 @@ func (c *cluster) markUnreached() {
 		}
 		span := u.Span
 		span.Open = c.stillUnreached(u)
+		if u.OneSided && c.lacksRunningMajority(span.From.At) { // That explains why a leader steps down, and why nobody wins.
+			continue
+		}
 		if u.OneSided {
 			for _, n := range append(claim.Nodes{u.Node}, u.Witnesses...) {
 				c.add(n, Interval{Span: span, Condition: chronicle.Unknown})
@@ -172,6 +201,18 @@ func (c *cluster) markUnreached() {
 			c.add(u.Node, Interval{Span: claim.Unended(u.Span.To, c.end), Condition: chronicle.Unknown, mayBeBack: true})
 		}
 	}
+}
+
+// lacksRunningMajority reports whether at least half of the members are known not to run at a time.
+func (c *cluster) lacksRunningMajority(at corrected.Time) bool {
+	var absent claim.Nodes
+	for i := range c.faults {
+		f := &c.faults[i]
+		if k := conditionIn(f); (k == chronicle.Down || k == chronicle.NotStarted) && !f.Unconfirmed && f.Span().Overlaps(at, at) {
+			absent = append(absent, f.Had()...)
+		}
+	}
+	return !c.ofKudu() && 2*len(absent) >= len(c.Members)
 }
 
 // betweenComplaints is the longest time after which a node repeats that it cannot reach a peer, in microseconds.

@@ -113,7 +113,7 @@ func (c *cluster) obstaclesOfMasters() (all []Obstacle) {
 
 // reasons lists why a tablet may still be unhealthy when the logs end, with the worst reason first.
 var reasons = []claim.Kind{
-	claim.LacksMajority, claim.LacksOnlyReplica, claim.HeldInMaintenance, claim.LacksSpareServer, claim.AwaitsReplacement,
+	claim.LacksAnyReplica, claim.LacksMajority, claim.LacksOnlyReplica, claim.HeldInMaintenance, claim.LacksSpareServer, claim.AwaitsReplacement,
 }
 
 // noSpareServer matches the line in which a master finds no tablet server for a new replica:
@@ -174,6 +174,8 @@ func (c *cluster) reasonFor(s *tables.Spell, noSpare bool) claim.Kind {
 	}
 	comesBack := func(r query.TabletReplica) bool { return r.Status == query.ReplicaStarting }
 	switch last := s.Last(); {
+	case s.Gone != 0:
+		return claim.LacksAnyReplica
 	case s.Health == query.Unavailable && len(last.Replicas) == 1:
 		return claim.LacksOnlyReplica
 	case s.Health == query.Unavailable:
@@ -203,12 +205,18 @@ func (c *cluster) obstacle(reason claim.Kind, intervals []*tables.Spell) Obstacl
 		return len(c.Evidence.Wipes(n)) == 0 || c.isMissing(n)
 	})
 	unavailable := intervals[0].Health == query.Unavailable
-	why := claim.New(reason).Of(lost...).With("wiped", claim.Flag(len(emptied) == len(lost))).With("emptied", emptied)
+	isOnly := every(intervals, func(s *tables.Spell) bool { return len(s.Last().Replicas) == 1 })
+	why := claim.New(reason).Of(lost...).With("several", claim.Flag(len(lost) > 1)).With("emptied", emptied).With("only", claim.Flag(isOnly))
 	says := claim.New(claim.EndTablets).Of(lost...).
 		With("count", claim.Count{N: len(intervals), Bound: c.Tables.HarmOf(intervals).Bound()}).
 		With("tables", claim.If(!names[""] && len(names) <= maxTables, named)).
 		With("unavailable", claim.Flag(unavailable)).
 		With("why", why)
+	if reason == claim.LacksAnyReplica && isOnly {
+		reason = claim.LacksOnlyReplica
+	} else if reason == claim.LacksAnyReplica {
+		reason = claim.LacksMajority
+	}
 	return Obstacle{Claim: says, Advice: claim.Advice(reason), Outage: unavailable}
 }
 

@@ -28,6 +28,15 @@ type Outage struct {
 	Table  string
 	Count  int // Count is the number of affected tablets or requests.
 	Total  int // Total is the number of tablets in the table, or 0 if that is unknown.
+	// earliest is set if the outage may have begun well before its claim does, at a time that no node was left to log.
+	earliest claim.Moment
+}
+
+// shown returns the time for which the outage is drawn.
+func (o *Outage) shown() claim.Span {
+	span := o.Span()
+	span.From = cmp.Or(o.earliest, span.From)
+	return span
 }
 
 func (c *cluster) findOutages() {
@@ -244,8 +253,8 @@ func appendJoined(all []Outage, o Outage) []Outage {
 	return all
 }
 
-// extendToSilence corrects the start of a time without a leader during which the whole cluster was down. No node was running to log such
-// an outage, so it seems to begin at the restart. Its start is moved back to the last line logged before the stop.
+// extendToSilence finds the earliest start of a time without a leader during which the whole cluster was down. No node was
+// running to log such an outage, so it seems to begin at the restart. It is drawn from the last line before the stop.
 func (c *cluster) extendToSilence() {
 	for _, f := range c.faults {
 		if f.Whole == nil {
@@ -254,9 +263,7 @@ func (c *cluster) extendToSilence() {
 		for i := range c.Outages {
 			o := &c.Outages[i]
 			if o.What == chronicle.NoLeader && f.Whole.From < o.From() && o.From() <= f.Whole.To+threshold.TooLate {
-				span := o.Span()
-				span.From = claim.Moment{At: f.Whole.From, Bound: claim.Lower}
-				o.Claim = o.Over(span)
+				o.earliest = claim.Moment{At: f.Whole.From, Bound: claim.Lower}
 			}
 		}
 	}
@@ -270,6 +277,11 @@ func (c *cluster) addClients() {
 		f := &c.Findings[i]
 		if f.Cluster == c.number && check.Contradicts(f.Kind) {
 			wrong = append(wrong, corrected.Span{From: f.Claim.To(), To: f.Claim.To()})
+		}
+		// Without a client history, only the servers' lines show which requests failed.
+		ofServer := f.Claim.Kind == claim.RequestsTimedOut || f.Claim.Kind == claim.ReportedTimeouts
+		if f.Cluster == c.number && ofServer && f.Grave && len(failed) == 0 && !c.Causes.Calm(c.number, f.Began) {
+			c.Outages = append(c.Outages, Outage{Claim: f.Claim.During(f.Began, f.Claim.To()), What: chronicle.FailedRequests})
 		}
 	}
 	c.addRequests(chronicle.FailedRequests, failed)

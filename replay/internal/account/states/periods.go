@@ -84,10 +84,10 @@ func (c *cluster) periodOf(n roster.NodeIndex, i Interval) chronicle.Period {
 		}
 	case i.Condition == chronicle.CutOff:
 		p.Side, p.Partly = c.sideOf(n, i), c.isHeardAcross(n, i)
-	case i.fault != nil && i.Trouble != "" && (!isWithheld || i.fault.Stated()):
-		// A trouble without a fault is a harm, such as the time in which a ring's node dropped messages.
+	case i.Trouble != "" && (!isWithheld || i.fault.Stated()):
 		p.Condition = i.Trouble
 	}
+	p.Inferred = p.Inferred && p.Condition != chronicle.Silent // The peers' lines state that the node did not answer.
 	return p
 }
 
@@ -130,6 +130,11 @@ func (c *cluster) sideOf(n roster.NodeIndex, cut Interval) int {
 // isHeardAcross reports whether a message passed between a node and the other side of its cut, well within the time of
 // that cut. A closed port has that effect, since it stops only the connections of one direction.
 func (c *cluster) isHeardAcross(n roster.NodeIndex, cut Interval) bool {
+	if cut.fault != nil { // The interval is only a part of the cut if the node stepped down meanwhile.
+		if i := slices.IndexFunc(cut.fault.Spans, func(s claim.Span) bool { return s.Overlaps(cut.From.At, cut.From.At) }); i >= 0 {
+			cut.Span = cut.fault.Spans[i]
+		}
+	}
 	from, until := cut.From.At+threshold.TooLate, cut.To.At-threshold.CauseEstimate
 	passes := func(link evidence.Link) bool {
 		contact, heard := c.Evidence.Heard(link, from)

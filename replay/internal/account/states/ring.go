@@ -39,14 +39,6 @@ func (c *cluster) markRing() {
 			c.add(f.Nodes[0], Interval{Span: claim.Between(f.Began().At, f.From()), Condition: chronicle.Stopping, Lines: f.Lines})
 		}
 	}
-	for i := range c.Findings {
-		says := &c.Findings[i].Claim
-		if c.Findings[i].Cluster == c.number && (says.Kind == claim.ReportedDrops || says.Kind == claim.ReportedTimeouts) {
-			within, _ := says.Value("within").(claim.Length)
-			covered := c.between(says.To().Add(-within.US), says.To())
-			c.add(says.Nodes[0], Interval{Span: covered, Trouble: chronicle.LogsError, Lines: says.Lines})
-		}
-	}
 }
 
 // markStart marks the time before a process served. If no line shows that its start either finished or failed, its

@@ -39,9 +39,10 @@ type candidate struct {
 	// then is a second sentence, or zero.
 	then claim.Claim
 	// tellsHarm is true if the sentences are about the harm that the picture shows.
-	tellsHarm bool
-	nodes     []chronicle.NodeRef
-	events    []int
+	tellsHarm  bool
+	tellsFault bool // tellsFault is true if they have the brief's words for a fault, and not only a node's state.
+	nodes      []chronicle.NodeRef
+	events     []int
 	// earlier is a candidate that shares this one's stop, because it came just before and there was no room for both.
 	earlier *candidate
 }

@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
+	"tabletop/replay/internal/account/observe"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
@@ -14,8 +15,16 @@ import (
 
 func (s *search) opening() stop {
 	at := max(s.from, s.firstSign()-threshold.TooLate)
+	if s.incident.From <= s.cluster.Extent.From {
+		at = s.from
+	}
 	for _, c := range s.changes() {
 		at = max(0, min(at, c.from-1))
+	}
+	for _, cut := range s.Cuts {
+		if cut.From > 0 {
+			at = min(at, cut.From-1)
+		}
 	}
 	// A harm may be dated just before its fault, whose time is an estimate.
 	for _, o := range s.Outages {
@@ -32,7 +41,7 @@ func (s *search) opening() stop {
 	first := s.incident.Faults[0]
 	says := claim.New(claim.NowBefore).
 		With("noticedLate", claim.Flag(first.Span().From.Bound == claim.Upper || first.Kind == claim.StoppedAnswering)).
-		With("rolling", claim.Flag(s.incident.Rolling != nil))
+		With("subject", s.subject())
 	// Logs may begin when the incident is already under way.
 	if s.corrected(at) >= s.incident.From || s.harmAt(at).Kind != claim.None {
 		says = says.As(claim.NowAtFirst)
@@ -42,6 +51,17 @@ func (s *search) opening() stop {
 		stop.note = "That " + s.Node(leader).Name + " still leads is inferred, because an idle leader writes no line."
 	}
 	return stop
+}
+
+// subject says what the story is about.
+func (s *search) subject() claim.Quote {
+	switch {
+	case s.incident.Rolling != nil:
+		return "rolling restart"
+	case s.incident.Work != nil:
+		return "change of members"
+	}
+	return "incident"
 }
 
 // firstSign returns when anything first happens in the story. That may be long after its start, which is at the last line
@@ -71,27 +91,31 @@ func (s *search) ending(at trace.Time) stop {
 	stop := stop{Stop: chronicle.Stop{At: at, Phase: trace.PhaseEnd}}
 	stop.watch = s.watch(stop.Stop)
 	isOpen := isUnended(n) || s.anyStaysUnknown(now)
-	hadSlowDisk := n.Cause.Cause == report.CauseSlowDisk // No line says that a disk is fast again.
+	// No line says that a disk is fast again, and none need say that a link works.
+	endIsUnlogged := n.Cause.Cause == report.CauseSlowDisk || n.Cause.Cause == report.CauseLink && n.Cause.Span().To.Bound == claim.Lower
 	// A cluster whose leader is unknown is not known to have recovered.
 	serves := now.Leader() != 0 || s.System == chronicle.Ring || s.IsOfTablets()
-	hasEnded := !hadSlowDisk && !isOpen && len(n.Obstacles) == 0 && n.Cause.Kind != claim.Unrecognised
-	isOver := hasEnded && serves && now.IsHealthy()
+	hasEnded := !endIsUnlogged && !isOpen && len(n.Obstacles) == 0 && n.Cause.Kind != claim.Unrecognised
+	harmGoesOn := slices.ContainsFunc(n.Observed, func(o *observe.Observation) bool {
+		return phases[o.Kind] == trace.PhaseHarm && o.Kind != claim.WroteDrops && s.time(o.To) > at+threshold.TooLate
+	})
+	isOver := hasEnded && serves && now.IsHealthy() && !harmGoesOn
 	logsGoOn := s.corrected(at) < s.cluster.Extent.To-threshold.ReorderWindow
 	// The brief and the post-mortem open with this claim.
 	atEnd := s.cluster.End.Says.With("when", nil)
 
-	says := claim.New(claim.NowAfter).With("state", claim.Quote(now.Summary())).With("rolling", claim.Flag(n.Rolling != nil))
+	says := claim.New(claim.NowAfter).With("state", claim.Quote(now.Summary())).With("subject", s.subject())
 	var doubt, outlook claim.Claim
 	switch {
 	case isOver:
 		says = says.As(claim.NowIsOver)
-	case hadSlowDisk && logsGoOn && now.IsHealthy():
+	case endIsUnlogged && logsGoOn && now.IsHealthy():
 		says, isOpen = says.As(claim.NowAfterLastSign), false
 	case !logsGoOn && s.cluster.End.Unknown():
 		says = atEnd
 	case !logsGoOn:
 		says = says.As(claim.NowLogsEnd)
-	case isOpen || !now.IsHealthy():
+	case isOpen || harmGoesOn || !now.IsHealthy():
 		says = says.As(claim.NowAtLast)
 	}
 	if now.IsHealthy() && isOpen && n.Names(n.Cause) {
@@ -132,8 +156,8 @@ func (s *search) inAll() string {
 func (s *search) withoutHarm() string {
 	var sentences []string
 	n := s.incident
-	wasHarmless := n.WorstHarm.Kind == claim.NoHarmLogged || n.WorstHarm.Kind == claim.WasAway
-	if wasHarmless && n.Diagnosed() && n.Cause.Cause != report.CauseError {
+	// Nobody is served while the only node is away.
+	if len(s.members) > 1 && n.Diagnosed() && n.Cause.Cause != report.CauseError {
 		noHarm := claim.New(claim.NoHarmLogged).Of(n.Cause.Nodes...).During(n.From, n.To)
 		for _, says := range slices.Concat(claim.Claims{noHarm}, n.Course) {
 			sentences = append(sentences, s.sentence(says, false))

@@ -1,12 +1,14 @@
 package story
 
 import (
+	"cmp"
 	"slices"
 
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/loglines"
 	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
@@ -81,7 +83,8 @@ var sources = []struct {
 	{chronicle.Remark, stating(text.StepsDown, isOfMainGroup)},
 	{chronicle.Remark, evidence.OfKind(text.SlowDisk)},
 	{chronicle.Remark, stating(text.Slow, func(f *timeline.Fact) bool { return f.Statement.Text == text.ReadIndex })},
-	{chronicle.TimedOut, ofReason(text.ReasonTimedOut)},
+	{chronicle.TimedOut, evidence.FailedRequests},
+	{chronicle.HigherTerm, stating(text.HearsTerm, func(f *timeline.Fact) bool { return isOfMainGroup(f) && f.Peer != roster.None })},
 	{chronicle.Dropped, ofReason(text.ReasonDropped)},
 	{chronicle.Hints, handoffs},
 }
@@ -160,8 +163,13 @@ func (w *writer) cite(kind chronicle.EventKind, f *timeline.Fact) {
 		e.From, e.To = e.To, e.From
 	case chronicle.VoteRequest, chronicle.HigherTerm:
 		e.From, e.To, e.Term = e.To, e.From, f.Statement.Term
+		if kind == chronicle.HigherTerm && (e.From == 0 || !w.Moment(e.At-threshold.PromptRead).State(e.To).Leads) {
+			return // A higher term matters only to a leader.
+		}
 	case chronicle.Campaign, chronicle.Elected, chronicle.Remark, chronicle.TimedOut, chronicle.Dropped:
-		e.To = 0
+		if e.To = 0; f.Statement.Reason == text.ReasonRequestFailed {
+			e.Words = "request failed"
+		}
 	case chronicle.FailedCall:
 		e.Words = whyFailed(f.Statement.Reason)
 	}
@@ -196,20 +204,24 @@ func (w *writer) citeChanges() {
 func (w *writer) citeChange(n roster.NodeIndex, before, now chronicle.Period) {
 	at := w.corrected(now.From)
 	own := w.Evidence.Own(n).Within(at-threshold.ReorderWindow, at+threshold.TooLate)
-	isWritten := func(f *timeline.Fact) bool { return f.Says(f.Kind) }
 	// The first line of a Kudu process only heads a list of flags.
-	showsStart := func(f *timeline.Fact) bool { return f.Says(text.Named) || f.Statement.Reason == text.ReasonServes }
+	showsStart := func(f *timeline.Fact) bool {
+		isNamed := f.Says(text.Named) || f.Statement.Reason == text.ReasonServes
+		return w.System == chronicle.Catalog && isNamed || w.System != chronicle.Catalog && f.Says(text.Start)
+	}
 	var line *timeline.Fact
 	switch {
 	case now.Condition == chronicle.Paused:
 		remark := chronicle.Event{At: now.From, Kind: chronicle.Remark, From: w.refs[n]}
 		w.cited = append(w.cited, cited{Event: remark, ref: logfile.NoLine, silent: &silence{node: n, at: at + threshold.PromptRead}})
-	case before.Condition.HasEnded() && w.System == chronicle.Catalog && own.Find(showsStart) != nil:
-		line = own.Find(showsStart)
-	case now.Condition == chronicle.Runs, now.Condition == chronicle.Starting:
-		line = own.Find(isWritten)
-	default:
+	case now.Condition != chronicle.Runs && now.Condition != chronicle.Starting:
 		line = w.factOf(w.cluster.Nodes[n].At(at).Lines, at)
+	case before.Condition.HasEnded(), before.Condition == chronicle.NotStarted:
+		line = w.Evidence.Own(n).Within(at-threshold.ReorderWindow, at+threshold.CauseEstimate).Find(showsStart)
+	case before.Condition == chronicle.CutOff, before.Condition == chronicle.Silent:
+		line = cmp.Or(w.Evidence.About(n).Within(at-threshold.ReorderWindow, at+threshold.TooLate).Find(w.Evidence.ShowsUp), own.Find(showsContact))
+	default:
+		line = own.Find(func(f *timeline.Fact) bool { return f.Says(f.Kind) })
 	}
 	switch {
 	case line == nil:
@@ -217,15 +229,30 @@ func (w *writer) citeChange(n roster.NodeIndex, before, now chronicle.Period) {
 		w.cite(chronicle.FailedCall, line)
 	default:
 		remark := chronicle.Event{At: w.time(line.At), Kind: chronicle.Remark, From: w.refs[line.Node], To: w.refs[n]}
+		isThen := func(wipe evidence.Wipe) bool { return max(wipe.At.Sub(at), at.Sub(wipe.At)) < threshold.CauseEstimate }
+		isBack := before.Condition.HasEnded() || now.Condition == chronicle.NoVote
+		if isBack && line.Node == n && slices.ContainsFunc(w.Evidence.Wipes(n), isThen) {
+			remark.Words = "empty disk"
+		}
 		w.cited = append(w.cited, cited{Event: remark, ref: line.Ref})
 	}
 }
 
+func showsContact(f *timeline.Fact) bool { return f.Says(f.Kind) && timeline.ShowsPeerRan(f) }
+
 // citeFaults cites the first line of each fault, for those that change no node's condition.
 func (w *writer) citeFaults() {
 	for i := range w.faults {
-		if f := w.factOf(w.faults[i].Lines, w.faults[i].From()); f != nil && w.faults[i].isNamed() {
-			w.cite(chronicle.Remark, f)
+		if f := w.factOf(w.faults[i].Lines, w.faults[i].From()); f != nil && w.faults[i].isNamed() && w.refs[f.Node] != 0 {
+			remark := chronicle.Event{At: w.time(f.At), Kind: chronicle.Remark, From: w.refs[f.Node], To: w.refs[f.Peer]}
+			if says := w.faults[i].Claim; slices.Contains(says.Nodes, f.Node) {
+				operation, isPlanned := says.Value("operation").(claim.Claim)
+				if isPlanned {
+					says = operation
+				}
+				remark.Words = w.Teller.Words.Label(says)
+			}
+			w.cited = append(w.cited, cited{Event: remark, ref: f.Ref})
 		}
 	}
 }

@@ -186,9 +186,34 @@ func (s *search) beginningOf(f *fault, at trace.Time) claim.Claim {
 	says := f.As(cmp.Or(presentKinds[f.Kind], f.Kind)).With("oneLink", claim.Flag(len(f.Links) == 1))
 	if i, _ := spanNear(f, s.corrected(at)); i > 0 {
 		says = says.Over(f.Spans[i]).With("again", claim.Flag(true))
-		says.Lines = nil // They may be those of another span.
+		says = withoutLines(says) // They may be those of another span.
 	}
-	return says.Shortened().With("earlier", claim.Flag(true))
+	// A node's last line is the earliest time of its fault. A peer's first complaint is the latest.
+	return says.Shortened().With("later", claim.Flag(f.Span().From.Bound == claim.Lower))
+}
+
+// withoutLines removes a claim's lines, unless it quotes an error from them.
+func withoutLines(says claim.Claim) claim.Claim {
+	if says.Value("error") == nil {
+		says.Lines = nil
+	}
+	return says
+}
+
+// isToldAsFault reports whether the brief's sentence about a change's fault also describes the picture of that change.
+func (s *search) isToldAsFault(c change) bool {
+	f := c.fault
+	switch {
+	case f == nil, !f.isNamed(), f.Kind == claim.Restarted:
+		return false
+	case c.is == chronicle.Stopping:
+		return f.Cause != report.CauseShutdown
+	case f.Kind == claim.StoppedAnswering:
+		return !c.is.HasEnded()
+	case f.Value("unreached") != nil: // The others may miss a node only long after they first lost contact with anybody.
+		return c.from-s.time(f.From()) < threshold.CauseEstimate
+	}
+	return c.is != chronicle.NoVote && c.is != chronicle.Sealed && c.is != chronicle.Removed
 }
 
 // onsetOf returns the caption of a fault.
@@ -197,9 +222,7 @@ func (s *search) onsetOf(c change) claim.Claim {
 	if c.inferred {
 		says.Basis = claim.Inferred
 	}
-	isOfMembership := c.is == chronicle.NoVote || c.is == chronicle.Sealed || c.is == chronicle.Removed
-	onlyBeginsToStop := c.is == chronicle.Stopping && c.fault != nil && c.fault.Cause == report.CauseShutdown
-	if c.fault != nil && c.fault.isNamed() && !isOfMembership && !onlyBeginsToStop {
+	if s.isToldAsFault(c) {
 		says = s.beginningOf(c.fault, c.from)
 	}
 	if len(c.nodes) > 1 { // The times and measures are those of one node.
@@ -207,7 +230,8 @@ func (s *search) onsetOf(c change) claim.Claim {
 		if c.is == chronicle.SlowDisk {
 			says = says.With("longest", nil)
 		}
-		says.Vague, says.Lines = true, nil
+		says.Vague = true
+		says = withoutLines(says)
 	}
 	says = says.With("partly", claim.Flag(s.Moment(c.to).State(c.nodes[0]).Partly))
 	if leader := s.lastLeader(c.from); slices.Contains(c.nodes, leader) {
@@ -218,7 +242,7 @@ func (s *search) onsetOf(c change) claim.Claim {
 }
 
 func (s *search) addFault(c change, isAgain bool) {
-	fault := candidate{phase: trace.PhaseFault, weight: important, nodes: c.nodes, says: s.onsetOf(c)}
+	fault := candidate{phase: trace.PhaseFault, weight: important, nodes: c.nodes, says: s.onsetOf(c), tellsFault: s.isToldAsFault(c)}
 	steps := s.incident.Rolling
 	switch {
 	case c.was.IsAway() && c.was != chronicle.Starting:
@@ -230,7 +254,7 @@ func (s *search) addFault(c change, isAgain bool) {
 			With("count", claim.Counted(len(steps)))
 	case isAgain:
 		fault.weight = minor
-	case s.isBlamed(c.fault):
+	case s.isBlamed(c.fault), c.is == chronicle.Removed && s.incident.Work != nil:
 		fault.weight = vital
 	case c.is.TakesPart():
 		fault.weight = useful
@@ -241,6 +265,11 @@ func (s *search) addFault(c change, isAgain bool) {
 		missesOthers := c.is == chronicle.CutOff && (e.Kind == chronicle.FailedCall || e.Kind == chronicle.Campaign)
 		return isMissed || isOwn && (missesOthers || e.Kind == chronicle.Remark)
 	})
+	if c.fault != nil && c.fault.Stated() && len(c.nodes) == 1 && c.is.HasEnded() { // Its own line says more than a peer's.
+		s.showLine(&fault, 0)
+	} else if fault.tellsFault && c.is.TakesPart() { // The node logs other things too while it runs.
+		s.showLine(&fault, threshold.TooLate)
+	}
 	if s.majorityLostAt(c.from-1).Kind == claim.None {
 		fault.then = s.majorityLostAt(fault.at)
 	}
@@ -302,7 +331,8 @@ func (s *search) nextChange(after trace.Time) trace.Time {
 func (s *search) addReturn(c change, repeats bool) {
 	back := candidate{phase: trace.PhaseReturn, weight: useful, nodes: c.nodes}
 	back.at, back.events = s.evidenceOf(c, func(e chronicle.Event) bool {
-		return e.Kind == chronicle.Remark && slices.Contains(c.nodes, e.From)
+		// Other remarks of that time, such as a slow read, would not show that the node is back.
+		return e.Kind == chronicle.Remark && slices.Contains(c.nodes, e.To) && e.At >= c.from-threshold.ReorderWindow
 	})
 	back.says = s.claimAt(returns[c.was], back.at, back.events, c.nodes...).
 		With("wiped", claim.Flag(len(c.nodes) == 1 && c.fault != nil && c.fault.Wipe != nil)).
@@ -349,7 +379,11 @@ func (s *search) addLinks() {
 			if k == len(f.Spans)-1 {
 				back.weight = important
 			}
-			back.says = s.claimAt(claim.NowHealed, during.To, nil, back.nodes...).
+			ending := claim.NowHealed
+			if span.To.Bound == claim.Lower { // The complaints end, but no line shows that a message got through.
+				ending = claim.NowLastSign
+			}
+			back.says = s.claimAt(ending, during.To, nil, back.nodes...).
 				With("ends", claim.If(len(f.Links) == 1, ends)).
 				With("injected", claim.Flag(f.Injected))
 			s.add(back)
@@ -358,7 +392,7 @@ func (s *search) addLinks() {
 }
 
 func (s *search) addCut(f *fault, ends []chronicle.NodeRef, during chronicle.Span, isAgain bool) {
-	cut := candidate{phase: trace.PhaseFault, weight: important, nodes: ends, says: s.beginningOf(f, during.From)}
+	cut := candidate{phase: trace.PhaseFault, weight: important, nodes: ends, says: s.beginningOf(f, during.From), tellsFault: true}
 	if isAgain {
 		cut.weight = minor
 	} else if s.isBlamed(f) {
@@ -380,17 +414,18 @@ func (s *search) addOtherFaults() {
 		isTold := func(c candidate) bool {
 			isOfNode := slices.ContainsFunc(c.nodes, func(n chronicle.NodeRef) bool { return slices.Contains(nodes, n) })
 			isThen := during.Overlaps(c.at-threshold.CauseEstimate, c.at+trace.Time(f.Notice)+threshold.CauseEstimate)
-			return c.phase == trace.PhaseFault && isOfNode && isThen
+			// That a node is away says enough of most faults, but not of planned work, nor of lost contact that came first.
+			saysEnough := c.tellsFault || f.Cause != report.CauseMaintenance && f.Value("unreached") == nil
+			return c.phase == trace.PhaseFault && isOfNode && isThen && saysEnough
 		}
-		if !f.isNamed() && !slices.Contains(s.incident.Blamed, f.whole) || f.Kind == claim.Unrecognised || f.Kind == claim.Withheld {
-			continue
-		}
-		if slices.ContainsFunc(s.candidates, isTold) {
+		isNoEvent := f.Kind == claim.Unrecognised || f.Kind == claim.Withheld || f.Kind == claim.MembersChanged
+		if isNoEvent || !f.isNamed() || slices.ContainsFunc(s.candidates, isTold) {
 			continue
 		}
 		other := candidate{at: during.From, phase: trace.PhaseFault, weight: important, nodes: nodes, says: s.beginningOf(f, during.From)}
+		other.tellsFault = true
 		if s.isBlamed(f) {
-			other.weight = vital
+			other.at, other.weight = max(other.at, s.from), vital
 		}
 		s.showLine(&other, threshold.TooLate)
 		s.add(other)

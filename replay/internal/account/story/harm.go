@@ -20,20 +20,34 @@ func (s *search) addHarms() {
 	if s.incident.Rolling != nil { // The stop of each restart tells what that one cost.
 		return
 	}
+	s.addLostTablets()
 	s.addWrongAnswer()
 	s.addOutage(func(o chronicle.Outage) bool { return o.Kind.IsOfCluster() })
 	s.addWorstOfTablets()
-	s.addOutage(func(o chronicle.Outage) bool { return len(o.Nodes) > 0 })
+	s.addOutage(isOfMembers)
 	s.addOverlap()
 	s.addFailedRequest()
-	for _, i := range s.find(s.from, s.to, 1, ofKind(chronicle.Dropped)) {
-		if drops := s.incident.Drops; len(drops) > 0 {
-			s.addHarmOfLine(i, incidents.Dropped(drops).With("inAll", claim.Flag(len(drops) > 1)))
-		}
+	harms, _ := s.incident.Damage.Value("what").(claim.Claims)
+	timeouts := slices.IndexFunc(harms, func(harm claim.Claim) bool { return harm.Kind == claim.TimedOutAt })
+	if drops := s.incident.Drops; len(drops) > 0 {
+		isSum := len(drops) > 1 || drops[0].To() > drops[0].From()
+		s.addHarmOfLine(chronicle.Dropped, incidents.Dropped(drops).Over(drops[0].Span()).With("inAll", claim.Flag(isSum)), filler)
 	}
-	for _, i := range s.find(s.from, s.to, 1, ofKind(chronicle.TimedOut)) {
-		s.addHarmOfLine(i, s.claimAt(claim.TimedOutAt, s.Events[i].At, []int{i}, s.Events[i].From))
+	if slow := slices.IndexFunc(harms, func(harm claim.Claim) bool { return harm.Kind == claim.SlowAt }); slow >= 0 {
+		at := s.afterItsFault(s.span(harms[slow].Span()))
+		s.add(candidate{at: at, phase: trace.PhaseHarm, weight: s.weightOfHarm(useful), says: harms[slow], nodes: s.refsOf(harms[slow].Nodes)})
 	}
+	if timeouts >= 0 {
+		s.addHarmOfLine(chronicle.TimedOut, harms[timeouts], essential)
+	} else if first := s.find(s.from, s.to, 1, ofKind(chronicle.TimedOut)); len(first) > 0 {
+		e := s.Events[first[0]]
+		s.addHarmOfLine(e.Kind, s.claimAt(claim.TimedOutAt, e.At, first, e.From).With("otherError", claim.Flag(e.Words != "")), filler)
+	}
+}
+
+// isOfMembers reports whether an outage is a state of some members that run.
+func isOfMembers(o chronicle.Outage) bool {
+	return o.Kind == chronicle.AnswersNoReads || o.Kind == chronicle.KnowsNoLeader
 }
 
 // harmAt returns the gravest harm that the picture shows at a time, or the zero claim.
@@ -53,7 +67,7 @@ func (s *search) harmAt(at trace.Time) claim.Claim {
 		return health(now.TabletCounts())
 	}
 	for i, o := range s.Outages {
-		if o.Has(at) && len(o.Nodes) > 0 && len(now.Suffering(o.Kind)) > 0 {
+		if o.Has(at) && isOfMembers(o) && len(now.Suffering(o.Kind)) > 0 {
 			return s.claimOfOutage(i)
 		}
 	}
@@ -76,12 +90,13 @@ func health(t chronicle.TabletCounts) claim.Claim {
 }
 
 // majorityLostAt says that too few voters are left at a time, or returns the zero claim. Their leader takes a moment to
-// notice that. Only a process that has ended or is paused counts, since any other node may still vote.
+// notice that. Only a process that does not run counts, since any other node may still vote.
 func (s *search) majorityLostAt(at trace.Time) claim.Claim {
 	now := s.Moment(at)
-	members := now.Members()
+	members := now.Voters()
 	left := slices.DeleteFunc(slices.Clone(members), func(n chronicle.NodeRef) bool {
-		return now.State(n).Condition.HasEnded() || now.State(n).Condition == chronicle.Paused
+		k := now.State(n).Condition
+		return k.HasEnded() || k == chronicle.Paused || k == chronicle.NotStarted
 	})
 	// Some members may be learners, so the report must confirm that an outage follows.
 	follows := func(o chronicle.Outage) bool {
@@ -103,7 +118,7 @@ func (s *search) claimOfOutage(i int) claim.Claim {
 	o := s.outages[i]
 	switch o.Kind {
 	case claim.NoLeader:
-		return o.As(claim.NowLeaderless).With("masters", claim.Flag(s.System == chronicle.Catalog))
+		return s.incident.Supported(o.As(claim.NowLeaderless)).With("masters", claim.Flag(s.System == chronicle.Catalog))
 	case claim.None: // It is a further member's view of another outage.
 		return o.As(claim.KnewNoLeader).Shortened()
 	}
@@ -135,13 +150,14 @@ func (s *search) weightOfHarm(otherwise weight) weight {
 	return vital
 }
 
-func (s *search) addHarmOfLine(i int, says claim.Claim) {
-	e := s.Events[i]
-	harm := candidate{at: e.At, phase: trace.PhaseHarm, weight: s.weightOfHarm(filler), says: says, events: []int{i}}
-	if !e.Kind.IsOfClient() {
-		harm.nodes = []chronicle.NodeRef{e.From}
+// addHarmOfLine adds a harm at the first line of some kind that one of its nodes wrote in its time.
+func (s *search) addHarmOfLine(kind chronicle.EventKind, says claim.Claim, otherwise weight) {
+	nodes := s.refsOf(says.Nodes)
+	shows := func(e chronicle.Event) bool { return e.Kind == kind && slices.Contains(nodes, e.From) }
+	for _, i := range s.find(max(s.from, s.time(says.From())), s.to, 1, shows) {
+		e := s.Events[i]
+		s.add(candidate{at: e.At, phase: trace.PhaseHarm, weight: s.weightOfHarm(otherwise), says: says, events: []int{i}, nodes: nodes})
 	}
-	s.add(harm)
 }
 
 // length returns for how much of the story a span lasts.
@@ -184,6 +200,7 @@ func (s *search) addOutage(chosen func(chronicle.Outage) bool) {
 	until := min(o.To-1, s.nextChange(harm.at)-1, harm.at+3*briefOutage)
 	if o.Kind == chronicle.NoLeader {
 		s.showCampaign(&harm, o, until)
+		harm.says = harm.says.With("resigned", s.resigned(longest))
 	} else if harm.events = s.find(harm.at, until, 1, showsSuffering(o)); len(harm.events) > 0 {
 		harm.at = s.Events[harm.events[0]].At
 	}
@@ -193,6 +210,16 @@ func (s *search) addOutage(chosen func(chronicle.Outage) bool) {
 	if harm.weight == vital {
 		s.keepReturnThatEnds(o.Span)
 	}
+}
+
+// resigned returns the leader that began an outage by stepping down for lack of a majority, if it logged that.
+func (s *search) resigned(outage int) claim.Nodes {
+	leader := s.nodesOf(s.lastLeader(s.Outages[outage].From - threshold.PromptRead))
+	hasResigned := func(why claim.Claim) bool { return why.Kind == claim.Resigned && slices.Contains(why.Nodes, leader[0]) }
+	if len(leader) > 0 && slices.ContainsFunc(s.outages[outage].Gap.Why, hasResigned) {
+		return leader
+	}
+	return nil
 }
 
 func showsSuffering(o chronicle.Outage) func(chronicle.Event) bool {
@@ -223,6 +250,16 @@ func (s *search) showCampaign(harm *candidate, o chronicle.Outage, until trace.T
 		harm.says = harm.says.With("loser", s.nodesOf(e.From))
 	} else {
 		harm.then = s.claimAt(claim.NowCampaigns, e.At, harm.events, e.From)
+	}
+}
+
+// addLostTablets adds the times at which tablets turned out to have no replica left.
+func (s *search) addLostTablets() {
+	for _, n := range s.incidentsDuring(s.number, s.covered) {
+		if gone := n.Harm.Gone(); gone.Kind != claim.None {
+			at := s.afterReturn(s.time(gone.From()) - 1)
+			s.add(candidate{at: max(at, s.time(gone.From())), phase: trace.PhaseHarm, weight: vital, says: gone.As(claim.NowGone), nodes: s.refsOf(gone.Nodes)})
+		}
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"tabletop/replay/internal/account/observe"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
@@ -38,7 +39,8 @@ func (s *search) findRemarks() []remark {
 	if s.incident.Rolling != nil {
 		return nil
 	}
-	return slices.Concat(s.remarksOnKudu(), s.remarksOnFindings(), s.remarksOnMembers(), s.campaignsInVain(), s.lastSigns(), s.observed())
+	return slices.Concat(s.remarksOnKudu(), s.remarksOnFindings(), s.remarksOnMembers(), s.toldToStop(), s.campaignsInVain(), s.lastSigns(),
+		s.observed())
 }
 
 func (s *search) remarksOnKudu() (all []remark) {
@@ -72,6 +74,10 @@ func (s *search) remarksOnFindings() (all []remark) {
 	n, seen := s.incident, map[string]bool{}
 	for _, i := range n.Findings {
 		f := &s.Findings[i]
+		if f.Claim.Kind == claim.SteppedDownForTerm && !incidents.OfOneTablet(f) {
+			all = append(all, remark{at: f.Claim.From(), phase: trace.PhaseHarm, weight: vital, says: f.Claim.Shortened()})
+			continue
+		}
 		addsLittle := n.Repeats(f) || slices.Contains(shownByStates, f.Kind) || !incidents.Matters(f) || incidents.OfOneTablet(f)
 		isOfAnswer := check.Contradicts(f.Kind) && len(s.contradiction(f)) > 0
 		if seen[f.Kind] || isOfAnswer || i != n.Told && (addsLittle || incidents.Slight(f)) {
@@ -92,10 +98,32 @@ func (s *search) remarksOnFindings() (all []remark) {
 	return all
 }
 
+// remarksOnMembers returns a remark on each change of members that no fault tells of.
 func (s *search) remarksOnMembers() (all []remark) {
-	for _, f := range s.cluster.MemberChanges {
-		if at := s.time(f.To()); s.from <= at && at <= s.to {
-			all = append(all, remark{at: f.To(), phase: trace.PhaseNoticed, weight: important, says: f.Shortened()})
+	steps, w := s.cluster.MemberChanges, important
+	if s.incident.Work != nil {
+		steps, w = s.incident.Work, vital
+	}
+	for _, step := range steps {
+		isFault := func(f fault) bool {
+			return f.whole.Kind != claim.MembersChanged && f.Shares(step.Nodes) && f.Span().Overlaps(step.From(), step.To()) &&
+				f.Cause == report.CauseMaintenance
+		}
+		isTold := step.Kind == claim.TakenOut || slices.ContainsFunc(s.faults, isFault) // A removal changes a node's condition.
+		if at := s.time(step.From()); s.from <= at && at <= s.to && !isTold {
+			all = append(all, remark{at: step.From(), phase: trace.PhaseNoticed, weight: w, says: step.Shortened()})
+		}
+	}
+	return all
+}
+
+// toldToStop returns a remark on each leader that is told to stop, because that is why it hands over before it goes down.
+func (s *search) toldToStop() (all []remark) {
+	for _, c := range s.incident.Changes {
+		signal := s.Evidence.Stated(c.Nodes[0], evidence.Stopping).Within(c.From()-threshold.TooLate, c.To()+threshold.TooLate).First()
+		if c.HandedOver && signal != nil && s.cluster.Nodes[c.Nodes[0]].At(signal.At).IsLeader() {
+			says := claim.New(claim.NowStopping).Of(c.Nodes[0]).During(signal.At, signal.At).By(signal.Ref)
+			all = append(all, remarkOn(says, trace.PhaseFault, important))
 		}
 	}
 	return all
@@ -151,18 +179,19 @@ func (s *search) lastSigns() (all []remark) {
 
 // phases has the phase for each kind of observation that does not belong to trace.PhaseNoticed.
 var phases = map[claim.Kind]trace.Phase{
-	claim.WroteElection:    trace.PhaseElection,
-	claim.WroteLeader:      trace.PhaseElection,
-	claim.WroteStepDown:    trace.PhaseElection,
-	claim.WroteResignation: trace.PhaseElection,
-	claim.WroteTimeout:     trace.PhaseHarm,
-	claim.WroteSlowRequest: trace.PhaseHarm,
-	claim.WroteSlowRead:    trace.PhaseHarm,
-	claim.WroteDrops:       trace.PhaseHarm,
-	claim.WroteNoLeader:    trace.PhaseHarm,
-	claim.WroteContact:     trace.PhaseRebuilt,
-	claim.WroteCopy:        trace.PhaseRebuilt,
-	claim.WroteNoSpare:     trace.PhaseRebuilt,
+	claim.WroteElection:      trace.PhaseElection,
+	claim.WroteLeader:        trace.PhaseElection,
+	claim.WroteStepDown:      trace.PhaseElection,
+	claim.WroteResignation:   trace.PhaseElection,
+	claim.WroteTimeout:       trace.PhaseHarm,
+	claim.WroteFailedRequest: trace.PhaseHarm,
+	claim.WroteSlowRequest:   trace.PhaseHarm,
+	claim.WroteSlowRead:      trace.PhaseHarm,
+	claim.WroteDrops:         trace.PhaseHarm,
+	claim.WroteNoLeader:      trace.PhaseHarm,
+	claim.WroteContact:       trace.PhaseRebuilt,
+	claim.WroteCopy:          trace.PhaseRebuilt,
+	claim.WroteNoSpare:       trace.PhaseRebuilt,
 }
 
 // observed returns remarks on what the nodes logged: its harm, and anything else if the cause is unknown.
@@ -183,6 +212,11 @@ func (s *search) observed() (all []remark) {
 		r.says = o.Says().With("lines", claim.If(o.UntoldCount() > 1, claim.Counted(o.Count))).With("until", claim.At(o.To))
 		isOfReturn := slices.Contains([]claim.Kind{claim.WroteStart, claim.WroteRegistration, claim.WroteNewIdentity}, o.Kind)
 		isNews := r.phase == trace.PhaseNoticed && !n.Diagnosed() && !isOfReturn
+		if o.Kind == claim.None && o == n.Logged { // The story has no line to show for it, so the sentence must quote that.
+			r.says = n.Title
+		} else if o.Kind == claim.None {
+			continue
+		}
 		if len(o.Writers) > 0 && (r.weight == essential || r.phase == trace.PhaseHarm || isNews) {
 			all = append(all, s.withoutStopped(r, o))
 		}
@@ -209,9 +243,11 @@ func (w *writer) citeRemarks(all []remark) {
 		if f == nil || w.refs[f.Node] == 0 || f.Kind == text.Start || r.at.Sub(f.At) > 2*threshold.CauseEstimate {
 			continue
 		}
-		remark := chronicle.Event{At: w.time(f.At), Kind: chronicle.Remark, From: w.refs[f.Node]}
+		remark := chronicle.Event{At: w.time(f.At), Kind: chronicle.Remark, From: w.refs[f.Node], To: w.refs[f.Peer]}
 		if len(r.says.Nodes) > 0 && r.says.Nodes[0] == f.Node {
 			remark.Words = w.Teller.Words.Label(r.says)
+		} else if len(r.says.Nodes) == 1 { // The line may give only the node's id, as that of a promotion does.
+			remark.To = w.refs[r.says.Nodes[0]]
 		}
 		w.cited = append(w.cited, cited{Event: remark, ref: f.Ref})
 	}
@@ -234,9 +270,18 @@ func (s *search) addRemarks() {
 		if r.standsIn && slices.ContainsFunc(s.candidates, isOfPhase) {
 			continue
 		}
+		isItsFault := func(c candidate) bool {
+			return c.phase == trace.PhaseFault && max(c.at-s.time(r.at), s.time(r.at)-c.at) < threshold.CauseEstimate
+		}
+		if r.says.Kind == claim.WroteUnreached && slices.ContainsFunc(s.candidates, isItsFault) {
+			continue
+		}
 		c := candidate{at: s.time(r.at), phase: r.phase, weight: r.weight, nodes: s.refsOf(r.says.Nodes), says: r.says}
 		if r.standsIn { // Its words may sum up some time, which must be over.
 			c.at = min(s.to, max(c.at, s.time(r.says.To())))
+		}
+		if c.says.Kind == claim.NowUndatedAnswer { // It is placed at the line with which the old leader wakes.
+			c.at = s.afterReturn(c.at - 1)
 		}
 		s.showLine(&c, threshold.TooLate)
 		hasSameLine := func(other candidate) bool { return len(c.events) > 0 && slices.Contains(other.events, c.events[0]) }

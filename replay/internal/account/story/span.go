@@ -37,6 +37,7 @@ func (t *Teller) spanOf(n *incidents.Incident) corrected.Span {
 	limit := corrected.Span{From: max(began, told.From.Add(-reach)), To: told.To.Add(reach)}
 	for before := (corrected.Span{}); before != told; {
 		before = told
+		told = t.aroundElections(n.Cluster, told)
 		for _, trouble := range c.Moment(cluster.Time(before.From)).Troubles() {
 			if from := began.Add(int64(trouble.From)); from > limit.From {
 				told.From = min(told.From, from-justBefore)
@@ -54,6 +55,22 @@ func (t *Teller) spanOf(n *incidents.Incident) corrected.Span {
 		}
 	}
 	return corrected.Span{From: max(told.From, began), To: max(told.To, began+1)}
+}
+
+// aroundElections widens a time whose edge lies within an election. The lines of one election are a moment apart, and the
+// picture between them has neither the old state nor the new one.
+func (t *Teller) aroundElections(cluster int, told corrected.Span) corrected.Span {
+	tracks := t.statesOf(cluster)
+	for _, n := range tracks.Members {
+		for _, edge := range []corrected.Time{told.From, told.To} {
+			for _, i := range tracks.Nodes[n].Within(corrected.Span{From: edge, To: edge + threshold.PromptRead}) {
+				if i.IsLeader() && i.From.At > edge {
+					told = corrected.Span{From: min(told.From, i.From.At-threshold.TooLate), To: max(told.To, i.From.At+1)}
+				}
+			}
+		}
+	}
+	return told
 }
 
 // ownSpan returns the time from just before an incident's first fault until the cluster has recovered from it.

@@ -74,7 +74,6 @@ func (t *Teller) Of(n *incidents.Incident) *Story {
 		}
 	}
 	w.citeLines()
-	w.citeHigherTerms()
 	w.citeClients(n)
 	s := &search{writer: w, incident: n, from: w.time(told.From), to: w.time(told.To)}
 	s.remarks = s.findRemarks()
@@ -102,6 +101,10 @@ func (w *writer) told(stop stop) Stop {
 		}
 	}
 	told.Shown, told.Lines = len(told.Lines), append(told.Lines, stop.lines...)
+	isSlow := func(n chronicle.NodeRef) bool { return w.Moment(stop.At).State(n).Condition == chronicle.SlowDisk }
+	if told.Shown == 0 && stop.Phase == trace.PhaseFault && slices.ContainsFunc(stop.Nodes, isSlow) {
+		told.Shown = len(told.Lines) // A slow sync is logged only when it is over.
+	}
 	return told
 }
 

@@ -3,10 +3,8 @@ package story
 import (
 	"slices"
 
-	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
-	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/text"
@@ -39,30 +37,13 @@ func (w *writer) citeCalls() {
 	}
 }
 
-// citeHigherTerms cites each line in which a running leader hears of the higher term that deposes it.
-func (w *writer) citeHigherTerms() {
-	var findings []int
-	for _, n := range w.incidentsDuring(w.number, w.covered) {
-		findings = append(findings, n.Findings...)
-	}
-	for _, i := range findings {
-		found := &w.Findings[i]
-		if found.Kind != check.LeaderDeposed || incidents.OfOneTablet(found) {
-			continue
-		}
-		heard := w.factOf(found.Claim.Lines[:1], found.Claim.From())
-		if heard != nil && heard.Says(text.HearsTerm) && w.refs[heard.Peer] != 0 {
-			w.cite(chronicle.HigherTerm, heard)
-		}
-	}
-}
-
 // addDeposals adds a stop for each leader that a higher term deposes, because that explains the outage which follows.
 func (s *search) addDeposals() {
 	const most = 3
 	for k, i := range s.find(s.from, s.to, most, ofKind(chronicle.HigherTerm)) {
 		e := s.Events[i]
-		if s.Moment(e.At-threshold.PromptRead).Leader() != e.To { // It led too briefly to end the outage.
+		// A leader that was already replaced, or that led too briefly to end an outage, begins none by stepping down.
+		if s.Moment(e.At-threshold.PromptRead).Leader() != e.To || s.Moment(e.At+threshold.PromptRead).Leader() != 0 {
 			continue
 		}
 		deposal := candidate{

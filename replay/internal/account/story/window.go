@@ -116,7 +116,9 @@ type fault struct {
 }
 
 // isNamed is false for a fault that the brief does not name, because the logs do not confirm it.
-func (f *fault) isNamed() bool { return f.of.Names(f.whole) || f.Kind == claim.StoppedAnswering }
+func (f *fault) isNamed() bool {
+	return f.of.Names(f.whole) || f.Kind == claim.StoppedAnswering || slices.Contains(f.of.Blamed, f.whole)
+}
 
 // findFaults returns each node's own fault for all of the cluster's incidents in the window's time.
 func (w *writer) findFaults() (all []fault) {
@@ -125,10 +127,8 @@ func (w *writer) findFaults() (all []fault) {
 			if n.To < w.covered.From && !f.Span().Open {
 				continue
 			}
-			// Of a node that only its peers tell of, the brief says just that it stopped answering.
-			isAsLogged := func(told *cause.Fault) bool {
-				return told.Kind == claim.StoppedAnswering && told.From() == f.From() && slices.Equal(told.Nodes, f.Nodes)
-			}
+			// Of a fault that may not be named, the brief says only what the lines show, such as that a node stopped answering.
+			isAsLogged := func(told *cause.Fault) bool { return told.From() == f.From() && slices.Equal(told.Nodes, f.Nodes) }
 			if i := slices.IndexFunc(n.Blamed, isAsLogged); i >= 0 {
 				f = n.Blamed[i]
 			}

@@ -233,20 +233,13 @@ func (c *cluster) lostBefore(l election.Leadership) (roster.NodeIndex, bool) {
 	return old, ok && old != l.Node
 }
 
-// mayBeAutomatic reports whether a finding removes or promotes a member that had failed. Consul's autopilot does both by
-// itself.
-func (c *cluster) mayBeAutomatic(f *analyze.Finding) bool {
-	failedBefore := func(n *incidents.Incident) bool { return n.From <= f.Claim.From() && n.Cause.Shares(f.Claim.Nodes) }
-	changesMembers := f.Claim.Kind == claim.TakenOut || f.Claim.Kind == claim.Promoted
-	return changesMembers && slices.ContainsFunc(c.incidents, failedBefore)
-}
-
 // plannedOperations returns a line that lists the planned operations which did no known harm.
 func (c *cluster) plannedOperations() []Line {
 	const most = 3
 	// Do not list a shutdown that was only a step in a larger operation, such as removing a member.
 	c.planned = slices.DeleteFunc(c.planned, func(f *analyze.Finding) bool {
-		return f.Claim.Kind == claim.StoppedByTool || f.Claim.Kind == claim.StoppedAfterRemoval || c.mayBeAutomatic(f)
+		isStep := f.Claim.Kind == claim.StoppedByTool || f.Claim.Kind == claim.StoppedAfterRemoval
+		return isStep || incidents.MayBeAutomatic(f.Claim, c.incidents)
 	})
 	if len(c.planned) == 0 {
 		return nil

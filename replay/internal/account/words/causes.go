@@ -14,6 +14,7 @@ const (
 	// away says how long a process was down, or that it still is.
 	away = "[{closed}{once}{!startFailed}[{!outOfService} and {nodes:was|were} down for {length}]" +
 		"[ and was out of service for {outOfService}]]" +
+		"[{beforeServing} before it had finished starting]" +
 		repeatedly +
 		noRestart +
 		emptied
@@ -179,10 +180,11 @@ var causeSentences = map[claim.Kind]string{
 	claim.StillForming: "the cluster had just been started, and took {length} to elect its first leader" +
 		"[. {joiners} could not join it at first[, and waited {wait} to try again]]",
 
-	claim.LeaderDidNotAnswer: "{node} ran, and got no answer from the leader {leader}" + unknownCause,
+	claim.LeaderDidNotAnswer: "{node} was running, but got no answer from the leader {leader}" + unknownCause,
 	claim.NeedsRaftLog:       "its raft log lacks entries that it had acknowledged",
 
-	claim.Planned: "{operation} (a planned operation)",
+	claim.MembersChanged: "the cluster's members were changed, which is planned work. {steps}",
+	claim.Planned:        "{operation} (a planned operation)",
 	claim.Defragmented: "{node} {open:began to defragment|defragmented} its database" +
 		"[{closed}, and served nothing for {length}]" +
 		"[{open}, and the logs show no end of that]",

@@ -18,7 +18,7 @@ const (
 	phases           = "[: {phases}]" +
 		"[{morePhases}. More phases followed]" +
 		"[{seenUp}]"
-	noLeaderFor = "[{open} {from:from on}[, for {notable}]. The logs do not show when that ended]" +
+	noLeaderFor = "[{open} {from:from on}[, for {notable}]. The logs show no end of that]" +
 		"[{closed} for {length}[ and {atMost}]]"
 )
 
@@ -169,7 +169,7 @@ var findingSentences = map[claim.Kind]string{
 	claim.Added:          "{node} was added to the cluster",
 	claim.AddedAsLearner: "{node} was added to the cluster as a learner",
 	claim.GivenVote:      "{node} was given a vote",
-	claim.Promoted:       "{node} was a learner and has a vote now",
+	claim.Promoted:       "{node} was promoted from a learner to a voter",
 	claim.TakenOut:       "{node} was removed from the cluster",
 	claim.LeftRing:       "{node} is not in the ring any more",
 	claim.ForcedAlone:    "{node} was " + text.Forced,
@@ -185,7 +185,7 @@ var findingSentences = map[claim.Kind]string{
 	claim.SlowRequests: "{node} logged {count:line} about slow requests[ within {within}]" +
 		"[, which took {shortest} to {longest} (median {median})]" +
 		besideOutage,
-	claim.RequestsTimedOut: "{node} logged {count:line} about requests that timed out[ within {within}]" +
+	claim.RequestsTimedOut: "{node} logged {count:line} about requests that {otherError:failed|timed out}[ within {within}]" +
 		"[, after up to {longest}]" +
 		besideOutage,
 	claim.PeerBootstraps: "{node} was bootstrapping, and asked {peer} for data",

@@ -65,6 +65,7 @@ var shortSentences = map[claim.Kind]string{
 	claim.CameBackElsewhere:    "{nodes} came back at another address",
 	claim.RestartedUnlogged:    "{nodes} restarted",
 	claim.AddedBeforeItRan:     "{node} was added as a voter before it ran",
+	claim.MembersChanged:       "the cluster's members were changed (planned work)",
 	claim.Sealed:               were + " sealed",
 	claim.SealedAfterStart:     "{nodes} started sealed",
 	claim.Defragmented:         "{node} {open:began to defragment|defragmented} its database",
@@ -87,6 +88,7 @@ var shortSentences = map[claim.Kind]string{
 		"{unavailable:unavailable|under-replicated}[{toEnd}{!lasting} until the logs end]" +
 		"[{noEndSeen}{!lasting} with no recovery in these logs]" +
 		"[{closed} for {uneven:up to |}{length}[ and {atMost}]]",
+	claim.TabletsGone:           lostForGood,
 	claim.LedWithoutServers:     "{node} led with no tablet server registered",
 	claim.ConfigForced:          "a forced configuration of {count:tablet} may have lost writes",
 	claim.Replaced:              "{peer} took over as leader from {node}",

@@ -17,43 +17,65 @@ const readable = 20
 
 var nameParts = regexp.MustCompile(`[^./_-]+[./_-]*|[./_-]+`)
 
-// shortNames returns a short name for each node. The long names of a cluster lose their common suffix, such as a domain.
-// If they are still long, they lose their common prefix too.
+// shortNames returns a short name for each node. The hosts of a cluster lose their domains, if they stay distinct without.
+// Names that are still long lose the beginning and the end that they share.
 func shortNames(nodes []roster.Node) []string {
-	names, long, taken := make([]string, len(nodes)), map[int][]int{}, map[roster.NameKey]bool{}
+	names, clusters := make([]string, len(nodes)), map[int][]int{}
 	for n, p := range nodes {
-		names[n] = p.Name
-		taken[roster.NameKey{Cluster: p.Cluster, Name: p.Name}] = true
-		if len(p.Name) > readable && p.Kind != trace.Client {
-			long[p.Cluster] = append(long[p.Cluster], n)
+		if names[n] = p.Name; p.Kind != trace.Client {
+			clusters[p.Cluster] = append(clusters[p.Cluster], n)
 		}
 	}
-	for _, cluster := range slices.Sorted(maps.Keys(long)) {
-		members := long[cluster]
-		var parts [][]string
+	for _, members := range clusters {
+		var hosts []string
 		for _, n := range members {
+			hosts = append(hosts, withoutDomain(names[n]))
+		}
+		rename(names, members, members, hosts)
+		long := slices.DeleteFunc(slices.Clone(members), func(n int) bool { return len(names[n]) <= readable })
+		var parts [][]string
+		for _, n := range long {
 			parts = append(parts, nameParts.FindAllString(names[n], -1))
 		}
-		for i, short := range distinctParts(parts) {
-			if key := (roster.NameKey{Cluster: cluster, Name: short}); short != "" && !taken[key] {
-				names[members[i]], taken[key] = short, true
-			}
+		if len(long) > 1 {
+			rename(names, members, long, distinctParts(parts))
 		}
 	}
 	return names
 }
 
-// distinctParts shortens node names by dropping the pieces that they all share, such as a domain. Each name is passed
-// as a list of pieces, split at its punctuation. An empty string in the result means that the name is not shortened.
-func distinctParts(names [][]string) (all []string) {
-	if len(names) == 1 {
-		// There is no other name to compare with, so only drop the domain. An IP address stays whole.
-		host, _, _ := strings.Cut(strings.Join(names[0], ""), ".")
-		if !strings.ContainsFunc(host, unicode.IsLetter) {
-			host = ""
-		}
-		return []string{host}
+// rename gives some of a cluster's members shorter names, unless two members would then have the same.
+func rename(names []string, members, renamed []int, shorter []string) {
+	after := map[int]string{}
+	for _, n := range members {
+		after[n] = names[n]
 	}
+	for i, n := range renamed {
+		after[n] = shorter[i]
+	}
+	if len(slices.Compact(slices.Sorted(maps.Values(after)))) == len(members) {
+		for n, name := range after {
+			names[n] = name
+		}
+	}
+}
+
+// withoutDomain returns the first part of a host's name. An IP address stays whole, and a port stays too.
+func withoutDomain(name string) string {
+	host, domain, _ := strings.Cut(name, ".")
+	isOfFile := strings.ContainsAny(name, " /") && len(name) <= readable
+	if !strings.ContainsFunc(host, unicode.IsLetter) || !strings.ContainsFunc(domain, unicode.IsLetter) || isOfFile {
+		return name
+	}
+	if _, port, hasPort := strings.Cut(domain, ":"); hasPort {
+		return host + ":" + port
+	}
+	return host
+}
+
+// distinctParts shortens node names by dropping the pieces that they all share, such as a domain. Each name is passed
+// as a list of pieces, split at its punctuation.
+func distinctParts(names [][]string) (all []string) {
 	shared := func(place func([]string) int) bool {
 		return !slices.ContainsFunc(names, func(name []string) bool {
 			return len(name) < 3 || name[place(name)] != names[0][place(names[0])]

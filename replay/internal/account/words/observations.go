@@ -31,6 +31,7 @@ var observationSentences = map[claim.Kind]string{
 	claim.WroteOlderTerm:   "{nodes} did not accept {several:messages|a message} that {peers} sent in an earlier term",
 	claim.WroteVoteDenied:  "{nodes} did not vote for {peers}",
 	claim.WroteStillLed:    "{nodes} did not vote for {peers}, as {nodes:it|they} still had a leader",
+	claim.WroteLease:       "{nodes} did not vote for {peers}, as the last leader's lease had not expired",
 	claim.WroteNoLeader:    "{nodes} knew of no leader",
 	claim.WroteNoElection: "{nodes} started no election[ in {tablets}], because elections were disabled, " +
 		"as on a quiescing server",
@@ -54,11 +55,12 @@ var observationSentences = map[claim.Kind]string{
 	claim.WroteLateHeartbeat: "{nodes} sent {several:heartbeats|a heartbeat} late[, {several:by up to|by} {longest}]",
 	claim.WroteSlowRequest: "{nodes} logged {several:|a }slow [{subject} ]{several:requests|request}" +
 		"[, {several:of up to|of} {longest}]",
-	claim.WroteTimeout:   "{nodes} logged that {several:|a }[{subject} ]{several:requests|request} timed out",
-	claim.WroteSlowRead:  "{nodes} waited too long for {several:reads|a read} to be confirmed",
-	claim.WroteDrops:     "{nodes} dropped {stated:message}",
-	claim.WroteQuota:     "{nodes} logged that the database had reached its quota",
-	claim.WroteNotJoined: "{nodes} could not announce {nodes:itself|themselves} to the cluster",
+	claim.WroteFailedRequest: "{nodes} logged that {several:|a }[{subject} ]{several:requests|request} failed[ after {several:up to |}{longest}]",
+	claim.WroteTimeout:       "{nodes} logged that {several:|a }[{subject} ]{several:requests|request} timed out",
+	claim.WroteSlowRead:      "{nodes} waited too long for {several:reads|a read} to be confirmed",
+	claim.WroteDrops:         "{nodes} dropped {stated:message}",
+	claim.WroteQuota:         "{nodes} logged that the database had reached its quota",
+	claim.WroteNotJoined:     "{nodes} could not announce {nodes:itself|themselves} to the cluster",
 
 	claim.WroteMember:    "{nodes} recorded {peers} as a {subject}",
 	claim.WrotePromotion: "{nodes} recorded the promotion of a learner to a voter",

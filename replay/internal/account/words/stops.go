@@ -15,26 +15,20 @@ const (
 // stopSentences are the captions that the page shows when it pauses an incident. They are in the present tense, because
 // each describes the picture on the screen.
 var stopSentences = map[claim.Kind]string{
-	claim.NowBefore:        "before [{noticedLate}the first sign of ]the {rolling:rolling restart|incident}, {state:, and }",
+	claim.NowBefore:        "before [{noticedLate}the first sign of ]the {subject}, {state:, and }",
 	claim.NowAtFirst:       "at first, {state}",
 	claim.NowAtLast:        "afterwards, {state}",
-	claim.NowIsOver:        "the {rolling:rolling restart|incident} is over: {state}",
+	claim.NowIsOver:        "the {subject} is over: {state}",
 	claim.NowInAll:         "in all, {what}",
 	claim.NowHarmShown:     "[the harm that the logs show: {what}][. Besides that, {besides:, and …}]",
 	claim.NowHadTurns:      "meanwhile {nodes} {nodes:has|have} been restarted",
 	claim.NowBackLater:     "{nodes} {nodes:is|are} back {from}",
-	claim.NowAfter:         "after the incident, {state:, and }",
+	claim.NowAfter:         "after the {subject}, {state:, and }",
 	claim.NowLogsEnd:       "when the logs end, {state:, and }",
-	claim.NowNextBegun:     "the next incident has already begun: {state:, and }",
 	claim.NowAfterLastSign: "after the last sign of the fault, {state:, and }",
 	claim.NowFaultUnended:  "the logs show no end of the fault at {nodes}[. {state:, and }]",
-	claim.NowUnended:       "the logs show no end of the fault: {state:, and }",
 
-	claim.NowLeads:       "{node} leads[ term {term}][, followed by {followers}]",
-	claim.NowNoLeader:    "no running node is known to lead",
-	claim.NowRunning:     "{nodes} {nodes:runs|run}",
-	claim.NowDown:        "{nodes} {nodes:is|are} down",
-	claim.NowStillPaused: "{nodes} {nodes:is|are} paused",
+	claim.NowDown: "{nodes} {nodes:is|are} down",
 	claim.NowTablets: "[{!unavailable}{!underReplicated}[{!unknown}{total:the one tablet|all}[{several} {total:tablet}]" +
 		"[{partial} that the logs name] {total:is|are} healthy][{unknown}no tablet is known to suffer]]" +
 		"[{unavailable}[{!partial} of {total:tablet}][{partial} {unavailable:tablet|tablets}] {unavailable:is|are} " +
@@ -43,11 +37,9 @@ var stopSentences = map[claim.Kind]string{
 		"{underReplicated:is|are} under-replicated]",
 
 	claim.NowPaused: "{nodes} {nodes:is|are} paused[{once}{closed} for {length}]" + firstOfSeveral,
-	claim.NowCrashed: "[{!unexplained}{nodes} [{!earlier}{nodes:crashes or is|crash or are} killed]" +
-		"[{earlier}{nodes:has|have} crashed or been killed by now]" + firstOfSeveral + "]" +
+	claim.NowCrashed: "[{!unexplained}{nodes} [{!later}{nodes:has|have} crashed or been killed by now]" +
+		"[{later}{nodes:logs|log} nothing more, and {nodes:crashes or is|crash or are} killed at some later time]" + firstOfSeveral + "]" +
 		"[{unexplained}{nodes} went down" + firstOfSeveral + "[{!inTurn}" + saysNotWhy + "]]",
-	claim.NowAllSilent: "all logs fall silent: {nodes} [{unexplained}{nodes:goes|go} down]" +
-		"[{!unexplained}{nodes:crashes or is|crash or are} killed] between now and {nodes:its|their} restart {restart}",
 	claim.NowInTurn:   "restart {number} of {count}: {what}",
 	claim.NowSilent:   "{nodes} {nodes:has|have} stopped answering by now" + unknownCause,
 	claim.NowShutDown: "{nodes} {nodes:has|have} shut down cleanly" + firstOfSeveral,
@@ -62,46 +54,42 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowLinkFailed: "{links} {oneLink:fails|fail}" + firstOfSeveral,
 
 	claim.NowUnreached:  "{node} cannot reach {peer}",
-	claim.NowMarkedDown: marks + " as down[{runsAgain}, although it runs again by now]",
+	claim.NowMarkedDown: marks + " as down",
 	claim.NowCampaigns: "{node} [times out waiting for the leader {peer}, and ]asks for " +
 		"{pre:pre-votes|votes}[{!pre} for term {term}]",
-	claim.NowCampaignsInVain:     "{node} has started {count:election} so far, and won none",
-	claim.NowTabletCampaignFails: "{tablets}. {onlyTablet:|For example, }{node} fails to get a majority in an election",
-	claim.NowTabletsElected:      "{count:tablet} {count:has|have} elected {count:a new leader|new leaders}[, the first {first}]",
-	claim.NowAvailable:           "{partial:no tablet is known to be unavailable any more|every tablet has a running majority again}",
-	claim.NowTabletsUnled:        "each tablet has a majority again, but {count} {count:has|have} no leader yet",
+	claim.NowCampaignsInVain: "{node} has campaigned {count:times} so far, without winning",
+	claim.NowTabletsElected:  "{count:tablet} {count:has|have} elected {count:a new leader|new leaders}[, the first {first}]",
+	claim.NowGone:            "{count:tablet}[ of {tables}] {count:is|are} lost for good, as no other server had a replica",
+	claim.NowAvailable:       "{partial:no tablet is known to be unavailable any more|every tablet has a running majority again}",
 	claim.NowElected: "{node} {elected:is elected leader|is seen to lead}[ in term {term}][, after {gap} without one]" +
 		"[{loads}. It loads [{tables:table}[ and {tablets:tablet}]][{!tables}the catalog] from its disk]" +
 		"[, while {peer} still believes that it leads[ term {oldTerm}]" +
 		"[{clocksUnknown}. That overlap may be only a difference between their clocks]]",
 	claim.NowHandedOver: "{peer} has handed over to {node}, which leads[ term {term}]",
-	claim.NowLeaderless: "{masters:the masters have|the cluster has} no {paused:running |}{interrupted:lasting |}leader" +
-		"[{closed} for {length}][{open}, and the logs show none later]" +
-		"[: {candidate} campaigns in vain][. {loser} campaigns in vain]",
+	claim.NowLeaderless: "[{resigned} steps down, because no majority answers it. ]" +
+		"{masters:the masters have|the cluster has} no {paused:running |}{interrupted:lasting |}leader" +
+		"[{closed} for {length}[ and {atMost}]][{open}, and the logs show none later]" +
+		"[. {loser} campaigns in vain]",
 	claim.NowWithoutMajority: "that leaves {left} of {total} {masters:masters|members}, so " +
 		"{masters:no table can be created or changed|no write can be committed}",
-	claim.NowNoMajority: "{node} still leads, but has no majority and can commit nothing",
 	claim.NowLasts: "[{toEnd}{both:the outage|that} lasts until the logs end]" +
 		"[{noEndSeen}these logs show no end of {both:the outage|that}]" +
 		"[{closed}{both:the outage|that} lasts {uneven:up to |}{length}[ and {atMost}]]",
 	claim.NowCopies: "Kudu [copies {count:replica}[{several} in all]][{!count}begins to copy replicas] to {nodes}" +
 		"[, beginning {wait} after the fault]",
-	claim.NowRefused: "{node} refuses {peer}, which still writes to it as leader of term {term}",
 	claim.NowStepsDown: "{node} [hears of {peer}'s higher term[ {higherTerm}], and ]steps down as leader[ of term {term}]" +
 		"[, {delay} after it woke]",
 
 	claim.NowAcknowledged:  "a client's “{operation}” is acknowledged",
-	claim.NowAsks:          "a client asks “{operation}”, while {leaders} both believe that they lead",
 	claim.NowWrongAnswer:   "a client gets a wrong answer[{presumed:, presumably|} from {peer}]: “{operation}” returns “{result}”",
 	claim.NowUndatedAnswer: "a client is told that the table {table} does not exist",
 	claim.NowGivesUp: "a client's [“{operation}”][{!operation}request][ at {node}] " +
-		"{timedOut:times out|fails}[ after {waited}][. In all, {many:client operation} fail within {lasted}]",
+		"{timedOut:times out|fails}[. In all, {many:client operation} fail within {lasted}]",
 
-	claim.NowWakes: "{nodes} {nodes:wakes|wake}[ as {asLeader:leader|follower} in term {term}]" + lastOfSeveral,
+	claim.NowWakes: "{nodes} {nodes:wakes|wake}" + lastOfSeveral,
 	claim.NowWakesAsLeader: "{node} wakes[{inferred} (inferred)] and still believes that it leads[ term {oldTerm}], " +
 		"but {peer} leads[ term {term}][{!term} too]",
-	claim.NowStarts: "{nodes} {nodes:starts|start} again[ after {away}][{wiped}, with an empty disk and a new UUID" +
-		"[{noVote}, and so without a vote]]" + lastOfSeveral,
+	claim.NowStarts:       "{nodes} {nodes:starts|start} again[ after {away}][{wiped}, with an empty disk and a new UUID]" + lastOfSeveral,
 	claim.NowHeardAgain:   "{nodes} {nodes:is|are} heard from again[{wiped}, with a new UUID]",
 	claim.NowHealed:       "messages get through again[ between {ends}][{!ends} to and from {nodes}]" + lastOfSeveral,
 	claim.NowUnsealed:     "{nodes} {nodes:is|are} unsealed, and {nodes:takes|take} part again",
@@ -121,13 +109,10 @@ var stopSentences = map[claim.Kind]string{
 
 const whatSilenceShows = "A process that stands still writes no line. That shows as silence, and in what others write."
 
-const howHealthIsKnown = "[{ofTablets}No line states the health of a tablet. It follows from which of its replicas run.]"
-
 // stopNotes are shown below a caption. They explain what the event means, or how it was inferred.
 var stopNotes = map[claim.Kind]string{
-	claim.NowPaused:    whatSilenceShows,
-	claim.Silent:       whatSilenceShows,
-	claim.NowAllSilent: "A process that is killed cannot say so, and here no other was left to miss it.",
+	claim.NowPaused: whatSilenceShows,
+	claim.Silent:    whatSilenceShows,
 	claim.NowCrashed: "{unexplained:Kudu need not log a shutdown, so a shutdown and a crash look alike|A process that is killed cannot say so}. " +
 		"Its lines just end, so the time is an estimate.",
 	claim.NowSilent: "The others' calls to {nodes:it|them} fail. That may have begun earlier.",
@@ -141,7 +126,6 @@ var stopNotes = map[claim.Kind]string{
 
 	claim.NowTablets: "[{unavailable:An unavailable tablet has|Unavailable tablets have}{anyUnavailable} " +
 		"no running majority.][{!anyUnavailable}An under-replicated tablet lacks a replica, but has a majority.]",
-	claim.NowTabletCampaignFails: "An unavailable tablet has no running majority. The line is of one such tablet.",
 
 	claim.NowCampaigns: "[{pre}A pre-vote asks whether it would win. No term changes yet.]",
 	claim.NowLeaderless: "[{why}.][{!why}{masters:Without a leading master, no table can be opened, created or changed|" +
@@ -158,8 +142,6 @@ var stopNotes = map[claim.Kind]string{
 	claim.NowWakes: "[It does not know yet that {replaced:tablet} that it led " +
 		"{replaced:has another leader|have other leaders}.]",
 	claim.NowLastSlowSync: "Only a write shows that a disk is slow. It may have stayed so for longer.",
-	claim.NowAfter:        howHealthIsKnown,
-	claim.NowLogsEnd:      "[{obstacle}.]" + howHealthIsKnown,
 	claim.NowAcknowledged: "From now on every answer must take that into account.",
 	claim.NowWrongAnswer: "[{why}. ][{serverUnknown}The client's line does not say who answered]" +
 		"[{presumed}. While it waited, only {peer} still believed in an old term]",
@@ -169,56 +151,24 @@ var stopNotes = map[claim.Kind]string{
 
 // stopLabels are drawn beside the node that a caption is about, for events that have no symbol in the picture.
 var stopLabels = map[claim.Kind]string{
-	claim.NowUnreached:       "cannot reach {peer}",
-	claim.NowMarkedDown:      "sees {peer} as down",
-	claim.NowMarkedUp:        "sees {peer} as up",
-	claim.NowRefused:         "refuses {peer}",
 	claim.NowCampaignsInVain: "{count:campaign}",
 	claim.CatalogLoaded:      "catalog loaded",
 	claim.NowStopping:        "stopping",
-	claim.NowSilent:          "does not answer",
-	claim.NowSlowMachine:     "late heartbeats",
-	claim.NowSealed:          "sealed",
-	claim.SealedAfterStart:   "sealed",
 	claim.NoSpace:            "database full",
 	claim.NoSpaceEndUnlogged: "database full",
 	claim.Defragmented:       "defragments",
 
-	claim.ChangeCompleted:        "{verb} of {table} done",
-	claim.NowNoMajority:          "no majority",
-	claim.LedWithoutServers:      "knows no server",
-	claim.LacksServers:           "knows no server",
-	claim.LacksVote:              "has no vote",
-	claim.NowStarts:              "[{wiped}empty disk]",
-	claim.NowTabletCampaignFails: "cannot win an election",
+	claim.ChangeCompleted:   "{verb} of {table} done",
+	claim.LedWithoutServers: "knows no server",
+	claim.LacksServers:      "knows no server",
+	claim.LacksVote:         "has no vote",
 
 	claim.WroteUnreached: "[cannot reach {peers}]",
 	claim.WrotePeerDown:  "sees {peers} as down",
 	claim.WroteContact:   "reaches {peers}",
 	claim.WroteOlderTerm: "refuses {peers}",
 	claim.WroteStillLed:  "refuses {peers}",
-}
-
-// stopPhrases are the words of a caption that refer to what the picture highlights, unless that is a whole node.
-var stopPhrases = map[claim.Kind]string{
-	claim.ServersReported:   "a full report",
-	claim.ServersRegistered: "registered",
-	claim.WroteFullReport:   "a full tablet report",
-	claim.WroteRegistration: "registered",
-	claim.CatalogLoaded:     "the catalog",
-	claim.LedWithoutServers: "no tablet server",
-	claim.NowTabletsElected: "{count:a new leader|new leaders}",
-	claim.NowLinkFailed:     "{oneLink:fails|fail}",
-	claim.OnlyOneComplained: "could not reach",
-	claim.NowLastSign:       "the fault",
-	claim.NowAcknowledged:   "acknowledged",
-	claim.NowWrongAnswer:    "a wrong answer",
-}
-
-// Phrase returns the words of a claim's caption that refer to the picture, or "".
-func (w *Writer) Phrase(c claim.Claim) string {
-	text, _ := w.fill(stopPhrases[c.Kind], &c)
-	return text
+	claim.WroteLease:     "refuses {peers}",
 }
 
 // Caption writes the sentence that the page shows when it pauses an incident. If the log line is shown too, the

@@ -44,10 +44,8 @@ var summarySentences = map[claim.Kind]string{
 	claim.InDetail:     "{parts}",
 	claim.Chain:        "[{before}. Then ]{fault}. {result}[. Later {later:, and }]",
 	claim.RawError:     "the error was: {error}",
-	claim.Unconfirmed:  "unconfirmed: {what}",
 	claim.SomeFault:    "the logs suggest a fault, but do not show what it was",
 	claim.NoHarmLogged: "the logs show no harm",
-	claim.WasAway:      "{nodes} {nodes:was|were} {paused:unresponsive|down}[{closed}{once} for {length}]" + repeatedly,
 	claim.LedNoLonger:  "{node} lost its leadership",
 	claim.WithoutLogs:  "the {one:log|logs} of [{nodes}][{both} and ][{servers:tablet server}][{count:node}] {one:is|are} missing",
 	claim.NotEnough:    "{what}. That alone leaves a majority, and these logs do not show what else failed",
@@ -64,8 +62,9 @@ var summarySentences = map[claim.Kind]string{
 		"[{endUnlogged} {from:from on}" + endUnlogged + "]",
 	claim.AnsweredNoRead: "reads timed out at {nodes}" + forOrFrom,
 	claim.ServedNobody:   "{nodes} served nobody for {length}",
-	claim.TimedOutAt:     "requests timed out at {nodes}[ after up to {longest}]",
-	claim.SlowAt:         "slow requests at {nodes} [went on for {lasted}, and ]took up to {longest}",
+	claim.TimedOutAt: "requests {otherError:failed|timed out} at {nodes}[ over a period of {period}]" +
+		"[{!period} after up to {longest}]",
+	claim.SlowAt: "slow requests at {nodes} [went on for {lasted}, and ]took up to {longest}",
 	claim.SlowInBursts: "{nodes} had slow requests in {bursts:burst}" +
 		"[. The slowest took {longest}, in the burst that began {from}]",
 	claim.FailedWithoutLeader: "{count:request} failed at {nodes}",

@@ -6,6 +6,8 @@ import "tabletop/replay/internal/infer/claim"
 // that never did so, and those for which the logs do not say.
 const byServers = "[{!none}. {never} did not][. These logs do not show whether {unknown} did]"
 
+const lostForGood = "{count:tablet}[ of {tables}] {count:was|were} lost for good"
+
 // tableSentences are the patterns about Kudu's tables, tablet servers and soft state.
 var tableSentences = map[claim.Kind]string{
 	claim.TabletsSuffered: "[{count} of {total:tablet}][{!total}{count:tablet}] {count:was|were} " +
@@ -14,6 +16,8 @@ var tableSentences = map[claim.Kind]string{
 		"[{toEnd}. {lasting} of them stayed so until the logs end]" +
 		"[{noEndSeen}. These logs show no recovery[ for {lasting} of them]]" +
 		"[. {lesser} more {lesser:was|were} under-replicated]",
+	claim.TabletsGone: lostForGood + ". {count:Its|Their} {only:only replica was|replicas were all} on {nodes}, " +
+		"which came back with {nodes:an empty disk|empty disks}",
 	claim.TabletsOfTable:   "{count}[ of {total}] in {table}",
 	claim.TabletsOfNoTable: "{count} in tables that no line names",
 	claim.MoreTables:       "others in {count:more table}",
@@ -98,7 +102,8 @@ var tableSentences = map[claim.Kind]string{
 	claim.LacksServers:      "no tablet server has registered with {node}",
 	claim.LacksMajority: ". Kudu cannot repair a tablet that has no majority" +
 		"[. The replicas on {emptied} were lost with {emptied:its disk|their disks}]",
-	claim.LacksOnlyReplica:  ". {wiped:the only replica was lost with the disk of|the only replica is on} {nodes}",
+	claim.LacksOnlyReplica:  ". {several:Each has its only replica|The only replica is} on {nodes:or}",
+	claim.LacksAnyReplica:   ". {only:The only replica was|All replicas were} lost with the {nodes:disk|disks} of {nodes}",
 	claim.LacksSpareServer:  ", and there is no spare server to copy to",
 	claim.HeldInMaintenance: ", and Kudu does not replace {nodes} while in maintenance mode",
 	claim.AwaitsReplacement: ", and Kudu has not repaired that yet",

@@ -53,10 +53,7 @@ func (w *Writer) value(v claim.Value, form string) (text string, known bool) {
 	case claim.Count:
 		return choose(v.N == 1, count(v, form)), v.N > 0
 	case claim.Length:
-		if w.rounds {
-			v = rounded(v)
-		}
-		return length(v, form == "±"), v.US > 0 && v.Bound != claim.Unknown
+		return w.length(v, form == "±"), v.US > 0 && v.Bound != claim.Unknown
 	case claim.Moment:
 		text = w.moment(v, form)
 	case claim.Number:
@@ -183,6 +180,22 @@ func count(c claim.Count, what string) string {
 		return "at least " + text
 	}
 	return text
+}
+
+// length formats a duration. An upper bound includes its error, such as that of a timestamp in whole seconds. Text that rounds
+// has no room for errors, so an estimate that is uncertain by more than half gets its bound there.
+func (w *Writer) length(l claim.Length, withHalfWidth bool) string {
+	most := claim.AtMost(l.US + l.Off)
+	if l.Bound == claim.Upper {
+		l = most
+	}
+	if !w.rounds {
+		return length(l, withHalfWidth)
+	}
+	if isEstimate := l.Bound == claim.Exact || l.Bound == claim.About; isEstimate && 2*l.Off > l.US && !withHalfWidth {
+		return length(rounded(l), false) + " and " + length(rounded(most), false)
+	}
+	return length(rounded(l), withHalfWidth)
 }
 
 // rounded rounds an estimated duration to two digits. It rounds an upper bound up and a lower bound down, so that they

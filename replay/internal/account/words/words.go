@@ -58,13 +58,6 @@ func New(nodes []roster.Node, oneDay, zoneKnown bool) *Writer {
 	return w
 }
 
-// For returns a writer that calls the same nodes by other names.
-func (w Writer) For(nodes []roster.Node) *Writer {
-	other := New(nodes, w.oneDay, true)
-	other.zone, other.supported = w.zone, w.supported
-	return other
-}
-
 // LimitedBy returns a copy of the writer that passes every claim through the given function first, including the claims
 // inside other claims. No sentence can therefore say more than that function allows.
 func (w Writer) LimitedBy(supported func(claim.Claim) claim.Claim) *Writer {

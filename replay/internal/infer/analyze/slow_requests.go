@@ -32,6 +32,8 @@ type slowLine struct {
 	says *text.Statement
 }
 
+func (l slowLine) outcome() text.Reason { return evidence.Outcome(l.says.Reason, l.length) }
+
 func (l slowLine) requests() int { return max(1, int(l.says.Count)) }
 
 // slowRequests reports the periods in which a node repeatedly served requests slowly:
@@ -67,11 +69,11 @@ func (j *pass) slowRequests() {
 }
 
 func sameEpisode(before, next slowLine) bool {
-	return next.says.Reason == before.says.Reason && next.at.Sub(before.at) <= episodeGap
+	return next.outcome() == before.outcome() && next.at.Sub(before.at) <= episodeGap
 }
 
 func byReasonAndTime(a, b slowLine) int {
-	return cmp.Or(cmp.Compare(a.says.Reason, b.says.Reason), cmp.Compare(a.at, b.at))
+	return cmp.Or(cmp.Compare(a.outcome(), b.outcome()), cmp.Compare(a.at, b.at))
 }
 
 // adjoining selects the lines that belong to an episode of slow requests, given the episode's first and last line. It
@@ -81,7 +83,7 @@ func adjoining(lines []slowLine, first, last slowLine) []slowLine {
 	const soon = threshold.LateReport
 	from, _ := slices.BinarySearchFunc(lines, first, byReasonAndTime)
 	follows := func(before, next slowLine) bool {
-		return before.says.Reason == next.says.Reason && next.at.Sub(before.at) < soon
+		return before.outcome() == next.outcome() && next.at.Sub(before.at) < soon
 	}
 	to := from
 	belongs := func(l slowLine) bool { return byReasonAndTime(l, last) <= 0 || follows(last, l) }
@@ -193,7 +195,7 @@ func (j *pass) slowEpisode(n roster.NodeIndex, lines, waited []slowLine) {
 		With("beside", claim.Counted(beside)).
 		With("longestBeside", claim.Exactly(longestBeside)).
 		With("inAll", claim.Counted(requests+beside)).
-		With("longest", claim.Exactly(worst.length))
+		With("longest", claim.Exactly(max(0, worst.length)))
 	if st := lines[0].says; st.Count > 0 {
 		// Each of these lines sums up the preceding interval, so the episode began one interval before the first line.
 		// st.Index holds the length of that interval.
@@ -204,14 +206,15 @@ func (j *pass) slowEpisode(n roster.NodeIndex, lines, waited []slowLine) {
 			With("types", byType(lines))
 	} else {
 		says = says.With("within", claim.If(to.Sub(from) >= threshold.WakeWindow, claim.Exactly(to.Sub(from))))
-		if len(took) > 0 {
+		if len(took) > 0 && slices.Min(took) < slices.Max(took) { // Lines about retries all have the length of the timeout.
 			says = says.With("shortest", claim.Exactly(slices.Min(took))).
 				With("median", claim.Exactly(numeric.Median(took)))
 		}
 	}
 	failed := worst.says.Reason == text.ReasonTimedOut || worst.says.Reason == text.ReasonDropped
-	if failed && says.Kind == claim.SlowRequests {
-		says.Kind = claim.RequestsTimedOut
+	endedInError := worst.outcome() == text.ReasonRequestFailed
+	if failed = failed || endedInError; failed && says.Kind == claim.SlowRequests {
+		says = says.As(claim.RequestsTimedOut).With("otherError", claim.Flag(endedInError))
 	}
 	f := j.add(check.SlowRequests, says)
 	f.Began = min(from, worst.at.Add(-max(0, worst.length)))

@@ -187,7 +187,7 @@ func spansOf(byNode [][]corrected.Span) []timeline.Spans {
 // that a node complained about, or the member that received a snapshot.
 func (f *Fault) Had() claim.Nodes {
 	aboutPeers := []claim.Kind{claim.Unreached, claim.RefusedByPeers, claim.UnreachedByTLS, claim.PeerClockOff}
-	if f.Cause == report.CauseMaintenance || slices.Contains(aboutPeers, f.Kind) {
+	if f.Cause == report.CauseMaintenance && f.Kind != claim.MembersChanged || slices.Contains(aboutPeers, f.Kind) {
 		return f.Nodes[:1]
 	}
 	return f.Nodes
@@ -199,6 +199,16 @@ func (r *Result) Silences() map[int][]corrected.Span {
 	for i := range r.Faults {
 		if f := &r.Faults[i]; f.Whole != nil && !slices.Contains(all[f.Cluster], *f.Whole) {
 			all[f.Cluster] = append(all[f.Cluster], *f.Whole)
+		}
+	}
+	return all
+}
+
+// Unnoticed returns the times between two processes of a node of which only the node's last line dates the beginning.
+func (r *Result) Unnoticed(n roster.NodeIndex) (all []corrected.Span) {
+	for _, s := range r.Stops {
+		if s.Node == n && s.Span.From.Bound == claim.Lower && !s.Span.Open {
+			all = append(all, corrected.Span{From: s.Span.From.At, To: s.Span.To.At})
 		}
 	}
 	return all

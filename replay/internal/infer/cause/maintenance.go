@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tabletop/engine/check"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/roster"
@@ -101,8 +102,7 @@ func Planned(says claim.Claim, incident bool) Fault {
 // It remains an error if the member was started again afterwards.
 func (f *finder) plannedRemoval(fault *Fault) {
 	n := fault.Nodes[0]
-	removal := f.Reported(roster.None, n, removals).Within(fault.From()-threshold.ShutdownTime, fault.From()+sameMoment).First()
-	if removal != nil && len(f.Stated(n, starts).After(fault.From()-threshold.ShutdownTime).From(removal.At)) == 0 {
+	if removal := f.removalBefore(n, fault.From()); removal != nil {
 		fault.Claim = fault.Wrapped(claim.Planned, "operation", claim.New(claim.TakenOut).Of(n)).By(removal.Ref)
 		fault.Cause = report.CauseMaintenance
 		fault.Reason = ""
@@ -111,4 +111,13 @@ func (f *finder) plannedRemoval(fault *Fault) {
 		fault.Claim, fault.Holds = fault.During(min(removal.At, fault.From()), fault.To()), false
 		fault.Findings[0].Routine = true
 	}
+}
+
+// removalBefore returns the line by which a member was removed just before some time, unless it was started again after that.
+func (f *finder) removalBefore(n roster.NodeIndex, at corrected.Time) *timeline.Fact {
+	removal := f.Reported(roster.None, n, removals).Within(at-threshold.ShutdownTime, at+sameMoment).First()
+	if removal == nil || len(f.Stated(n, starts).From(removal.At)) > 0 {
+		return nil
+	}
+	return removal
 }

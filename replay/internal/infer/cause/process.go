@@ -160,6 +160,9 @@ func (f *finder) processes(n roster.NodeIndex) {
 			f.out.faults[previous].Claim = f.out.faults[previous].With("startFailed", claim.Flag(true))
 			fault.Claim = fault.With("downSince", downSince)
 		}
+		if previous >= 0 && fault.Kind != claim.FailedToStart && f.neverServed(n, s) {
+			fault = continuingOutage(fault, &f.out.faults[previous])
+		}
 		if s.Process.Died != nil {
 			fault.Findings = []claim.Finding{{Claim: fault.Claim, Name: check.FatalError}}
 		}
@@ -169,6 +172,9 @@ func (f *finder) processes(n roster.NodeIndex) {
 		} else if says, planned := f.plannedMasterStop(n, s); planned {
 			fault = Planned(says.Over(span), span.Open && says.Kind == claim.StoppedByTool)
 			fault.Holds = true
+		} else if removal := f.removalBefore(n, s.Last); removal != nil && s.Process.Died != nil {
+			// What a member logs after its removal is an effect of that, even a panic.
+			fault = Planned(claim.New(claim.StoppedAfterRemoval).Of(n).During(s.Last, s.Last).By(removal.Ref), false)
 		} else if f.Sealed(n, s.Last+1) && s.Process.Died == nil {
 			// The server was already sealed, so its stop changed nothing for the cluster.
 			fault.Role = Noted

@@ -6,6 +6,7 @@ import (
 
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/coverage"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
@@ -34,6 +35,25 @@ func (f *finder) withTimeOutOfService(fault Fault, s evidence.Stop) Fault {
 		fault.ready = ready.At
 		fault.Claim = fault.With("outOfService", claim.Span{From: fault.Began(), To: claim.At(ready.At)}.Length())
 	}
+	return fault
+}
+
+// neverServed reports whether a process of a ring ended before it had accepted clients, although its log would show that.
+func (f *finder) neverServed(n roster.NodeIndex, s evidence.Stop) bool {
+	start := f.Corrected(n, s.Process.From)
+	if !f.InRing(n) || !s.Process.Started || s.Next == timeline.Forever || f.Ready(n, s.Next) == nil {
+		return false
+	}
+	wasSeenUp := len(f.Reported(roster.None, n, evidence.Ups).Within(start, s.Next)) > 0
+	return f.Ready(n, start) == nil && !wasSeenUp && f.Coverage(n).Has(coverage.AllLines, corrected.Span{From: start, To: s.Last})
+}
+
+// continuingOutage lets the time out of service that began with an earlier fault last through a start that never finished.
+// It returns the fault that ended that start.
+func continuingOutage(fault Fault, earlier *Fault) Fault {
+	earlier.ready = fault.ready
+	earlier.Claim = earlier.With("outOfService", claim.Span{From: earlier.Began(), To: claim.At(fault.ready)}.Length())
+	fault.Claim = fault.With("startFailed", claim.Flag(true)).With("beforeServing", claim.Flag(true))
 	return fault
 }
 

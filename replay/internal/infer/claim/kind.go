@@ -206,6 +206,7 @@ const (
 	Promoted
 	GivenVote
 	TakenOut
+	MembersChanged
 	LeftRing
 	ForcedAlone
 	NotJoined
@@ -249,10 +250,8 @@ const (
 	Chain
 	RawError
 	NotEnough
-	Unconfirmed
 	SomeFault
 	NoHarmLogged
-	WasAway
 	LedNoLonger
 	WithoutLogs
 	VotersLeft
@@ -327,6 +326,8 @@ const (
 
 	// These kinds describe Kudu's tables and tablet servers, and the state that its masters keep only in memory.
 	TabletsSuffered
+	TabletsGone
+	NowGone
 	TabletsOfTable
 	TabletsOfNoTable
 	MoreTables
@@ -401,6 +402,7 @@ const (
 	LacksServers
 	LacksMajority
 	LacksOnlyReplica
+	LacksAnyReplica
 	LacksSpareServer
 	HeldInMaintenance
 	AwaitsReplacement
@@ -425,34 +427,23 @@ const (
 	NowHints
 	NowFilled
 	NowAvailable
-	NowUnended
-	NowNextBegun
 	NowAfterLastSign
 	NowFaultUnended
-	NowTabletsUnled
 	NowTabletsElected
 	NowUnreached
 	NowMarkedDown
 	NowMarkedUp
 	NowCampaigns
 	NowCampaignsInVain
-	NowTabletCampaignFails
 	NowElected
 	NowHandedOver
 	NowCopies
-	NowRefused
 	NowStepsDown
 	NowAcknowledged
-	NowAsks
-	NowLeads
-	NowNoLeader
-	NowRunning
 	NowDown
-	NowStillPaused
 	NowTablets
 	NowPaused
 	NowCrashed
-	NowAllSilent
 	NowShutDown
 	NowStopping
 	NowSealed
@@ -462,7 +453,6 @@ const (
 	NowSplit
 	NowLinkFailed
 	NowLeaderless
-	NowNoMajority
 	NowSilent
 	NowWrongAnswer
 	NowUndatedAnswer
@@ -503,6 +493,7 @@ const (
 	WroteOlderTerm
 	WroteVoteDenied
 	WroteStillLed
+	WroteLease
 	WroteNoLeader
 	WroteNoElection
 	WroteLeaderLost
@@ -517,6 +508,7 @@ const (
 	WroteLateHeartbeat
 	WroteSlowRequest
 	WroteTimeout
+	WroteFailedRequest
 	WroteSlowRead
 	WroteDrops
 	WroteQuota

@@ -27,7 +27,10 @@ var (
 		foundLeader := f.Says(text.LeaderIs) && f.Peer != roster.None
 		return f.Says(text.PeerUp) || foundLeader
 	})
-	answers = Where(func(f *timeline.Fact) bool { return f.Says(text.Note) && wording.ShowsWork(f.Statement.Text) })
+	answers = Where(func(f *timeline.Fact) bool {
+		succeededLate := f.Says(text.Slow) && f.Statement.Reason == text.NoReason && !timeline.WaitedForReadIndex(f.Statement)
+		return succeededLate || f.Says(text.Note) && wording.ShowsWork(f.Statement.Text)
+	})
 )
 
 // isRetry reports whether a line about a slow read index is only a retry, as opposed to the final timeout:
@@ -36,6 +39,12 @@ var (
 func isRetry(f *timeline.Fact) bool {
 	return 0 <= f.Statement.Length && f.Statement.Length < threshold.TooLate
 }
+
+// FailedRequests selects the lines about requests that timed out, or ended in an error after a long wait.
+var FailedRequests = Where(func(f *timeline.Fact) bool {
+	outcome := Outcome(f.Statement.Reason, f.Statement.Length)
+	return outcome == text.ReasonRequestFailed || outcome == text.ReasonTimedOut
+})
 
 // UnansweredReads returns the intervals in which an etcd member served no linearizable read. A member asks its leader
 // for one read index at a time, and all such reads wait for it. So no read was served during a wait that ended with:
@@ -93,3 +102,12 @@ var connections = OfKind(text.Connects, text.Accepts)
 var RequestsWithoutLeader = Where(func(f *timeline.Fact) bool {
 	return f.Says(text.Note) && f.Statement.Reason == text.ReasonNoLeader && f.Statement.Count > 0
 })
+
+// Outcome returns how a slow request ended, given the reason in its line and its length. An error that comes quickly is
+// often the right answer, as for a lease that has expired, so such a request was only slow.
+func Outcome(reason text.Reason, length int64) text.Reason {
+	if reason == text.ReasonRequestFailed && length < threshold.TooLate {
+		return text.NoReason
+	}
+	return reason
+}

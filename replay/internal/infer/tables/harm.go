@@ -2,6 +2,7 @@ package tables
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"tabletop/engine/trace/query"
@@ -70,6 +71,30 @@ func (h *Harm) Suffered(began claim.Bound) claim.Claim {
 		Shown(h.lastAffectedAt(health)).
 		With("tables", h.byTable(health)).
 		With("lesser", claim.If(others > 0, claim.Count{N: others, Bound: total.Bound}))
+}
+
+// Gone returns a claim that counts the tablets which have no replica left, or the zero Claim if there are none.
+func (h *Harm) Gone() claim.Claim {
+	const maxTables = 3
+	if h == nil {
+		return claim.Claim{}
+	}
+	says, count, names, isOnly := claim.New(claim.TabletsGone), 0, map[string]bool{}, true
+	for _, s := range h.unhealthy {
+		if s.Gone != 0 {
+			count, names[s.Tablet.Table], isOnly = count+1, true, isOnly && len(s.Last().Replicas) == 1
+			says = says.Of(slices.Compact(slices.Sorted(slices.Values(slices.Concat(says.Nodes, s.Lost))))...).During(s.Gone, s.Gone)
+		}
+	}
+	if count == 0 {
+		return claim.Claim{}
+	}
+	var named claim.List
+	for _, name := range slices.Sorted(maps.Keys(names)) {
+		named = append(named, claim.Quote(name))
+	}
+	return says.With("count", claim.Count{N: count, Bound: h.Bound()}).With("only", claim.Flag(isOnly)).
+		With("tables", claim.If(!names[""] && len(names) <= maxTables, named))
 }
 
 // countAtEnd returns the number of tablets that are still in the given unhealthy state when the logs end.
@@ -148,16 +173,6 @@ func (h *Harm) Unavailability() (us int64) {
 
 // Began returns when the first tablet became unhealthy.
 func (h *Harm) Began() corrected.Time { return h.unhealthy[0].From }
-
-// OutageBegan returns when the first tablet became unavailable, or false if none did.
-func (h *Harm) OutageBegan() (corrected.Time, bool) {
-	for _, s := range h.unhealthy {
-		if s.Health == query.Unavailable {
-			return s.From, true
-		}
-	}
-	return 0, false
-}
 
 // Bound returns claim.Lower if the cluster may have tablets that no log mentions, so that counts of affected tablets
 // are only lower bounds.

@@ -25,7 +25,7 @@ type Counts struct {
 func (r *Result) Health(table *query.TableHistory) []Counts { return r.health[table] }
 
 // countHealth adds up the spells of each table's tablets.
-func (r *Result) countHealth(silences map[int][]corrected.Span) {
+func (r *Result) countHealth(servers Servers) {
 	type tableKey struct {
 		cluster int
 		name    string
@@ -33,7 +33,11 @@ func (r *Result) countHealth(silences map[int][]corrected.Span) {
 	changes := map[tableKey][]Counts{}
 	next := map[*query.TabletHistory]corrected.Time{}
 	for _, s := range slices.Backward(r.Spells) {
-		s.extendTo(silences[s.Tablet.Cluster])
+		if len(s.Lost) == 1 {
+			s.extendTo(servers.Unnoticed(s.Lost[0]))
+		}
+		s.extendTo(servers.Silences[s.Tablet.Cluster])
+		s.Gone = s.whenGone(servers)
 		// A spell that has been extended replaces the earlier ones of its tablet.
 		until, isFollowed := next[s.Tablet]
 		if !isFollowed || s.To < until {
@@ -45,6 +49,9 @@ func (r *Result) countHealth(silences map[int][]corrected.Span) {
 		next[s.Tablet] = s.Earliest
 		key := tableKey{s.Tablet.Cluster, s.Tablet.Table}
 		changes[key] = append(changes[key], s.change(s.Earliest, 1))
+		if s.Gone != 0 {
+			changes[key] = append(changes[key], Counts{Since: claim.At(s.Gone), Lost: 1})
+		}
 		if !s.Open {
 			changes[key] = append(changes[key], s.change(until, -1))
 		}
@@ -55,7 +62,7 @@ func (r *Result) countHealth(silences map[int][]corrected.Span) {
 	}
 }
 
-// extendTo moves the earliest start of an outage that the trace has only when a stopped cluster starts again.
+// extendTo moves the earliest start of an outage that the trace has only when the stopped servers start again.
 func (s *Spell) extendTo(silences []corrected.Span) {
 	for _, down := range silences {
 		if s.Health == query.Unavailable && down.From < s.From && s.From <= down.To+threshold.TooLate {
@@ -64,18 +71,43 @@ func (s *Spell) extendTo(silences []corrected.Span) {
 	}
 }
 
+// whenGone returns when the last server of a tablet that stays unavailable came back with an empty disk, or 0 if any
+// server may still have a replica.
+func (s *Spell) whenGone(servers Servers) (at corrected.Time) {
+	if !s.Open || s.Health != query.Unavailable || s.Last().Partial {
+		return 0
+	}
+	for _, replica := range s.Last().Replicas {
+		wipes := servers.Wipes(node(replica.Server))
+		if len(wipes) == 0 || replica.Status == query.ReplicaRuns || !s.hadFailed(replica.Server) {
+			return 0
+		}
+		at = max(cmp.Or(at, s.From), wipes[len(wipes)-1].At)
+	}
+	return at
+}
+
+// hadFailed reports whether a server's replica had failed, and has not run since.
+func (s *Spell) hadFailed(server trace.NodeID) (failed bool) {
+	for _, status := range s.Tablet.Statuses {
+		for _, replica := range status.Replicas {
+			if replica.Server == server && (replica.Status == query.ReplicaFailed || replica.Status == query.ReplicaRuns) {
+				failed = replica.Status == query.ReplicaFailed
+			}
+		}
+	}
+	return failed
+}
+
 // change returns by how much the spell changes the counts of its table when it begins or ends.
 func (s *Spell) change(at corrected.Time, by int) Counts {
 	c := Counts{Since: claim.At(at)}
 	if at < s.From {
 		c.Since.Bound = claim.Lower
 	}
-	switch {
-	case s.Gone:
-		c.Unavailable, c.Lost = by, by
-	case s.Health == query.Unavailable:
+	if s.Health == query.Unavailable {
 		c.Unavailable = by
-	default:
+	} else {
 		c.UnderReplicated = by
 	}
 	return c

@@ -8,6 +8,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
@@ -49,14 +50,15 @@ type Spell struct {
 	Unseen    bool        // Unseen means that the logs cannot confirm the tablet's health at the interval's end.
 	Uncovered bool        // Uncovered means that the interval ends where the logs lose track of a failed server.
 	Deleted   bool        // Deleted means that the interval ended with the deletion of the tablet.
-	Gone      bool        // Gone means that every replica was on a disk that has been emptied.
 	Election  *Election   // Election is the election that replaced a lost leader, or nil.
 	Copies    []Copy
 	Led       corrected.Time // Led is when the tablet had a leader again, if that was soon after it recovered.
 
-	// Earliest is when the tablet may have become unavailable. It is before From if the whole cluster was down, since no
-	// node was left to log that.
+	// Earliest is when the tablet may have become unavailable. It is before From if the whole cluster or the tablet's only
+	// server was down, since no node was left to log that.
 	Earliest corrected.Time
+	// Gone is when the last of the tablet's replicas turned out to be lost with its disk, or 0. The tablet never recovers then.
+	Gone corrected.Time
 
 	event trace.EventID // event is the trace event at which the interval began.
 }
@@ -79,16 +81,24 @@ type Copy struct {
 	Line           logfile.Ref      // Line is the log line that began the copy.
 }
 
-// Read derives the history of all tablets from a trace. The log line of event i is refs[i]. Silences has,
-// for each cluster, the times in which all its nodes were down.
-func Read(t *trace.Trace, refs []logfile.Ref, origin corrected.Time, facts []timeline.Fact, silences map[int][]corrected.Span) *Result {
+// Servers is what the history of tablets needs to know about their servers.
+type Servers struct {
+	// Silences has, for each cluster, the times in which all its nodes were down.
+	Silences map[int][]corrected.Span
+	// Unnoticed returns the times in which a server may have been down, although no peer missed it.
+	Unnoticed func(roster.NodeIndex) []corrected.Span
+	Wipes     func(roster.NodeIndex) []evidence.Wipe
+}
+
+// Read derives the history of all tablets from a trace. The log line of event i is refs[i].
+func Read(t *trace.Trace, refs []logfile.Ref, origin corrected.Time, facts []timeline.Fact, servers Servers) *Result {
 	r := &Result{Tablets: new(query.TabletReader).Read(t), t: t, refs: refs, origin: origin}
 	for _, tablet := range r.All {
 		r.addTablet(tablet)
 	}
 	slices.SortStableFunc(r.Spells, func(a, b *Spell) int { return cmp.Compare(a.From, b.From) })
 	slices.SortStableFunc(r.Unexplained, func(a, b Copy) int { return cmp.Compare(a.From, b.From) })
-	r.countHealth(silences)
+	r.countHealth(servers)
 	r.findMoves(facts)
 	r.findAdditions(facts)
 	return r
@@ -187,7 +197,10 @@ func (r *Result) addTablet(tablet *query.TabletHistory) {
 	var open *Spell
 	var before query.TabletStatus
 	leader := roster.None
-	for _, s := range tablet.Statuses {
+	for i, s := range tablet.Statuses {
+		if open != nil && open.Health == query.Unavailable && r.electsSoon(tablet.Statuses[i:]) {
+			s.Health = query.Unavailable
+		}
 		next := r.nextInterval(open, before, s)
 		if open != nil && len(s.Replicas) > 0 && len(evicted(before, s)) > 0 {
 			open.Replaced = true
@@ -216,6 +229,24 @@ func (r *Result) addTablet(tablet *query.TabletHistory) {
 		open, before = next, s
 	}
 	r.placeCopies(tablet, r.Spells[first:])
+}
+
+// electsSoon reports whether a tablet has no leader in the first of some statuses, and gets one soon. It serves nobody until
+// then, even if it has a majority. Its leader may only lack a log if none follows, or if its replicas are not all known.
+func (r *Result) electsSoon(statuses []query.TabletStatus) bool {
+	now := statuses[0]
+	if now.Leader() != 0 || now.Partial || now.Unknown || len(now.Replicas) == 0 {
+		return false
+	}
+	for _, later := range statuses[1:] {
+		if r.At(later.Since).Sub(r.At(now.Since)) > threshold.ClusterRestart {
+			break
+		}
+		if later.Leader() != 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // awaitsLeader reports whether we are still looking for a tablet's first leader after an unhealthy interval. We look

@@ -116,7 +116,8 @@ func (k *Checker) countOfLines(c *claim.Claim) verdict {
 	unlisted := false
 	for _, n := range c.Nodes {
 		for _, f := range near(n) {
-			sameReason := f.Kind == text.SlowDisk || f.Statement.Reason == like.Reason
+			sameReason := f.Kind == text.SlowDisk ||
+				evidence.Outcome(f.Statement.Reason, f.Statement.Length) == evidence.Outcome(like.Reason, like.Length)
 			if f.Kind != like.Kind || !sameReason {
 				continue
 			}
