@@ -95,7 +95,8 @@ func (j truthJudge) states(states report.States) {
 	}
 }
 
-var statedBound = regexp.MustCompile(`(no (?:lasting |running )?leader for |down for )?(?:about [\d.]+ m?s and )?at (least|most) ([\d.]+) (m?s)\b`)
+var statedBound = regexp.MustCompile(`(no (?:lasting |running )?leader for |down for )?` +
+	`(?:about [\d.]+ m?s and )?at (least|most) ([\d.]+) (m?s)\b`)
 
 // bounds checks each "at least" against the longest that its subject can have lasted, and each "at most" against the
 // duration of the fault.

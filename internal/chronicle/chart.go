@@ -17,6 +17,7 @@ type Lane struct {
 	Node NodeRef // Node is 0 unless the lane is that of a node.
 	// Blamed is true for a node that had one of the faults which the brief gives as the cause.
 	Blamed bool
+	Shared bool // Shared is true for a lane of several nodes, whose bars have the names of those nodes in their labels.
 	Bars   []Bar
 }
 

@@ -81,9 +81,11 @@ func (m Moment) Leader() (leader NodeRef) {
 
 // IsStale reports whether a node believes that it leads, although it does not.
 func (m Moment) IsStale(n NodeRef) bool {
+	if !m.State(n).Leads {
+		return false
+	}
 	leader := m.Leader()
-	isSuperseded := leader == 0 || m.State(leader).Term > m.State(n).Term
-	return m.State(n).Leads && isSuperseded
+	return leader == 0 || m.State(leader).Term > m.State(n).Term
 }
 
 // Outage returns the present outage of a kind, or nil.

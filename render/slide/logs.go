@@ -71,7 +71,8 @@ func noticed(t *trace.Trace, findings []check.Finding) []Stop {
 	var all []place
 	for _, f := range findings {
 		rank := check.Rank(f.Kind, check.Contradicts(f.Kind))
-		if rank > check.RankHappened || f.Routine || f.Doubtful || slices.ContainsFunc(all, func(p place) bool { return p.kind == f.Kind && f.From-p.from < 1_000_000 }) {
+		isRepeated := func(p place) bool { return p.kind == f.Kind && f.From-p.from < 1_000_000 }
+		if rank > check.RankHappened || f.Routine || f.Doubtful || slices.ContainsFunc(all, isRepeated) {
 			continue
 		}
 		all = append(all, place{Stop{Event: shows(t, f), Caption: check.Caption(f.Kind, f.Text)}, rank, f.Kind, f.From})

@@ -45,7 +45,10 @@ func (r *Report) KeyObservations() []Observation {
 // isToldBy reports whether an incident did no known harm, and another one already shows its line as an observation.
 func (n *Incident) isToldBy(other *Incident) bool {
 	hasLength := n.Cause.Kind == CauseShutdown || n.Cause.Kind == CauseCrash // One line does not say how long a node was away.
-	return n.Harm == "" && !hasLength && len(n.Cause.Refs) > 0 && slices.ContainsFunc(other.Observations, func(o Observation) bool {
+	isUnended := slices.ContainsFunc(n.Cause.Spans, func(s Span) bool { return s.Open })
+	isInferred := n.Cause.Kind != CauseUnknown && n.Cause.Evidence == Inferred
+	saysMore := n.Harm != "" || hasLength || isUnended || isInferred
+	return !saysMore && len(n.Cause.Refs) > 0 && slices.ContainsFunc(other.Observations, func(o Observation) bool {
 		return o.Quote != "" && slices.Contains(o.Refs, n.Cause.Refs[0])
 	})
 }

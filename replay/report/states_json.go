@@ -52,7 +52,9 @@ func spanIn(c *chronicle.Chronicle, s chronicle.Span, from chronicle.Evidence, t
 
 // OutageIn returns the JSON form of one of a chronicle's outages.
 func OutageIn(c *chronicle.Chronicle, o chronicle.Outage) Outage {
-	outage := Outage{Span: spanIn(c, o.Span, o.Evidence, o.ToBound), Kind: o.Kind, Table: o.Table, Count: o.Count, Total: o.Total, Refs: o.Refs}
+	outage := Outage{
+		Span: spanIn(c, o.Span, o.Evidence, o.ToBound), Kind: o.Kind, Table: o.Table, Count: o.Count, Total: o.Total, Refs: o.Refs,
+	}
 	for _, n := range o.Nodes {
 		outage.Nodes = append(outage.Nodes, c.Node(n).ID)
 	}

@@ -86,7 +86,7 @@ func TestATalkPlaysItsChosenStopsWithoutTheOthers(t *testing.T) {
 	dir := t.TempDir()
 	course, talk := filepath.Join(dir, "own.course"), filepath.Join(dir, "talk.html")
 	require.NoError(t, os.CopyFS(filepath.Join(dir, "logs"), os.DirFS(staleLeaderLogs)))
-	require.NoError(t, os.WriteFile(course, []byte("version 3\nlogs logs incident=2 stops=2,4,11\n caption 4 : Ours.\n"), 0o644))
+	require.NoError(t, os.WriteFile(course, []byte("version 4\nlogs logs incident=2 stops=2,4,7\n caption 4 : Ours.\n"), 0o644))
 	status, _, stderr := call(t, "export", course, "--to", "html", "--out", talk)
 	require.Equal(t, exitOK, status, stderr)
 
@@ -100,4 +100,23 @@ func TestATalkPlaysItsChosenStopsWithoutTheOthers(t *testing.T) {
 		require.Empty(t, room.do(`{type: "next"}`))
 	}
 	room.alone()
+}
+
+func TestAnEarlierTalkHasItsCaptionsOfLogsAtTheOpening(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	require.NoError(t, os.CopyFS(filepath.Join(dir, "logs"), os.DirFS(staleLeaderLogs)))
+	const text = "version 3\nlogs logs incident=2 stops=2,11\n caption 2 : Our master hangs.\n caption 11 : Our table is missing.\n"
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "own.course"), []byte(text), 0o644))
+
+	newcomers := context.WithValue(sharedBrowser(t), newcomer{}, true)
+	room := person{openTab(t, newcomers, serving(t, command(t, "serve", "--scenes", dir))+"?present", "#part=1", 1280, 720), "mouse"}
+	room.ready()
+	room.shot("earlier-talk-opening")
+	room.until(`document.body.innerText.includes("Stop 11: Our table is missing.")`)
+	require.Empty(t, room.do(`{type: "next"}`))
+	room.sees("#caption", "Before the incident")
+	require.Empty(t, room.do(`{type: "next"}`))
+	room.sees("#caption", "The leader m1 is paused")
+	room.shot("earlier-talk-fault")
 }

@@ -126,7 +126,7 @@ func TestUnusualLinesAreOnTheIncidentScreen(t *testing.T) {
 	for _, files := range [][]string{logs, {saved}} {
 		p := learner(t, "#scene=kudu-3266", 1280, 720)
 		p.drop(files...)
-		p.sees("#incident h1", "m1 logged slow requests")
+		p.sees("#incident h1", "m1 logged that requests failed")
 		p.sees(".evidence dl", "No cause was recognised")
 		p.sees(".turns dl", "starting repack")
 		p.accessible()

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -94,8 +95,10 @@ func keepsStories(t *testing.T, dir string) {
 	p.quiet()
 }
 
-// corrected maps the hashes of released runs that had a wrong result to today's.
+// corrected maps the hashes and times that a release got wrong to today's.
 var corrected = map[string]string{
+	// A tablet is unavailable until it has a leader again. The release ended its outage when it had a majority.
+	"2026-12-30T11:03:49.943581000Z": "2026-12-30T11:03:50.100553000Z",
 	// In the release, maintenance mode was a list that tablets' leaders read. Masters now store it in the catalog,
 	// which adds events.
 	"t1-d8ad24c53a63ecbe5e9c0e895c9898050df0a6a2accfede34f923535f5832c8b": "t1-6265c95ea47cbd69f07d4e7deb311914a3b92a3abf075e1af7132181253787cf",
@@ -157,11 +160,21 @@ func keeps(t *testing.T, where string, want, got any) {
 	case map[string]any:
 		require.IsType(t, want, got, where)
 		for key, value := range want {
+			if key == "about" && strings.Contains(where, ".steps[") { // The loader has turned it into the picture of the step's stop.
+				continue
+			}
 			require.Contains(t, got, key, where)
 			keeps(t, where+"."+key, value, got.(map[string]any)[key])
 		}
 	case []any:
 		require.Len(t, got, len(want), where)
+		if strings.HasSuffix(where, ".steps") && strings.Contains(where, "--json.incidents[") { // They are now in order of time.
+			byTime := func(a, b any) int {
+				return cmp.Compare(fmt.Sprint(a.(map[string]any)["at"]), fmt.Sprint(b.(map[string]any)["at"]))
+			}
+			slices.SortStableFunc(want, byTime)
+			slices.SortStableFunc(got.([]any), byTime)
+		}
 		for i, value := range want {
 			keeps(t, fmt.Sprintf("%s[%d]", where, i), value, got.([]any)[i])
 		}

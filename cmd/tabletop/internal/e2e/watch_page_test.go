@@ -60,8 +60,8 @@ func TestAnExampleOpensWithoutANetwork(t *testing.T) {
 	t.Parallel()
 	command(t)
 	p := openFile(t, sharedBrowser(t), filepath.Join(work, "site", site.SingleName))
-	p.run(chromedp.Evaluate(`location.hash = "#file=example-lost-tablets&screen=watch&incident=1&at=4"`, nil))
-	p.until(`(s => s.screen === "watch" && s.step === 4 && s.lines.length > 0)(tabletop.state())`)
+	p.run(chromedp.Evaluate(`location.hash = "#file=example-lost-tablets&screen=watch&incident=1&at=2"`, nil))
+	p.until(`(s => s.screen === "watch" && s.step === 2 && s.lines.length > 0)(tabletop.state())`)
 	p.alone()
 }
 

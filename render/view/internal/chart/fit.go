@@ -108,7 +108,7 @@ func joinSuccessive(lanes []chronicle.Lane) (fewer []chronicle.Lane) {
 
 // shared returns one lane for several nodes. Its bars are cut wherever another begins or ends, so that none hides another.
 func shared(lanes []chronicle.Lane) chronicle.Lane {
-	all := chronicle.Lane{Name: sharedName, Node: lanes[0].Node}
+	all := chronicle.Lane{Name: "Nodes", Node: lanes[0].Node, Shared: true}
 	var edges []trace.Time
 	for _, lane := range lanes {
 		all.Blamed = all.Blamed || lane.Blamed
@@ -126,8 +126,6 @@ func shared(lanes []chronicle.Lane) chronicle.Lane {
 	return all
 }
 
-const sharedName = "Nodes"
-
 // barOfAll returns a bar that says what some lanes show at a time, with the names of their nodes.
 func barOfAll(lanes []chronicle.Lane, at trace.Time) (bar chronicle.Bar) {
 	const mostNamed = 3
@@ -138,7 +136,7 @@ func barOfAll(lanes []chronicle.Lane, at trace.Time) (bar chronicle.Bar) {
 			if !b.Has(at) {
 				continue
 			}
-			if bar = b; lane.Name == sharedName { // Its labels have the names already.
+			if bar = b; lane.Shared {
 				labels, shorts = append(labels, b.Label), append(shorts, b.Short)
 				break
 			}

@@ -46,7 +46,7 @@ var (
 	// This section begins with a demonstration that fills the keyspace, and then compacts and defragments it.
 	spaceQuota = procedure{needsVoters: true, Procedure: manual.Procedure{
 		Manual: manual.Etcd, Title: "Space quota", Page: "Maintenance",
-		OnlyFor: "members that all run and have that room, and its loop that fills the keyspace is a demonstration",
+		OnlyFor: "members that all run and have that room (skip its first commands, which fill the database as a demonstration)",
 	}}
 )
 

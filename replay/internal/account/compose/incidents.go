@@ -25,7 +25,7 @@ type Options struct {
 	Stops        bool   // Stops asks for the moments at which the page pauses when it plays an incident.
 }
 
-// quotedIncidents is how many of the worst incidents get quotations, which need the files to be read again.
+// quotedIncidents is how many of the worst incidents get a story and quotations, which need the files to be read again.
 const quotedIncidents = 100
 
 // Conclude adds the incidents and their advice to a report, and returns the lines of the summary.
@@ -111,11 +111,15 @@ func (m *Composer) addIncidents(r *report.Report, worst []*incidents.Incident, t
 	}
 	byTime := func(a, b *incidents.Incident) int { return cmp.Compare(a.From, b.From) }
 	for place, n := range slices.SortedStableFunc(slices.Values(worst), byTime) {
-		entry, told := m.incidentReport(n), teller.Of(n)
+		entry := m.incidentReport(n)
 		entry.Rank, entry.States = ranks[n]+1, m.ownStates(n, r)
-		quoted := n.Main || entry.Rank <= quotedIncidents || place < firstWithStops
-		if entry.Steps = m.steps(told, quoted); quoted && withStops {
-			entry.Story = m.storyReport(told, entry.Rank)
+		if n.Main || entry.Rank <= quotedIncidents || place < firstWithStops {
+			told := teller.Of(n)
+			if entry.Steps = m.steps(told); withStops {
+				entry.Story = m.storyReport(told, entry.Rank)
+			}
+		} else {
+			entry.Steps = []report.Step{onlyStep(&entry)}
 		}
 		r.Incidents = append(r.Incidents, entry)
 	}

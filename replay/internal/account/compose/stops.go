@@ -13,7 +13,7 @@ import (
 	"tabletop/replay/report"
 )
 
-// firstWithStops is how many of the earliest incidents get pictures and quotations, in addition to the worst. The page
+// firstWithStops is how many of the earliest incidents get a story, in addition to the worst. The page
 // lists incidents by time, so these are the ones that a user sees first.
 const firstWithStops = 60
 
@@ -48,8 +48,8 @@ func (m *Composer) addWholeChronicles(teller *story.Teller) {
 	m.Shown.Header.Chronicles = chronicle.Encode(all...)
 }
 
-// steps returns the stops of a story for the JSON. It quotes lines only on request, because that reads the files again.
-func (m *Composer) steps(told *story.Story, quoted bool) (all []report.Step) {
+// steps returns the stops of a story for the JSON.
+func (m *Composer) steps(told *story.Story) (all []report.Step) {
 	for i, stop := range told.Stops {
 		step := report.Step{
 			Stop: i + 1, Kind: report.StepCluster, Phase: stop.Phase, At: Stamp(stop.At), Text: stop.Caption,
@@ -60,12 +60,17 @@ func (m *Composer) steps(told *story.Story, quoted bool) (all []report.Step) {
 		} else if stop.Phase == trace.PhaseFault {
 			step.Kind = report.StepCause
 		}
-		if quoted {
-			step.Quote = m.quote(stop.Lines[:stop.Shown])
-		}
+		step.Quote = m.quote(stop.Lines[:stop.Shown])
 		all = append(all, step)
 	}
 	return all
+}
+
+// onlyStep stands in for the story of one of very many incidents.
+func onlyStep(n *report.Incident) report.Step {
+	return report.Step{
+		Stop: 1, Kind: report.StepCause, Phase: trace.PhaseFault, At: n.From, Text: n.Title, Nodes: n.Cause.Nodes, Refs: n.Cause.Refs,
+	}
 }
 
 // storyReport returns what the playback of an incident with some rank needs.

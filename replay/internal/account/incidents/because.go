@@ -347,12 +347,22 @@ func (c *cluster) supportedCauses(n *Incident) claim.Claims {
 		}
 	}
 	n.Blamed = told
-	all := c.causeClaims(n, told)
+	all := slices.CompactFunc(c.causeClaims(n, told), missSameNodes)
 	saysUnknown := func(f *cause.Fault) bool { return f.Cause == report.CauseUnknown && f.Kind != claim.Restarted }
 	if !n.Names(n.Cause) && !slices.ContainsFunc(told, saysUnknown) {
 		all = append(all, claim.New(claim.Unrecognised).Of(n.Cause.Nodes...).Over(n.Cause.Span()))
 	}
 	return all
+}
+
+// missSameNodes reports whether two faults say only that the same nodes could not be reached, so that one sentence is enough.
+func missSameNodes(a, b claim.Claim) bool {
+	nodes := func(says claim.Claim, name string) claim.Nodes {
+		all, _ := says.Value(name).(claim.Nodes)
+		return all
+	}
+	return len(nodes(a, "unreached")) > 0 && slices.Equal(nodes(a, "unreached"), nodes(b, "unreached")) &&
+		slices.Equal(nodes(a, "witnesses"), nodes(b, "witnesses"))
 }
 
 // leaderBefore returns the node that led just before the given time, or an empty list if that is unknown.

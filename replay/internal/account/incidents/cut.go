@@ -75,7 +75,7 @@ func (c *cluster) joinFollowUps(of grouping) {
 		for _, before := range c.faults[max(0, i-threshold.MaxNames):i] {
 			switch {
 			case leftSealed(before, f), stoppedTogether(before, f), failedWhenEmpty(before, f), neverServedSince(before, f),
-				endedInFailure(before, f):
+				endedInFailure(before, f), cutWidened(before, f):
 				of.join(of[before], f)
 			case sameError(before, f):
 				of.join(of[before], f)
@@ -178,6 +178,15 @@ func leftSealed(stop, f *cause.Fault) bool {
 // endedInFailure reports whether the second fault is the failure of the first, which is a defragmentation.
 func endedInFailure(work, f *cause.Fault) bool {
 	return f.Kind == claim.DefragFailed && work.Cause == report.CauseMaintenance && work.Shares(f.Nodes) && f.From() == work.To()
+}
+
+// cutWidened reports whether a node lost more of its links soon after the first one, which still failed. The lines of the
+// two faults are then the same, and no harm can be put down to only one of them.
+func cutWidened(first, f *cause.Fault) bool {
+	const soon = 60_000_000
+	stillFailed := len(first.Spans) == 1 && (first.Span().Open || first.To() > f.From()+startSlack)
+	return first.IsOfNetwork() && f.IsOfNetwork() && first.Role == f.Role && first.Shares(f.Nodes) &&
+		stillFailed && f.From().Sub(first.From()) < soon
 }
 
 // neverServedSince reports whether the second fault ended a start of the same node that had not ended the first one's outage.

@@ -64,7 +64,7 @@ func (c *cluster) describe(n *Incident) {
 	if n.diagnosed && len(harms) > 0 && harms[0].Kind == claim.Dropped {
 		harms = nil // Any fault of a ring makes some messages expire, so the fault says more.
 	}
-	n.AfterCause = nonZero(c.beganEarlier(n), c.deposed(n))
+	n.AfterCause = nonZero(c.beganEarlier(n), c.deposed(n), c.newIdentity(n))
 	n.Title = title(n, harms, faults)
 	n.Headline = c.headline(n, harms, faults)
 }
@@ -76,8 +76,20 @@ func (c *cluster) deposed(n *Incident) claim.Claim {
 	for _, i := range n.Findings {
 		f := &c.Findings[i]
 		isDeposal := f.Claim.Kind == claim.Deposed || f.Claim.Kind == claim.DeposedByCampaign
-		if gap != nil && isDeposal && i != n.Told && !OfOneTablet(f) && f.Claim.Span().Overlaps(gap.From()-threshold.PromptRead, gap.From()+threshold.PromptRead) {
+		if gap != nil && isDeposal && i != n.Told && !OfOneTablet(f) &&
+			f.Claim.Span().Overlaps(gap.From()-threshold.PromptRead, gap.From()+threshold.PromptRead) {
 			return f.Claim.Shortened()
+		}
+	}
+	return claim.Claim{}
+}
+
+// newIdentity says that a node of the cause came back as another member, which has none of its data. The claim is zero if none
+// did, or if the cause says so itself.
+func (c *cluster) newIdentity(n *Incident) claim.Claim {
+	for _, i := range n.Findings {
+		if f := &c.Findings[i]; f.Claim.Kind == claim.NewIdentity && i != n.Told && !n.Repeats(f) && n.Cause.Shares(f.Claim.Nodes) {
+			return f.Claim.With("away", nil) // The cause says for how long.
 		}
 	}
 	return claim.Claim{}

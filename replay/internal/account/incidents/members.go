@@ -15,6 +15,9 @@ import (
 // betweenMemberChanges is the longest wait between two steps of one change, in microseconds.
 const betweenMemberChanges = 600_000_000
 
+// longestReason is how much of a refusal's error the list of steps has room for, in bytes. The observations quote it whole.
+const longestReason = 60
+
 // joinMemberChanges adds an incident for each series of additions, promotions and removals. A single step is only listed
 // as planned work, as is a series that did harm, which then is the incident.
 func (c *cluster) joinMemberChanges() {
@@ -46,7 +49,11 @@ func (c *cluster) addMemberChange(steps claim.Claims) {
 		case n.Cause.Kind == claim.ChangeRefused && n.To <= during.To && n.To >= during.From-betweenMemberChanges:
 			// The change has succeeded since, so the refusal needs no advice.
 			n.Cause.Advice, refusals = 0, append(refusals, n)
-			steps = append(steps, n.Cause.Claim)
+			refusal := n.Cause.Claim
+			if why, _ := refusal.Value("error").(claim.Quote); len(why) > longestReason {
+				refusal = refusal.With("error", nil)
+			}
+			steps = append(steps, refusal)
 		case isMeanwhile && n.Damage.Kind != claim.None:
 			return
 		}

@@ -39,10 +39,10 @@ func (n *Incident) severity() []int64 {
 		count(len(n.Failed)),
 		n.withoutService(),
 		count(n.Harm.Count(query.Unavailable)),
-		whether(n.cannotStart()),
 		whether(n.failedRequests()),
 
 		// An operator has to act.
+		whether(n.cannotStart()),
 		whether(len(n.Obstacles) > 0),
 		whether(n.leavesTabletsUnhealthy()),
 		whether(slices.ContainsFunc(n.Faults, isExit)),
@@ -55,10 +55,18 @@ func (n *Incident) severity() []int64 {
 		count(n.Harm.Count(query.UnderReplicated)),
 		count(n.droppedWrites()),
 		whether(n.slowed || len(n.Outages) > 0),
+		whether(slices.ContainsFunc(n.Faults, staysAway)),
 		count(int(n.weight())),
 		whether(n.Cause.Stated() || n.Cause.Span().From.Bound != claim.Lower), // Otherwise only a gap in a log shows it.
 		n.To.Sub(n.From),
 	}
+}
+
+// staysAway reports whether a node that no operator has stopped is still missed when the logs end, and has been for longer
+// than a restart takes.
+func staysAway(f *cause.Fault) bool {
+	isAway := f.Holds || f.IsOfNetwork() || f.Kind == claim.StoppedAnswering
+	return isAway && f.Span().Open && isUnplanned(f) && f.To().Sub(f.From()) > threshold.ClusterRestart
 }
 
 func (n *Incident) droppedWrites() (sum int) {

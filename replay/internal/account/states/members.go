@@ -7,9 +7,11 @@ import (
 	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
+	"tabletop/replay/text"
 )
 
 // This file marks when nodes were members, and whether they had a vote.
@@ -29,7 +31,7 @@ func (c *cluster) markMembership() {
 	}
 	for _, change := range c.removals() {
 		n := change.Nodes[0]
-		removed := c.between(change.From(), c.readmission(n, change.To()))
+		removed := c.between(change.From(), c.readmission(n, change.From(), change.To()))
 		c.add(n, Interval{Span: removed, Condition: chronicle.Removed, Lines: change.Lines})
 	}
 }
@@ -47,8 +49,16 @@ func (c *cluster) removals() (all claim.Claims) {
 	return all
 }
 
+var admissions = evidence.OfKind(text.Admits)
+
 // readmission returns when a removed node was added to the cluster again, or timeline.Forever if it was not.
-func (c *cluster) readmission(n roster.NodeIndex, removed corrected.Time) corrected.Time {
+func (c *cluster) readmission(n roster.NodeIndex, first, removed corrected.Time) corrected.Time {
+	// The members log a removal at different times, and one may already have logged the addition by then. A member that starts
+	// logs all past additions again.
+	isNew := func(f *timeline.Fact) bool { return !c.Evidence.Started(f.Node, first, f.At) }
+	if added := c.Evidence.Reported(roster.None, n, admissions).After(first).Find(isNew); added != nil {
+		return max(removed, added.At)
+	}
 	for i := range c.Findings {
 		says := &c.Findings[i].Claim
 		adds := says.Kind == claim.Added || says.Kind == claim.AddedAsLearner || says.Kind == claim.GivenVote
@@ -86,7 +96,8 @@ func (c *cluster) markAdditions() {
 			continue
 		}
 		n, at := added.Nodes[0], added.From()
-		if added.Kind == claim.AddedAsLearner {
+		// Not every version logs that a new member is a learner, but its promotion shows that.
+		if added.Kind == claim.AddedAsLearner || c.promotion(n, at) != timeline.Forever && !c.Evidence.Node(n).Profile.LogsChangesOnce {
 			c.add(n, Interval{Span: c.between(at, c.promotion(n, at)), Learner: true})
 		}
 		// A node that anybody has logged before may have been a member under another identity.

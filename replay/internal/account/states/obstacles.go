@@ -113,7 +113,8 @@ func (c *cluster) obstaclesOfMasters() (all []Obstacle) {
 
 // reasons lists why a tablet may still be unhealthy when the logs end, with the worst reason first.
 var reasons = []claim.Kind{
-	claim.LacksAnyReplica, claim.LacksMajority, claim.LacksOnlyReplica, claim.HeldInMaintenance, claim.LacksSpareServer, claim.AwaitsReplacement,
+	claim.LacksAnyReplica, claim.LacksMajority, claim.LacksOnlyReplica, claim.HeldInMaintenance,
+	claim.LacksSpareServer, claim.AwaitsReplacement,
 }
 
 // noSpareServer matches the line in which a master finds no tablet server for a new replica:

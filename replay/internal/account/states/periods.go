@@ -1,12 +1,12 @@
 package states
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 
 	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/corrected"
-	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/logfile"
@@ -93,10 +93,9 @@ func (c *cluster) periodOf(n roster.NodeIndex, i Interval) chronicle.Period {
 
 // howEnded returns the condition of a node that is down, as far as the brief says how its process ended.
 func (c *cluster) howEnded(n roster.NodeIndex, i Interval) chronicle.Condition {
-	for k := range c.faults {
+	for _, k := range c.latestFaults(n, i.From.At+threshold.CauseEstimate) {
 		f := &c.faults[k]
-		hitsNode := slices.Contains(f.Had(), n) && f.Span().Overlaps(i.From.At, i.From.At+threshold.CauseEstimate)
-		if !hitsNode || c.whole[k].Withheld || f.Unconfirmed {
+		if !f.Span().Overlaps(i.From.At, i.From.At+threshold.CauseEstimate) || c.whole[k].Withheld || f.Unconfirmed {
 			continue
 		}
 		switch {
@@ -121,10 +120,31 @@ func (c *cluster) howEnded(n roster.NodeIndex, i Interval) chronicle.Condition {
 
 // sideOf returns a number that is the same for the nodes which were cut off together, or 0 if the node was alone.
 func (c *cluster) sideOf(n roster.NodeIndex, cut Interval) int {
-	return 1 + slices.IndexFunc(c.faults, func(f cause.Fault) bool {
-		isShared := f.Cause == report.CausePartition && len(f.Nodes) > 1 && slices.Contains(f.Nodes, n)
-		return isShared && f.Span().Overlaps(cut.From.At, cut.To.At)
-	})
+	for _, k := range c.latestFaults(n, cut.To.At) {
+		if f := &c.faults[k]; f.Cause == report.CausePartition && len(f.Nodes) > 1 && f.Span().Overlaps(cut.From.At, cut.To.At) {
+			return 1 + k
+		}
+	}
+	return 0
+}
+
+// latestFaults returns the indexes of the last few faults that a node had until some time. It may have had very many.
+func (c *cluster) latestFaults(n roster.NodeIndex, until corrected.Time) []int {
+	const most = 8
+	if c.faultsOf == nil {
+		c.faultsOf = map[roster.NodeIndex][]int{}
+		for k := range c.faults {
+			for _, node := range c.faults[k].Had() {
+				c.faultsOf[node] = append(c.faultsOf[node], k)
+			}
+		}
+		for _, own := range c.faultsOf {
+			slices.SortStableFunc(own, func(a, b int) int { return cmp.Compare(c.faults[a].From(), c.faults[b].From()) })
+		}
+	}
+	own := c.faultsOf[n]
+	end := sort.Search(len(own), func(i int) bool { return c.faults[own[i]].From() > until })
+	return own[max(0, end-most):end]
 }
 
 // isHeardAcross reports whether a message passed between a node and the other side of its cut, well within the time of

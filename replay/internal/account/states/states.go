@@ -120,11 +120,12 @@ type cluster struct {
 	number int
 	end    corrected.Time
 	// groups holds the cluster's Raft groups, except for those of tablets. A cluster that was recreated has several.
-	groups []*leadership.Group
-	group  *leadership.Group // This is the most recent of those Raft groups, or nil for a system without Raft.
-	faults []cause.Fault     // faults has a separate entry for each node of a shared fault.
-	whole  []*cause.Fault    // whole has the fault of which each of those entries is a part.
-	marks  map[roster.NodeIndex][]mark
+	groups   []*leadership.Group
+	group    *leadership.Group // This is the most recent of those Raft groups, or nil for a system without Raft.
+	faults   []cause.Fault     // faults has a separate entry for each node of a shared fault.
+	whole    []*cause.Fault    // whole has the fault of which each of those entries is a part.
+	marks    map[roster.NodeIndex][]mark
+	faultsOf map[roster.NodeIndex][]int // latestFaults fills this in on demand.
 }
 
 // Of returns the states of the clusters numbered 0 to count-1.

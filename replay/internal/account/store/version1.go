@@ -153,7 +153,9 @@ func storyOfSteps(n *report.Incident, steps []step1) (story report.Story) {
 		story.Stops, first, end = append(story.Stops, stop), min(first, stop.At), max(end, stop.At)
 	}
 	began, _ := time.Parse(time.RFC3339Nano, first) // An invalid time is reported when the incident is validated.
-	opening := report.Step{At: report.Stamp(began.Add(-before).UnixMicro()), Phase: trace.PhaseBefore, Text: "The cluster shortly before the incident."}
+	opening := report.Step{
+		At: report.Stamp(began.Add(-before).UnixMicro()), Phase: trace.PhaseBefore, Text: "The cluster shortly before the incident.",
+	}
 	ending := report.Step{At: end, Phase: trace.PhaseEnd, Text: "The cluster at the last sign of the incident."}
 	story.Stops = slices.Concat([]report.Stop{stopOf(step1{Step: opening})}, story.Stops, []report.Stop{stopOf(step1{Step: ending})})
 	return story

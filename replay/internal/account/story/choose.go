@@ -18,6 +18,15 @@ import (
 // A story has this many stops, unless its logs show too little.
 const fewestStops, mostStops = 5, 8
 
+// firstAndLast returns the first and the last few of a long list. A story has so few stops that it would skip the others.
+func firstAndLast[T any](all []T) []T {
+	const each = 40
+	if len(all) <= 2*each {
+		return all
+	}
+	return slices.Concat(all[:each], all[len(all)-each:])
+}
+
 // weight decides which moments get a stop. Lower values are kept first.
 type weight int
 

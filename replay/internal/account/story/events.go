@@ -219,7 +219,8 @@ func (w *writer) citeChange(n roster.NodeIndex, before, now chronicle.Period) {
 	case before.Condition.HasEnded(), before.Condition == chronicle.NotStarted:
 		line = w.Evidence.Own(n).Within(at-threshold.ReorderWindow, at+threshold.CauseEstimate).Find(showsStart)
 	case before.Condition == chronicle.CutOff, before.Condition == chronicle.Silent:
-		line = cmp.Or(w.Evidence.About(n).Within(at-threshold.ReorderWindow, at+threshold.TooLate).Find(w.Evidence.ShowsUp), own.Find(showsContact))
+		ofPeers := w.Evidence.About(n).Within(at-threshold.ReorderWindow, at+threshold.TooLate)
+		line = cmp.Or(ofPeers.Find(w.Evidence.ShowsUp), own.Find(showsContact))
 	default:
 		line = own.Find(func(f *timeline.Fact) bool { return f.Says(f.Kind) })
 	}

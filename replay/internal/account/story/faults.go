@@ -3,6 +3,7 @@ package story
 import (
 	"cmp"
 	"slices"
+	"sort"
 
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
@@ -76,7 +77,11 @@ func (s *search) changes() (all []change) {
 		n := chronicle.NodeRef(i + 1)
 		was := s.Moment(s.from - 1).State(n).Condition
 		present := s.faultAt(n, s.from-1)
-		for _, p := range node.Periods {
+		periods := firstAndLast(node.Periods)
+		for k, p := range periods {
+			if isAfterGap := len(periods) < len(node.Periods) && k == len(periods)/2; isAfterGap {
+				was, present = p.Condition, nil
+			}
 			// A node without a log is heard from once, and its state is unknown again.
 			if p.Condition == chronicle.Unknown && was.IsAway() && s.endsAt(present, p.From) {
 				p.Condition = chronicle.Runs
@@ -94,7 +99,7 @@ func (s *search) changes() (all []change) {
 	}
 	slices.SortStableFunc(all, func(a, b change) int { return cmp.Compare(a.from, b.from) })
 	var joined []change
-	for _, c := range all {
+	for _, c := range firstAndLast(all) {
 		i := slices.IndexFunc(joined, func(earlier change) bool { return s.goesWith(earlier, c) })
 		if i < 0 {
 			joined = append(joined, c)
@@ -245,6 +250,8 @@ func (s *search) addFault(c change, isAgain bool) {
 	fault := candidate{phase: trace.PhaseFault, weight: important, nodes: c.nodes, says: s.onsetOf(c), tellsFault: s.isToldAsFault(c)}
 	steps := s.incident.Rolling
 	switch {
+	case c.was == chronicle.Removed:
+		fault.phase, fault.says = trace.PhaseNoticed, s.claimAt(claim.Added, c.to, nil, c.nodes...)
 	case c.was.IsAway() && c.was != chronicle.Starting:
 		fault.weight = minor
 	case c.fault != nil && slices.Contains(steps, c.fault.of):
@@ -269,6 +276,8 @@ func (s *search) addFault(c change, isAgain bool) {
 		s.showLine(&fault, 0)
 	} else if fault.tellsFault && c.is.TakesPart() { // The node logs other things too while it runs.
 		s.showLine(&fault, threshold.TooLate)
+	} else if len(fault.events) == 0 && fault.says.Value("unreached") != nil { // Peers complain only after a timeout.
+		s.showLine(&fault, min(threshold.LateReport, s.nextChange(fault.at)-fault.at-1))
 	}
 	if s.majorityLostAt(c.from-1).Kind == claim.None {
 		fault.then = s.majorityLostAt(fault.at)
@@ -318,9 +327,10 @@ func (s *search) evidenceOf(c change, shows func(chronicle.Event) bool) (at trac
 func (s *search) nextChange(after trace.Time) trace.Time {
 	next := chronicle.Unended
 	for _, node := range s.Chronicle.Nodes {
-		for k, p := range node.Periods[1:] {
-			if was := node.Periods[k]; p.From > after && (p.Condition != was.Condition || p.Leads != was.Leads) {
-				next = min(next, p.From)
+		first := sort.Search(len(node.Periods), func(k int) bool { return node.Periods[k].From > after })
+		for k := max(1, first); k < len(node.Periods) && node.Periods[k].From < next; k++ {
+			if was, p := node.Periods[k-1], node.Periods[k]; p.Condition != was.Condition || p.Leads != was.Leads {
+				next = p.From
 			}
 		}
 	}
@@ -372,11 +382,17 @@ func (s *search) addLinks() {
 		for _, l := range f.Links {
 			ends = append(ends, l[:]...)
 		}
-		for k, span := range f.Spans {
+		spans := firstAndLast(f.Spans)
+		for k, span := range spans {
 			during := s.span(span)
 			s.addCut(f, s.refsOf(ends), during, k > 0)
 			back := candidate{at: during.To, phase: trace.PhaseReturn, weight: minor, nodes: s.refsOf(ends)}
-			if k == len(f.Spans)-1 {
+			// The picture goes on showing the link as cut, and the return of the node has a stop of its own.
+			isCutOff := func(n chronicle.NodeRef) bool { return s.Moment(during.To).State(n).Condition == chronicle.CutOff }
+			if slices.ContainsFunc(back.nodes, isCutOff) {
+				continue
+			}
+			if k == len(spans)-1 {
 				back.weight = important
 			}
 			ending := claim.NowHealed

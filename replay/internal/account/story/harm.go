@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/incidents"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/threshold"
 )
@@ -34,15 +35,22 @@ func (s *search) addHarms() {
 		s.addHarmOfLine(chronicle.Dropped, incidents.Dropped(drops).Over(drops[0].Span()).With("inAll", claim.Flag(isSum)), filler)
 	}
 	if slow := slices.IndexFunc(harms, func(harm claim.Claim) bool { return harm.Kind == claim.SlowAt }); slow >= 0 {
-		at := s.afterItsFault(s.span(harms[slow].Span()))
+		at := min(s.to, s.time(harms[slow].To())) // Its sentence sums up some time, which must be over.
 		s.add(candidate{at: at, phase: trace.PhaseHarm, weight: s.weightOfHarm(useful), says: harms[slow], nodes: s.refsOf(harms[slow].Nodes)})
 	}
 	if timeouts >= 0 {
 		s.addHarmOfLine(chronicle.TimedOut, harms[timeouts], essential)
-	} else if first := s.find(s.from, s.to, 1, ofKind(chronicle.TimedOut)); len(first) > 0 {
+	} else if first := s.find(s.from, s.to, 1, s.isOwnFailedRequest); len(first) > 0 {
 		e := s.Events[first[0]]
 		s.addHarmOfLine(e.Kind, s.claimAt(claim.TimedOutAt, e.At, first, e.From).With("otherError", claim.Flag(e.Words != "")), filler)
 	}
+}
+
+// isOwnFailedRequest reports whether an event is a failed request that no other incident of the story accounts for.
+func (s *search) isOwnFailedRequest(e chronicle.Event) bool {
+	at := s.corrected(e.At)
+	hurtRequests := func(other *incidents.Incident) bool { return other != s.incident && other.HurtRequests }
+	return e.Kind == chronicle.TimedOut && !slices.ContainsFunc(s.incidentsDuring(s.number, corrected.Span{From: at, To: at}), hurtRequests)
 }
 
 // isOfMembers reports whether an outage is a state of some members that run.
@@ -257,8 +265,8 @@ func (s *search) showCampaign(harm *candidate, o chronicle.Outage, until trace.T
 func (s *search) addLostTablets() {
 	for _, n := range s.incidentsDuring(s.number, s.covered) {
 		if gone := n.Harm.Gone(); gone.Kind != claim.None {
-			at := s.afterReturn(s.time(gone.From()) - 1)
-			s.add(candidate{at: max(at, s.time(gone.From())), phase: trace.PhaseHarm, weight: vital, says: gone.As(claim.NowGone), nodes: s.refsOf(gone.Nodes)})
+			at := max(s.time(gone.From()), s.afterReturn(s.time(gone.From())-1))
+			s.add(candidate{at: at, phase: trace.PhaseHarm, weight: vital, says: gone.As(claim.NowGone), nodes: s.refsOf(gone.Nodes)})
 		}
 	}
 }

@@ -1,10 +1,13 @@
 package story
 
 import (
+	"cmp"
 	"slices"
+	"sort"
 
 	"tabletop/engine/trace"
 	"tabletop/internal/chronicle"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/threshold"
@@ -13,12 +16,23 @@ import (
 // This file finds the moments at which a cluster repairs itself.
 
 func (s *search) addElections() {
+	type leadership struct {
+		node chronicle.NodeRef
+		chronicle.Period
+	}
+	var won []leadership
 	first := len(s.candidates)
 	for i, node := range s.Chronicle.Nodes {
 		for k, p := range node.Periods {
-			if k > 0 && beginsToLead(node.Periods[:k], p) && !s.Moment(p.From).IsStale(chronicle.NodeRef(i+1)) {
-				s.addElection(chronicle.NodeRef(i+1), p)
+			if k > 0 && beginsToLead(node.Periods[:k], p) {
+				won = append(won, leadership{chronicle.NodeRef(i + 1), p})
 			}
+		}
+	}
+	slices.SortStableFunc(won, func(a, b leadership) int { return cmp.Compare(a.From, b.From) })
+	for _, l := range firstAndLast(won) {
+		if !s.Moment(l.From).IsStale(l.node) {
+			s.addElection(l.node, l.Period)
 		}
 	}
 	// The last election says who leads in the end.
@@ -50,7 +64,8 @@ func (s *search) addElection(leader chronicle.NodeRef, p chronicle.Period) {
 		if o.Kind != chronicle.NoLeader || !o.Has(p.From-threshold.ReorderWindow) || o.To > p.From+threshold.ReorderWindow {
 			continue
 		}
-		election.says, election.weight = election.says.With("gap", s.outages[i].Span().Length()), useful
+		gap := s.incident.Supported(s.outages[i].Claim)
+		election.says, election.weight = election.says.With("gap", gap.Span().Length()), useful
 		if slices.ContainsFunc(s.candidates, func(c candidate) bool { return c.tellsHarm && o.Has(c.at) }) {
 			election.weight = essential
 		}
@@ -72,8 +87,9 @@ func (s *search) addElection(leader chronicle.NodeRef, p chronicle.Period) {
 // handedOverTo returns the leader that handed over to a node at about some time.
 func (s *search) handedOverTo(leader chronicle.NodeRef, at trace.Time) (old roster.NodeIndex, found bool) {
 	now := s.corrected(at)
-	for _, f := range s.faults {
-		for _, c := range f.of.Changes {
+	for _, n := range s.incidentsDuring(s.number, corrected.Span{From: now - threshold.TooLate, To: now + threshold.TooLate}) {
+		first := sort.Search(len(n.Changes), func(i int) bool { return n.Changes[i].To() >= now-threshold.TooLate })
+		for _, c := range n.Changes[first:min(len(n.Changes), first+mostLinesSearched)] {
 			isThen := c.Span().Overlaps(now-threshold.TooLate, now+threshold.TooLate)
 			if c.HandedOver && isThen && c.Nodes[1] == s.members[leader-1] {
 				return c.Nodes[0], true

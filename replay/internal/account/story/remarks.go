@@ -119,7 +119,7 @@ func (s *search) remarksOnMembers() (all []remark) {
 
 // toldToStop returns a remark on each leader that is told to stop, because that is why it hands over before it goes down.
 func (s *search) toldToStop() (all []remark) {
-	for _, c := range s.incident.Changes {
+	for _, c := range firstAndLast(s.incident.Changes) {
 		signal := s.Evidence.Stated(c.Nodes[0], evidence.Stopping).Within(c.From()-threshold.TooLate, c.To()+threshold.TooLate).First()
 		if c.HandedOver && signal != nil && s.cluster.Nodes[c.Nodes[0]].At(signal.At).IsLeader() {
 			says := claim.New(claim.NowStopping).Of(c.Nodes[0]).During(signal.At, signal.At).By(signal.Ref)
@@ -135,18 +135,21 @@ func (s *search) campaignsInVain() (all []remark) {
 		if g.Cluster != s.number || !g.Main() {
 			continue
 		}
-		counts, most := map[roster.NodeIndex]int{}, threshold.StormRounds
-		for _, k := range g.CampaignsWithin(s.incident.From, s.incident.To) {
+		counts, since, most := map[roster.NodeIndex]int{}, map[roster.NodeIndex]corrected.Time{}, threshold.StormRounds
+		for _, k := range g.CampaignsWithin(s.corrected(s.from), s.incident.To) {
 			start := g.Start(k)
 			if won, ok := g.Won(k.Term); ok && won.Node == k.Node {
 				counts[k.Node] = 0
 			} else if g.Attempt(k) && !s.Evidence.LostVote(k.Node, start.At) {
-				counts[k.Node]++
+				if counts[k.Node]++; counts[k.Node] == 1 {
+					since[k.Node] = start.At
+				}
 			}
 			if counts[k.Node] >= most {
 				most = counts[k.Node]
 				says := claim.New(claim.NowCampaignsInVain).Of(k.Node).During(start.At, start.At).By(start.Ref)
-				all = []remark{remarkOn(says.With("count", claim.Counted(most)), trace.PhaseElection, useful)}
+				says = says.With("count", claim.Counted(most)).With("since", claim.At(since[k.Node]))
+				all = []remark{remarkOn(says, trace.PhaseElection, useful)}
 			}
 		}
 	}
@@ -155,7 +158,7 @@ func (s *search) campaignsInVain() (all []remark) {
 
 // lastSigns returns a remark on the end of each fault that stops no process.
 func (s *search) lastSigns() (all []remark) {
-	for _, f := range s.incident.Faults {
+	for _, f := range firstAndLast(s.incident.Faults) {
 		says := claim.New(claim.NowLastSign).Of(f.Had()...).During(f.To(), f.To())
 		switch {
 		case isOpen(f) || f.To() <= f.From() || !s.incident.Names(f) || len(f.Had()) == 0 || s.refs[f.Had()[0]] == 0:
@@ -270,10 +273,7 @@ func (s *search) addRemarks() {
 		if r.standsIn && slices.ContainsFunc(s.candidates, isOfPhase) {
 			continue
 		}
-		isItsFault := func(c candidate) bool {
-			return c.phase == trace.PhaseFault && max(c.at-s.time(r.at), s.time(r.at)-c.at) < threshold.CauseEstimate
-		}
-		if r.says.Kind == claim.WroteUnreached && slices.ContainsFunc(s.candidates, isItsFault) {
+		if slices.ContainsFunc(s.candidates, func(c candidate) bool { return s.alreadyTells(c, r) }) {
 			continue
 		}
 		c := candidate{at: s.time(r.at), phase: r.phase, weight: r.weight, nodes: s.refsOf(r.says.Nodes), says: r.says}
@@ -295,6 +295,21 @@ func (s *search) addRemarks() {
 			s.add(c)
 		}
 	}
+}
+
+// alreadyTells reports whether a candidate of about the same time says what a remark would.
+func (s *search) alreadyTells(c candidate, r remark) bool {
+	apart := max(c.at-s.time(r.at), s.time(r.at)-c.at)
+	switch r.says.Kind {
+	case claim.WroteUnreached:
+		hasSameWords := c.says.Value("unreached") != nil && apart < threshold.RejoinTime
+		return c.phase == trace.PhaseFault && (apart < threshold.CauseEstimate || hasSameWords)
+	case claim.WroteFailedRequest:
+		return c.says.Kind == claim.TimedOutAt && apart < threshold.CauseEstimate && slices.Equal(r.says.Nodes, c.says.Nodes)
+	case claim.WroteStepDown, claim.WroteFollower:
+		return c.says.Kind == claim.NowStepsDown && apart < threshold.TooLate && slices.Equal(r.says.Nodes, c.says.Nodes[:1])
+	}
+	return false
 }
 
 // addFillers adds the first line in which each node fails to reach each other one.

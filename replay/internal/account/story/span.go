@@ -48,6 +48,11 @@ func (t *Teller) spanOf(n *incidents.Incident) corrected.Span {
 				told.To = max(told.To, began.Add(int64(trouble.To)))
 			}
 		}
+		for _, other := range t.incidentsDuring(n.Cluster, corrected.Span{From: before.From, To: before.From}) {
+			if other.From > limit.From && other.To >= before.From && other.Cause.Cause == report.CauseShutdown { // It begins with a signal.
+				told.From = min(told.From, other.From-justBefore)
+			}
+		}
 		for _, other := range t.incidentsDuring(n.Cluster, corrected.Span{From: before.To, To: before.To}) {
 			if other.To <= limit.To && !other.IsOnlyGuess() {
 				told.To = max(told.To, other.To)
@@ -159,7 +164,8 @@ func (t *Teller) lastHints(n *incidents.Incident, back, horizon corrected.Time) 
 		if int(node) >= len(t.Evidence.Roster.Nodes) || !t.Evidence.InRing(node) {
 			continue
 		}
-		if last := t.Evidence.Reported(roster.None, node, handoffs).After(back).Until(min(horizon, back+threshold.RejoinTime)).Last(); last != nil {
+		soon := min(horizon, back+threshold.RejoinTime)
+		if last := t.Evidence.Reported(roster.None, node, handoffs).After(back).Until(soon).Last(); last != nil {
 			end = max(end, last.At)
 		}
 	}

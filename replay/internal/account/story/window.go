@@ -123,7 +123,7 @@ func (f *fault) isNamed() bool {
 // findFaults returns each node's own fault for all of the cluster's incidents in the window's time.
 func (w *writer) findFaults() (all []fault) {
 	for _, n := range w.incidentsDuring(w.number, w.covered) {
-		for _, f := range n.Faults {
+		for _, f := range firstAndLast(n.Faults) {
 			if n.To < w.covered.From && !f.Span().Open {
 				continue
 			}

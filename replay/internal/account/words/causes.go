@@ -10,7 +10,8 @@ const (
 	were    = "{nodes} {nodes:was|were}"
 	lasting = "[{once} for {length}]" + repeatedly
 	// outOfContact says how long the network failed. Complaints give only a lower bound, and no sign of an end.
-	outOfContact = "[{once} for {lasted}]" + repeatedly + "[{complaintsLast}, and the nodes still complain of that when the logs end]"
+	outOfContact = "[{once} for {lasted}[ and at most {longest}]]" + repeatedly +
+		"[{complaintsLast}, and the nodes still complain of that when the logs end]"
 	// away says how long a process was down, or that it still is.
 	away = "[{closed}{once}{!startFailed}[{!outOfService} and {nodes:was|were} down for {length}]" +
 		"[ and was out of service for {outOfService}]]" +
@@ -102,7 +103,7 @@ var causeSentences = map[claim.Kind]string{
 	claim.Link:    "{node}–{peer}",
 	// The cause may also be a pause, which only delays messages, or a stopped process, which refuses them. So these two
 	// do not say that messages were lost.
-	claim.MessagesLost: notReached + "[{!unreached}contact with {nodes} was lost" + outOfContact + "]" + unknownCause,
+	claim.MessagesLost: notReached + "[{!unreached}{among:some of|contact with} {nodes} {among:lost contact with each other|was lost}" + outOfContact + "]" + unknownCause,
 	claim.MessagesLostBetween: notReached + "[{!unreached}contact between {nodes} was lost" + outOfContact + "]" +
 		unknownCause,
 	claim.UnreadCall:    "{node} asked {peer} for its vote, and {peer} did not get the request" + lostUntil,

@@ -55,12 +55,13 @@ var observationSentences = map[claim.Kind]string{
 	claim.WroteLateHeartbeat: "{nodes} sent {several:heartbeats|a heartbeat} late[, {several:by up to|by} {longest}]",
 	claim.WroteSlowRequest: "{nodes} logged {several:|a }slow [{subject} ]{several:requests|request}" +
 		"[, {several:of up to|of} {longest}]",
-	claim.WroteFailedRequest: "{nodes} logged that {several:|a }[{subject} ]{several:requests|request} failed[ after {several:up to |}{longest}]",
-	claim.WroteTimeout:       "{nodes} logged that {several:|a }[{subject} ]{several:requests|request} timed out",
-	claim.WroteSlowRead:      "{nodes} waited too long for {several:reads|a read} to be confirmed",
-	claim.WroteDrops:         "{nodes} dropped {stated:message}",
-	claim.WroteQuota:         "{nodes} logged that the database had reached its quota",
-	claim.WroteNotJoined:     "{nodes} could not announce {nodes:itself|themselves} to the cluster",
+	claim.WroteFailedRequest: "{nodes} logged that {several:|a }[{subject} ]{several:requests|request} failed" +
+		"[ after {several:up to |}{longest}]",
+	claim.WroteTimeout:   "{nodes} logged that {several:|a }[{subject} ]{several:requests|request} timed out",
+	claim.WroteSlowRead:  "{nodes} waited too long for {several:reads|a read} to be confirmed",
+	claim.WroteDrops:     "{nodes} dropped {stated:message}",
+	claim.WroteQuota:     "{nodes} logged that the database had reached its quota",
+	claim.WroteNotJoined: "{nodes} could not announce {nodes:itself|themselves} to the cluster",
 
 	claim.WroteMember:    "{nodes} recorded {peers} as a {subject}",
 	claim.WrotePromotion: "{nodes} recorded the promotion of a learner to a voter",

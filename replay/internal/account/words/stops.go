@@ -57,7 +57,7 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowMarkedDown: marks + " as down",
 	claim.NowCampaigns: "{node} [times out waiting for the leader {peer}, and ]asks for " +
 		"{pre:pre-votes|votes}[{!pre} for term {term}]",
-	claim.NowCampaignsInVain: "{node} has campaigned {count:times} so far, without winning",
+	claim.NowCampaignsInVain: "{node} has campaigned {count:times} {since:since}, without winning",
 	claim.NowTabletsElected:  "{count:tablet} {count:has|have} elected {count:a new leader|new leaders}[, the first {first}]",
 	claim.NowGone:            "{count:tablet}[ of {tables}] {count:is|are} lost for good, as no other server had a replica",
 	claim.NowAvailable:       "{partial:no tablet is known to be unavailable any more|every tablet has a running majority again}",

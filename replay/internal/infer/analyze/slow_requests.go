@@ -57,15 +57,34 @@ func (j *pass) slowRequests() {
 				lines = append(lines, l)
 			}
 		}
-		for len(lines) > 0 {
+		for rest := lines; len(rest) > 0; {
 			end := 1
-			for end < len(lines) && sameEpisode(lines[end-1], lines[end]) {
+			for end < len(rest) && sameEpisode(rest[end-1], rest[end]) {
 				end++
 			}
-			j.slowEpisode(n, lines[:end], adjoining(waited, lines[0], lines[end-1]))
-			lines = lines[end:]
+			if isWorthReporting(rest[:end], lines) {
+				j.slowEpisode(n, rest[:end], adjoining(waited, rest[0], rest[end-1]))
+			}
+			rest = rest[end:]
 		}
 	}
+}
+
+// isWorthReporting reports whether an episode has enough requests. Those that failed count together with those of the
+// same time that were seriously slow, which are among all the node's lines.
+func isWorthReporting(episode, all []slowLine) bool {
+	const minRequests = 3
+	first, last, requests := episode[0], episode[len(episode)-1], 0
+	for _, l := range episode {
+		requests += l.requests()
+	}
+	if requests < minRequests && first.outcome() == text.ReasonRequestFailed {
+		merelySlow := &text.Statement{}
+		for _, l := range adjoining(all, slowLine{at: first.at, says: merelySlow}, slowLine{at: last.at, says: merelySlow}) {
+			requests += numeric.Bit(l.length >= threshold.TooLate)
+		}
+	}
+	return requests >= minRequests || first.says.Reason == text.ReasonDropped
 }
 
 func sameEpisode(before, next slowLine) bool {
@@ -170,7 +189,7 @@ func (j *pass) withCounted(n roster.NodeIndex, stated []slowLine) (all []slowLin
 // last argument holds the requests of the same period that waited for a paused or stopped node. They are counted
 // separately.
 func (j *pass) slowEpisode(n roster.NodeIndex, lines, waited []slowLine) {
-	const minRequests, manyLines = 3, 10
+	const manyLines = 10
 	worst := slices.MaxFunc(lines, func(a, b slowLine) int { return cmp.Compare(a.length, b.length) })
 	refs, requests, seen, took := []logfile.Ref{worst.ref}, 0, map[uint16]bool{}, make([]int64, 0, len(lines))
 	for i, l := range lines {
@@ -181,9 +200,6 @@ func (j *pass) slowEpisode(n roster.NodeIndex, lines, waited []slowLine) {
 		if l.length > 0 {
 			took = append(took, l.length)
 		}
-	}
-	if requests < minRequests && worst.says.Reason != text.ReasonDropped {
-		return
 	}
 	beside, longestBeside := 0, int64(0)
 	for _, l := range waited {

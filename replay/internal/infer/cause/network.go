@@ -459,6 +459,7 @@ func (c *cut) unknown(failures []*linkFailure, nodes ...roster.NodeIndex) {
 		if len(all) == 2 {
 			fault.Kind = claim.MessagesLostBetween
 		}
+		fault.Claim = fault.With("among", claim.Flag(len(all) > 2))
 	}
 	fault.Candidates = append(fault.Candidates, report.CausePartition)
 	if len(all) > threshold.MaxVoters || slices.ContainsFunc(all, c.silent) || c.anyWroteNothing(failures) {
@@ -540,6 +541,10 @@ func (c *cut) fault(kind report.CauseKind, says claim.Kind, failures []*linkFail
 	if b := failures[0]; b.Sign == evidence.FailedCall && b.First.Sub(b.Begun) >= threshold.LateReport {
 		// Calls had been failing long before the first line about them, so the fault may have begun even earlier.
 		fault.Spans[0].From.Bound = claim.Upper
+	}
+	// A chart draws the fault until a message next got through, so the sentence gives that length too.
+	if span := fault.Span(); span.From.Bound == claim.About && span.To.Bound == claim.Upper {
+		fault.Claim = fault.With("longest", claim.Length{US: span.Length().US, Bound: claim.About})
 	}
 	return fault
 }
