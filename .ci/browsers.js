@@ -4,7 +4,8 @@
 
 import { createRequire } from "node:module";
 import process from "node:process";
-import ts from "typescript";
+import * as ts from "typescript/ast";
+import { API, ModuleKind } from "typescript/sync";
 
 /** @import { CompatData, Identifier } from "@mdn/browser-compat-data" */
 
@@ -37,7 +38,7 @@ function featuresOf(name) {
   /** @param {string} owner */
   const memberOf = (owner) => [text, `${text}_static`]
     .filter((key) => Object.hasOwn(interfaces[owner] ?? {}, key)).map((key) => interfaces[owner][key]);
-  const declarations = checker.getSymbolAtLocation(name)?.declarations ?? [];
+  const declarations = checker.getSymbolAtLocation(name)?.declarations.flatMap((handle) => handle.resolve() ?? []) ?? [];
   const isOurs = declarations.some((d) => !program.isSourceFileDefaultLibrary(d.getSourceFile()));
   if (isOurs) return [];
   const isMember = ts.isPropertyAccessExpression(parent) && parent.name === name;
@@ -74,8 +75,9 @@ function identifiersIn(node, found = []) {
 }
 
 const files = process.argv.slice(2);
-const program = ts.createProgram(files, { allowJs: true, types: [], target: ts.ScriptTarget.ESNext, module: ts.ModuleKind.Preserve });
-const checker = program.getTypeChecker();
+const api = new API();
+const program = api.createProgram(files, { allowJs: true, types: [], target: ts.ScriptTarget.ESNext, module: ModuleKind.Preserve });
+const { checker } = program.getProject();
 const names = files.flatMap((file) => identifiersIn(/** @type {ts.SourceFile} */ (program.getSourceFile(file))));
 const ownNames = new Set(names.filter(({ parent }) => ts.isObjectLiteralElement(parent)).map(({ text }) => text));
 
@@ -87,3 +89,4 @@ for (const name of names) {
   console.log(`${file.fileName}:${line + 1}: Safari ${oldestSafari} lacks ${name.text}`);
   process.exitCode = 1;
 }
+api.close();

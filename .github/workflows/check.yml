@@ -20,7 +20,7 @@ jobs:
     timeout-minutes: 180
     container:
       # .ci/run installs browsers by the names of Debian's packages, which Ubuntu does not have.
-      image: golang:1.26-bookworm
+      image: golang:1.27-bookworm
       # Browsers leave children to be reaped, and need more shared memory than a container's default.
       options: --init --shm-size=2g
     steps:
@@ -28,6 +28,10 @@ jobs:
         with:
           fetch-depth: 0 # the lint compares with earlier releases
           persist-credentials: false
+      # Debian's own Node.js is too old for the linters.
+      - uses: actions/setup-node@v6
+        with:
+          node-version: "26"
       # Git refuses a checkout, and Firefox a home, that belongs to another user.
       - run: chown -R "$(id -u):$(id -g)" . "$HOME"
       - if: ${{ !inputs.part }}

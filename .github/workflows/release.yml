@@ -27,7 +27,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           check-latest: true
       - run: go run ./cmd/tabletop/release --out dist --version "$GITHUB_REF_NAME"
       - run: go run ./cmd/tabletop bundle --out site

@@ -23,14 +23,14 @@ func (p *tab) untilLoaded(expression string) {
 	defer cancel()
 	for holds := false; !holds; time.Sleep(30 * time.Millisecond) {
 		require.NoError(p.t, ctx.Err(), expression)
-		_ = chromedp.Run(ctx, chromedp.Evaluate(`document.readyState === "complete" && `+expression, &holds))
+		_ = chromedp.Do(ctx, evaluate(`document.readyState === "complete" && `+expression, &holds))
 	}
 }
 
 // follow presses something that loads another document, and waits for that.
 func (p person) follow(selector string) {
 	p.t.Helper()
-	p.run(chromedp.Evaluate(`window.isOldDocument = true`, nil))
+	p.run(execute(`window.isOldDocument = true`))
 	p.press(selector)
 	p.untilLoaded(`!window.isOldDocument`)
 }
@@ -43,7 +43,7 @@ func (p person) readAsOnePage() person {
 	p.press(`#menu [data-key="Read as one page"]`)
 	ctx, cancel := chromedp.NewContext(p.ctx, chromedp.WithTargetID(<-opened))
 	p.t.Cleanup(cancel)
-	require.NoError(p.t, chromedp.Run(ctx))
+	require.NoError(p.t, chromedp.Do(ctx))
 	article := person{&tab{t: p.t, ctx: ctx}, p.device}
 	article.untilLoaded(`!!document.querySelector(".inline-picture")`)
 	return article
@@ -59,7 +59,7 @@ func TestAnArticleIsReadWithoutJavaScript(t *testing.T) {
 	onLaptopAndPhone(t, func(t *testing.T, size window) {
 		run := runOf(t, "kudu-3266")
 		p := newSlowSite(t).visit(t, "", size)
-		p.run(emulation.SetScriptExecutionDisabled(true), chromedp.Reload())
+		p.run(send(emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true}), chromedp.Reload())
 		require.True(t, p.is(`!window.tabletop && document.querySelector("#hero").checkVisibility({opacityProperty: true})`))
 		p.run(chromedp.Navigate(p.base + p.attribute(`[data-scene="kudu-3266"] + .to-article`, "href")))
 
@@ -75,7 +75,7 @@ func TestAnArticleIsReadWithoutJavaScript(t *testing.T) {
 		assert.True(t, p.is(eachStopShowsOnePicture))
 		assert.True(t, p.is(`document.documentElement.scrollWidth <= innerWidth`))
 
-		p.run(emulation.SetScriptExecutionDisabled(false))
+		p.run(send(emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: false}))
 		p.follow(`a[href$="&at=8"]`)
 		p.seesStill(run.Stops[run.Path()[8-1]-1].Caption)
 		p.quiet()

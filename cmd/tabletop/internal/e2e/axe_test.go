@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -28,11 +27,11 @@ func (p *tab) axeFindings(impacts ...string) (found []string) {
 		p.t.Skip("axe-core is not installed: npm ci --prefix .ci")
 	}
 	if !(person{tab: p}).is(`"axe" in globalThis`) {
-		p.run(chromedp.Evaluate(string(source), nil))
+		p.run(execute(string(source)))
 	}
 	const script = `axe.run({preload: false, resultTypes: ["violations"]}).then(({violations}) => violations
 		.filter((v) => %q.includes(v.impact)).map((v) => v.id + ": " + v.nodes.map((n) => n.target).join()))`
-	p.run(chromedp.Evaluate(fmt.Sprintf(script, strings.Join(impacts, " ")), &found, awaited))
+	p.run(evaluate(fmt.Sprintf(script, strings.Join(impacts, " ")), &found, awaited))
 	return found
 }
 

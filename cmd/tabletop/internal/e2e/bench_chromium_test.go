@@ -56,8 +56,8 @@ func BenchmarkChromium(b *testing.B) {
 		b.Run(row, func(b *testing.B) {
 			var printed string
 			for b.Loop() {
-				require.NoError(b, chromedp.Run(browser, chromedp.Navigate(server.URL),
-					chromedp.Evaluate(`bench("`+row+`")`, &printed, awaited)))
+				require.NoError(b, chromedp.Do(browser, chromedp.Navigate(server.URL),
+					evaluate(`bench("`+row+`")`, &printed, awaited)))
 			}
 			var figures []bench.Figure
 			require.NoError(b, json.Unmarshal([]byte(printed), &figures), printed)
@@ -82,7 +82,7 @@ func BenchmarkDrop(b *testing.B) {
 		p.ready()
 		p.hold(paths...)
 		var took struct{ Shown, Longest float64 }
-		p.run(chromedp.Evaluate(`(async () => {
+		p.run(evaluate(`(async () => {
 			await new Promise((done) => setTimeout(done, 1000)); // the page's own first frames are over
 			const frame = () => new Promise(requestAnimationFrame), began = performance.now();
 			let longest = 0;

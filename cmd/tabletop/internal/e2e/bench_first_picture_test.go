@@ -6,6 +6,7 @@ import (
 	"context"
 	"testing"
 
+	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
 )
@@ -35,12 +36,13 @@ func BenchmarkFirstPicture(b *testing.B) {
 				address += "#scene=" + id
 			}
 			p := openTab(b, context.WithValue(startBrowser(b), newcomer{}, true), "about:blank", "", 1280, 720)
-			p.run(beforeEachPage(noteFirstPicture), network.EmulateNetworkConditions(false, latencyMs, bytesPerSecond, bytesPerSecond))
+			p.run(beforeEachPage(noteFirstPicture),
+				onNetwork(network.Conditions{Latency: latencyMs, DownloadThroughput: bytesPerSecond, UploadThroughput: bytesPerSecond}))
 			var first struct{ Bytes, Ms float64 }
 			var totalMs float64
 			for b.Loop() {
-				p.run(network.ClearBrowserCache(), chromedp.Navigate(address))
-				p.run(chromedp.Evaluate(`firstPicture`, &first, awaited), chromedp.Navigate("about:blank"))
+				p.run(send(network.ClearBrowserCache, cdp.Empty{}), chromedp.Navigate(address))
+				p.run(evaluate(`firstPicture`, &first, awaited), chromedp.Navigate("about:blank"))
 				totalMs += first.Ms
 			}
 			b.ReportMetric(first.Bytes/1000, "kB")

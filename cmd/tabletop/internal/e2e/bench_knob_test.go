@@ -53,7 +53,7 @@ func dragToNeighbours(p *tab) (all []reaction) {
 // dragAlong moves the handle by keys through all its positions, from the first or from the last.
 func dragAlong(p *tab, start, onward string) (all []reaction) {
 	var moves int
-	p.run(chromedp.Evaluate(`Number(`+slider+`.ariaValueMax)`, &moves))
+	p.run(evaluate(`Number(`+slider+`.ariaValueMax)`, &moves))
 	pressOnHandle(p, start)
 	for range moves {
 		all = append(all, pressOnHandle(p, onward))
@@ -65,9 +65,9 @@ var peakResident = regexp.MustCompile(`VmHWM:\s*(\d+) kB`)
 
 // peakMegabytes returns the most memory that a page's process has had, workers included. It is 0 except on Linux.
 func peakMegabytes(b *testing.B, browser context.Context) (peak float64) {
-	processes, err := systeminfo.GetProcessInfo().Do(cdp.WithExecutor(browser, chromedp.FromContext(browser).Browser))
+	processes, err := chromedp.CallBrowser(browser, systeminfo.GetProcessInfo, cdp.Empty{})
 	require.NoError(b, err)
-	for _, process := range processes {
+	for _, process := range processes.ProcessInfo {
 		status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", process.ID))
 		if m := peakResident.FindSubmatch(status); m != nil && process.Type == "renderer" {
 			kibibytes, _ := strconv.ParseFloat(string(m[1]), 64)
@@ -93,7 +93,7 @@ func BenchmarkKnob(b *testing.B) {
 				p := openTab(b, browser, sharedServer(b), "#scene="+sc.ID, 1280, 720)
 				p.ready()
 				b.ReportMetric(peakMegabytes(b, browser), "MB-before")
-				p.run(chromedp.Evaluate(knobTimes, &times, awaited))
+				p.run(evaluate(knobTimes, &times, awaited))
 				reportReactions(b, "neighbour", dragToNeighbours(p))
 				drags := dragAlong(p, "Home", "ArrowRight")
 				reportReactions(b, "drag", drags)

@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 )
 
@@ -29,7 +28,7 @@ func benchmarkSandbox(b *testing.B, link, node string) {
 		p := openTab(b, browser, sharedServer(b), "#scene="+link, 1280, 720)
 		p.ready()
 		measure := func(script string) (value float64) {
-			p.run(chromedp.Evaluate(script, &value, awaited))
+			p.run(evaluate(script, &value, awaited))
 			return value
 		}
 		var skips []float64

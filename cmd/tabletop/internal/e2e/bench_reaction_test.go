@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"testing"
-
-	"github.com/chromedp/chromedp"
 )
 
 // reaction is the time from an input to the end of the frame that shows it, in milliseconds.
@@ -50,7 +48,7 @@ const reactionScript = `(async () => {
 
 // reactionTo evaluates an expression that stands for an input.
 func (p *tab) reactionTo(input string) (r reaction) {
-	p.run(chromedp.Evaluate(fmt.Sprintf(reactionScript, input), &r, awaited))
+	p.run(evaluate(fmt.Sprintf(reactionScript, input), &r, awaited))
 	return r
 }
 

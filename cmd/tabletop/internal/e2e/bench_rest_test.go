@@ -10,6 +10,7 @@ import (
 
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/require"
 )
 
 // BenchmarkAtRest counts the frames in three seconds of a page that has come to rest. There should be none, neither
@@ -25,15 +26,15 @@ func BenchmarkAtRest(b *testing.B) {
 			p := openTab(b, context.WithValue(startBrowser(b), newcomer{}, true), sharedServer(b), c.address, 1280, 720)
 			p.ready()
 			var shown atomic.Int64
-			chromedp.ListenTarget(p.ctx, func(event any) {
+			require.NoError(b, chromedp.Listen(p.ctx, func(event any) {
 				if frame, ok := event.(*page.EventScreencastFrame); ok {
 					shown.Add(1)
-					go chromedp.Run(p.ctx, page.ScreencastFrameAck(frame.SessionID))
+					go chromedp.Do(p.ctx, send(page.ScreencastFrameAck, page.ScreencastFrameAckParams{SessionID: frame.SessionID}))
 				}
-			})
-			p.run(page.StartScreencast().WithMaxWidth(160))
+			}))
+			p.run(send(page.StartScreencast, page.StartScreencastParams{MaxWidth: 160}))
 			drawn := func() (count int64) {
-				p.run(chromedp.Evaluate(`tabletopHost.frames.drawnCount`, &count))
+				p.run(evaluate(`tabletopHost.frames.drawnCount`, &count))
 				return count
 			}
 			var moving, resting int64

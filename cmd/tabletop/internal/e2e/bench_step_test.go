@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 )
 
@@ -20,7 +19,7 @@ func BenchmarkStep(b *testing.B) {
 		p := openTab(b, browser, sharedServer(b), "#scene=soft-state", 1280, 720)
 		p.ready()
 		measure := func(script string) (value float64) {
-			p.run(chromedp.Evaluate(script, &value))
+			p.run(evaluate(script, &value))
 			return value
 		}
 		for range 7 {

@@ -15,11 +15,11 @@ import (
 func (p person) dropText(selector, text string) {
 	p.t.Helper()
 	var at [2]float64
-	p.run(chromedp.Evaluate(`(r => [r.x + r.width / 2, r.y + r.height / 2])(document.querySelector("`+selector+
+	p.run(evaluate(`(r => [r.x + r.width / 2, r.y + r.height / 2])(document.querySelector("`+selector+
 		`").getBoundingClientRect())`, &at))
 	data := &input.DragData{Items: []*input.DragDataItem{{MimeType: "text/plain", Data: text}}, DragOperationsMask: 1}
-	for _, kind := range []input.DispatchDragEventType{input.DragEnter, input.DragOver, input.Drop} {
-		p.run(input.DispatchDragEvent(kind, at[0], at[1], data))
+	for _, kind := range []input.DispatchDragEventType{"dragEnter", "dragOver", "drop"} {
+		p.run(send(input.DispatchDragEvent, input.DispatchDragEventParams{Type: kind, X: at[0], Y: at[1], Data: data}))
 	}
 }
 
@@ -44,10 +44,10 @@ func TestDroppedTextIsTakenAsPasted(t *testing.T) {
 func TestAChangeOfTheAddressThatWasIgnoredIsRepeated(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=keeping-copies", 1280, 720)
-	p.run(chromedp.Evaluate(`void (history.replaceState = history.pushState = () => {})`, nil))
+	p.run(execute(`void (history.replaceState = history.pushState = () => {})`))
 	require.Empty(t, p.do(`{type: "seek", step: 2}`))
 	require.False(t, p.is(`location.hash.includes("at=2")`))
-	p.run(chromedp.Evaluate(`delete history.replaceState && delete history.pushState`, nil))
+	p.run(execute(`delete history.replaceState && delete history.pushState`))
 	p.until(`location.hash.includes("at=2")`)
 }
 
@@ -55,7 +55,7 @@ func TestBoldTextIsBolderThanSemibold(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=keeping-copies", 1280, 720)
 	var widths [2]float64
-	p.run(chromedp.Evaluate(`[600, 700].map((weight) => {
+	p.run(evaluate(`[600, 700].map((weight) => {
 		const canvas = document.createElement("canvas").getContext("2d");
 		canvas.font = weight + " 100px Inter";
 		return canvas.measureText("The leader is paused, and the others elect a new one.").width;

@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
@@ -41,12 +42,12 @@ func openTab(t testing.TB, browser context.Context, base, hash string, width, he
 	ctx, cancel := chromedp.NewContext(browser)
 	t.Cleanup(cancel)
 	p := &tab{t: t, ctx: ctx, base: base}
-	chromedp.ListenTarget(ctx, p.listen)
-	require.NoError(t, chromedp.Run(ctx)) // the first Run makes the tab, which lives as long as its context
+	require.NoError(t, chromedp.Do(ctx)) // The first call makes the tab, which lives as long as its context.
+	require.NoError(t, chromedp.Listen(ctx, p.listen))
 	p.prepare()
-	p.run(network.Enable(), log.Enable(), chromedp.EmulateViewport(width, height))
+	p.run(send(network.Enable, network.EnableParams{}), send(log.Enable, cdp.Empty{}), chromedp.EmulateViewport(width, height))
 	if width < 500 {
-		p.run(emulation.SetTouchEmulationEnabled(true))
+		p.run(send(emulation.SetTouchEmulationEnabled, emulation.SetTouchEmulationEnabledParams{Enabled: true}))
 	}
 	p.run(chromedp.Navigate(base + hash))
 	return p
@@ -57,7 +58,7 @@ func (p *tab) listen(event any) {
 	defer p.mu.Unlock()
 	switch e := event.(type) {
 	case *runtime.EventConsoleAPICalled:
-		if e.Type == runtime.APITypeError || e.Type == runtime.APITypeWarning {
+		if e.Type == runtime.ConsoleAPICalledTypeError || e.Type == runtime.ConsoleAPICalledTypeWarning {
 			words := []string{"console:"}
 			for _, arg := range e.Args {
 				words = append(words, string(arg.Value)+arg.Description)
@@ -65,9 +66,9 @@ func (p *tab) listen(event any) {
 			p.problems = append(p.problems, strings.Join(words, " "))
 		}
 	case *runtime.EventExceptionThrown:
-		p.problems = append(p.problems, "exception: "+e.ExceptionDetails.Error())
+		p.problems = append(p.problems, "exception: "+(&chromedp.ExceptionError{ExceptionDetails: e.ExceptionDetails}).Error())
 	case *log.EventEntryAdded:
-		if e.Entry.Level == log.LevelError {
+		if e.Entry.Level == log.EntryLevelError {
 			p.problems = append(p.problems, "log: "+e.Entry.Text+" "+e.Entry.URL)
 		}
 	case *network.EventRequestWillBeSent:
@@ -75,24 +76,21 @@ func (p *tab) listen(event any) {
 	}
 }
 
-func (p *tab) run(actions ...chromedp.Action) {
+func (p *tab) run(actions ...action) {
 	p.t.Helper()
 	ctx, cancel := patiently(p.ctx)
 	defer cancel()
-	if err := chromedp.Run(ctx, actions...); err != nil {
+	if err := chromedp.Do(ctx, actions...); err != nil {
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		p.t.Fatalf("%v; the page complained of %q and asked for %q", cmp.Or(context.Cause(ctx), err), p.problems, p.urls)
 	}
 }
 
-// awaited makes an evaluation wait for a promise.
-func awaited(p *runtime.EvaluateParams) *runtime.EvaluateParams { return p.WithAwaitPromise(true) }
-
 func (p *tab) ready() {
 	p.t.Helper()
 	var ok bool
-	p.run(chromedp.Evaluate(`tabletop.ready.then(() => true)`, &ok, awaited))
+	p.run(evaluate(`tabletop.ready.then(() => true)`, &ok, awaited))
 }
 
 // pageState is the part of tabletop.state() that the tests look at.
@@ -143,7 +141,7 @@ func (s pageState) process(id string) string {
 func (p *tab) state() pageState {
 	p.t.Helper()
 	var s pageState
-	p.run(chromedp.Evaluate(`tabletop.state()`, &s))
+	p.run(evaluate(`tabletop.state()`, &s))
 	return s
 }
 
@@ -151,7 +149,7 @@ func (p *tab) state() pageState {
 func (p *tab) do(intent string) string {
 	p.t.Helper()
 	var message string
-	p.run(chromedp.Evaluate(`tabletop.do(`+intent+`).then(() => "", (e) => e.message)`, &message, awaited))
+	p.run(evaluate(`tabletop.do(`+intent+`).then(() => "", (e) => e.message)`, &message, awaited))
 	return message
 }
 
@@ -161,7 +159,7 @@ func (p *tab) until(expression string) {
 	ctx, cancel := patiently(p.ctx)
 	defer cancel()
 	holdsOrPassesTime := "async () => (await (" + expression + ")) || globalThis.passTime?.(150)"
-	if err := chromedp.Run(ctx, chromedp.PollFunction(holdsOrPassesTime, nil, chromedp.WithPollingInterval(30*time.Millisecond), chromedp.WithPollingTimeout(0))); err != nil {
+	if err := chromedp.Do(ctx, chromedp.PollFunction[chromedp.Void](holdsOrPassesTime, chromedp.WithPollingInterval(30*time.Millisecond), chromedp.WithPollingTimeout(0))); err != nil {
 		p.t.Fatalf("waiting for %s: %v; the page says %+v", expression, cmp.Or(context.Cause(ctx), err), p.state())
 	}
 }
@@ -170,7 +168,7 @@ func (p *tab) until(expression string) {
 func (p *tab) holds(expression string) {
 	p.t.Helper()
 	var ok bool
-	p.run(chromedp.Evaluate(expression, &ok))
+	p.run(evaluate(expression, &ok))
 	if !ok {
 		p.until(expression)
 	}
@@ -178,13 +176,13 @@ func (p *tab) holds(expression string) {
 
 func (p *tab) click(selector string) {
 	p.t.Helper()
-	p.run(chromedp.Click(selector, chromedp.ByQuery, chromedp.NodeVisible))
+	p.run(chromedp.Click(chromedp.CSS(selector), chromedp.NodeVisible))
 }
 
 func (p *tab) text(selector string) string {
 	p.t.Helper()
 	var text string
-	p.run(chromedp.Evaluate(fmt.Sprintf(`document.querySelector(%q).textContent`, selector), &text))
+	p.run(evaluate(fmt.Sprintf(`document.querySelector(%q).textContent`, selector), &text))
 	return text
 }
 
@@ -196,7 +194,7 @@ func (p *tab) shot(name string) {
 		return
 	}
 	var picture []byte
-	p.run(chromedp.Evaluate(`Promise.all([document.fonts.ready, globalThis.tabletopHost?.frames.shown()]).then(() => true)`, nil, awaited), chromedp.CaptureScreenshot(&picture))
+	p.run(execute(`Promise.all([document.fonts.ready, globalThis.tabletopHost?.frames.shown()]).then(() => true)`, awaited), into(&picture, chromedp.CaptureScreenshot()))
 	require.NoError(p.t, os.MkdirAll(dir, 0o755))
 	require.NoError(p.t, os.WriteFile(filepath.Join(dir, name+".png"), picture, 0o644))
 }
@@ -219,7 +217,7 @@ func (p *tab) quiet() {
 func (p *tab) attribute(selector, name string) string {
 	p.t.Helper()
 	var value string
-	p.run(chromedp.Evaluate(fmt.Sprintf(`document.querySelector(%q).getAttribute(%q)`, selector, name), &value))
+	p.run(evaluate(fmt.Sprintf(`document.querySelector(%q).getAttribute(%q)`, selector, name), &value))
 	return value
 }
 
@@ -227,7 +225,7 @@ func (p *tab) attribute(selector, name string) string {
 func (p *tab) nodeOnStage(id string) (x, y float64) {
 	p.t.Helper()
 	var at struct{ X, Y float64 }
-	p.run(chromedp.Evaluate(fmt.Sprintf(`(() => {
+	p.run(evaluate(fmt.Sprintf(`(() => {
 		const n = tabletop.state().nodes.find((n) => n.id === %q), box = document.querySelector("#stage").getBoundingClientRect();
 		return {X: box.x + n.x, Y: box.y + n.y};
 	})()`, id), &at))

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 )
 
@@ -27,7 +26,7 @@ func TestAFileOfCallsOpensAsALessonOnItsBrokenRule(t *testing.T) {
 	p.until(`document.querySelector("#step").disabled && location.hash.includes("at=2")`)
 	p.click("#taught")
 	p.until(`tabletop.state().scene === "raft-replication"`)
-	p.run(chromedp.Evaluate(`history.back()`, nil))
+	p.run(execute(`history.back()`))
 	p.sees("#caption", "with another command")
 	p.quiet()
 }

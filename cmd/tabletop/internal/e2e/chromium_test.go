@@ -59,7 +59,7 @@ func launch(t testing.TB, more ...chromedp.ExecAllocatorOption) (browser context
 	const never = 24 * time.Hour // chromedp's own timeouts are too short on a busy machine.
 	dir := profile(t)
 	options := append([]chromedp.ExecAllocatorOption{
-		chromedp.ExecPath(findChromium(t)), chromedp.UserDataDir(dir), chromedp.WindowSize(1280, 720), chromedp.WSURLReadTimeout(never),
+		chromedp.ExecPath(findChromium(t)), chromedp.UserDataDir(dir), chromedp.WindowSize(1280, 720), chromedp.StartTimeout(never),
 		chromedp.Env("TMPDIR=" + dir), // Chromium leaves a temporary directory behind.
 		chromedp.Flag("headless", true), chromedp.Flag("no-sandbox", os.Geteuid() == 0), chromedp.Flag("disable-gpu", true),
 		chromedp.Flag("disable-quic", true), chromedp.Flag("no-first-run", true),
@@ -74,7 +74,7 @@ func launch(t testing.TB, more ...chromedp.ExecAllocatorOption) (browser context
 		chromedp.Flag("disable-features", "WebUIOmniboxPopup,WebUIOmniboxAimPopup"),
 	}, more...)
 	alloc, cancelAlloc := chromedp.NewExecAllocator(context.Background(), options...)
-	browser, cancel := chromedp.NewContext(alloc, chromedp.WithBrowserOption(chromedp.WithDialTimeout(never)),
+	browser, cancel := chromedp.NewContext(alloc,
 		chromedp.WithErrorf(func(format string, args ...any) {
 			if !strings.HasPrefix(format, "unhandled") { // Ignore events that chromedp does not know yet.
 				log.Printf(format, args...)
@@ -84,7 +84,7 @@ func launch(t testing.TB, more ...chromedp.ExecAllocatorOption) (browser context
 	wait, started := patiently(t.Context())
 	defer started()
 	defer context.AfterFunc(wait, stop)()
-	require.NoError(t, chromedp.Run(browser))
+	require.NoError(t, chromedp.Do(browser))
 	return browser, stop
 }
 
@@ -126,11 +126,8 @@ const unpainted = `
 	for (const name of ["clear", "drawElements", "readPixels", "getBufferSubData"]) WebGL2RenderingContext.prototype[name] = () => {};
 	void Object.defineProperty(globalThis, "devicePixelRatio", {value: 1 / 8});`
 
-func beforeEachPage(script string) chromedp.Action {
-	return chromedp.ActionFunc(func(ctx context.Context) error {
-		_, err := page.AddScriptToEvaluateOnNewDocument(script).Do(ctx)
-		return err
-	})
+func beforeEachPage(script string) action {
+	return send(page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: script})
 }
 
 // prepare sets up a new tab for the kind of browser that it is in.

@@ -11,7 +11,6 @@ import (
 	"strings"
 	"testing"
 
-	cdpbrowser "github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -99,7 +98,7 @@ func TestAChallengeIsFailedAndThenSolvedByItsHints(t *testing.T) {
 func (p person) resultLink(name string) (link string) {
 	p.press("#home")
 	p.press("#my-results")
-	p.run(chromedp.SendKeys("#result-name", name, chromedp.ByQuery), chromedp.Value("#result-link", &link, chromedp.ByQuery))
+	p.run(chromedp.SendKeys(chromedp.CSS("#result-name"), name), into(&link, chromedp.Value(chromedp.CSS("#result-link"))))
 	p.accessible()
 	p.press("#back")
 	return link
@@ -107,13 +106,13 @@ func (p person) resultLink(name string) (link string) {
 
 func (p person) pasteLinks(lines ...string) {
 	p.press("#class-results")
-	p.run(chromedp.SetValue("#class-links", strings.Join(lines, "\n"), chromedp.ByQuery))
+	p.run(chromedp.SetValue(chromedp.CSS("#class-links"), strings.Join(lines, "\n")))
 	p.press(`#classroom [data-key="Show the table"]`)
 }
 
 // classRows returns the rows of the learners and then those of the questions, with a bar between the cells.
 func (p person) classRows() (rows []string) {
-	p.run(chromedp.Evaluate(`[...document.querySelectorAll("#class-tables tbody tr")].map((row) => `+
+	p.run(evaluate(`[...document.querySelectorAll("#class-tables tbody tr")].map((row) => `+
 		`[...row.cells].map((c) => c.textContent).join("|"))`, &rows))
 	return rows
 }
@@ -166,8 +165,8 @@ func TestThreeLearnersLinksMakeATable(t *testing.T) {
 
 	// Progress as the second release stored it.
 	p.press("#forget")
-	p.run(chromedp.Evaluate(`localStorage.setItem("tabletop-progress", `+
-		`'{"version":1,"last":"raft-partition","lessons":{"raft-partition":{"stop":8,"done":true}}}')`, nil))
+	p.run(execute(`localStorage.setItem("tabletop-progress", ` +
+		`'{"version":1,"last":"raft-partition","lessons":{"raft-partition":{"stop":8,"done":true}}}')`))
 	require.Empty(t, p.do(`{type: "open", scene: "raft-leader-election"}`))
 	links = append(links, p.resultLink("<b>Cy</b>"))
 
@@ -182,7 +181,7 @@ func TestThreeLearnersLinksMakeATable(t *testing.T) {
 	p.shot("class")
 
 	dir := t.TempDir()
-	p.run(cdpbrowser.SetDownloadBehavior(cdpbrowser.SetDownloadBehaviorBehaviorAllow).WithDownloadPath(dir))
+	p.run(downloadTo(dir))
 	p.press(`#classroom [data-key="Save as CSV"]`)
 	eventually(t, "the CSV", func() bool {
 		text, _ := os.ReadFile(filepath.Join(dir, "class.csv"))

@@ -52,7 +52,7 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 	for i, sc := range course {
 		if sc.Sandbox { // A challenge links to the next lesson only once it is solved.
 			if p.shows(sc.ID); i+1 < len(course) {
-				p.run(chromedp.Evaluate(fmt.Sprintf(`location.hash = "#scene=%s"`, course[i+1].ID), nil))
+				p.run(execute(fmt.Sprintf(`location.hash = "#scene=%s"`, course[i+1].ID)))
 			}
 			continue
 		}
@@ -86,7 +86,7 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 		return slices.ContainsFunc(term.Forms, func(form string) bool { return strings.EqualFold(form, word) })
 	})]
 	assert.Equal(t, term.Forms[0]+": "+term.Meaning, p.text(".meaning"))
-	p.run(chromedp.Evaluate(`history.back()`, nil))
+	p.run(execute(`history.back()`))
 	p.press("#forget")
 	p.holds(`!document.querySelector(".card.done")`)
 	p.quiet()
@@ -114,7 +114,7 @@ func badStorage(t *testing.T, browser context.Context, base string) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := person{openTab(t, context.WithValue(browser, newcomer{}, true), base, "wasm/page/icon.svg", 1280, 720), "mouse"}
-			p.run(chromedp.Evaluate(`localStorage.clear()`, nil), beforeEachPage(script), chromedp.Navigate(base))
+			p.run(execute(`localStorage.clear()`), beforeEachPage(script), chromedp.Navigate(base))
 			p.ready()
 			p.press(firstLesson)
 			p.shows("keeping-copies")
@@ -123,7 +123,7 @@ func badStorage(t *testing.T, browser context.Context, base string) {
 			p.until(`document.querySelectorAll(".card.done").length === 1`)
 			if name == "later" {
 				p.holds(`localStorage.getItem("tabletop-progress") === '` + later + `'`)
-				p.run(chromedp.Evaluate(`localStorage.clear()`, nil))
+				p.run(execute(`localStorage.clear()`))
 			}
 			p.problems = slices.DeleteFunc(p.problems, func(problem string) bool { return strings.Contains(problem, "favicon") })
 			p.quiet()

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
@@ -55,13 +56,13 @@ func TestAFrameThatMayNotCopyShowsItsOwnLink(t *testing.T) {
 	frame := `<iframe src="` + p.base +
 		`?embed#scene=raft-leader-election&at=2" width="960" height="540" allow="clipboard-write 'none'"></iframe>`
 	var host string
-	p.run(chromedp.Evaluate(fmt.Sprintf(`URL.createObjectURL(new Blob([%q], {type: "text/html"}))`, frame), &host))
+	p.run(evaluate(fmt.Sprintf(`URL.createObjectURL(new Blob([%q], {type: "text/html"}))`, frame), &host))
 	p.run(chromedp.Navigate(host)) // Wait for the new document, because a script fails if its document is replaced.
 	is := person{tab: p}.is
 	eventually(t, "the lesson has opened", func() bool {
 		return is(`!!frames[0]?.document.querySelector("#step:enabled") && frames[0].tabletop.state().step === 2`)
 	})
-	p.run(chromedp.Evaluate(`frames[0].focus(), frames[0].document.querySelector("#stage").focus()`, nil), chromedp.KeyEvent("y"))
+	p.run(execute(`frames[0].focus(), frames[0].document.querySelector("#stage").focus()`), chromedp.KeyEvent("y"))
 	eventually(t, "the link is shown", func() bool {
 		return is(`/The link is http.*#scene=raft-leader-election.*at=2/.test(frames[0].document.querySelector("#alert").textContent)`)
 	})
@@ -80,12 +81,9 @@ func TestAnEmbeddedLessonHandsTheClickerBackToItsDeck(t *testing.T) {
 	reaches := func(stop string) {
 		t.Helper()
 		eventually(t, "stop "+stop, func() bool {
-			var frames *page.FrameTree
-			p.run(chromedp.ActionFunc(func(ctx context.Context) (err error) {
-				frames, err = page.GetFrameTree().Do(ctx)
-				return err
-			}))
-			address := frames.ChildFrames[0].Frame.URLFragment
+			frames, err := chromedp.Call(p.ctx, page.GetFrameTree, cdp.Empty{})
+			require.NoError(t, err)
+			address := frames.FrameTree.ChildFrames[0].Frame.URLFragment
 			return strings.Contains(address, "variant=") && strings.HasSuffix(address, "at="+stop)
 		})
 	}

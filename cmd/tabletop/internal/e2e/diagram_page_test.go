@@ -21,7 +21,7 @@ func TestDiagramsAndTabsAreAccessible(t *testing.T) {
 			p := openTab(t, browser, base, "#scene=kudu-1353-stuck-alter&at=2", size[0], size[1])
 			p.ready()
 			for _, tab := range []string{"lesson", "node", "inspect", "checks", "setup"} {
-				p.run(chromedp.Evaluate(`document.getElementById("tab-`+tab+`").click()`, nil))
+				p.run(execute(`document.getElementById("tab-` + tab + `").click()`))
 				p.accessible()
 			}
 			p.click("#show")

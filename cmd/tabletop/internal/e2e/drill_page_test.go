@@ -96,7 +96,7 @@ func TestBothDrillsCountInTheResults(t *testing.T) {
 func TestADrillIsInvestigatedByKeys(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=drill&seed=1", 1280, 720)
-	p.run(chromedp.Focus(`[data-key="check-5"]`, chromedp.ByQuery), chromedp.KeyEvent(kb.Tab+kb.Enter))
+	p.run(chromedp.Focus(chromedp.CSS(`[data-key="check-5"]`)), chromedp.KeyEvent(kb.Tab+kb.Enter))
 	p.sees("#caption", "C sent the other two nothing")
 	p.run(chromedp.KeyEvent(kb.Tab + kb.Enter))
 	p.sees("#caption", "What is the cause?")

@@ -50,11 +50,11 @@ func largeFiles(t *testing.T, browser context.Context, base string) {
 	p.until(`tabletop.state().source === "log" && document.querySelector("#pane-lesson").textContent.includes("What stands out") && location.hash.includes("file")`)
 	require.Equal(t, want.Report.TraceHash, p.state().TraceHash)
 	p.shot("desktop-large-files")
-	p.run(chromedp.SetValue("#scene", "failover", chromedp.ByQuery))
+	p.run(chromedp.SetValue(chromedp.CSS("#scene"), "failover"))
 	p.until(`tabletop.state().scene === "failover" && location.hash.includes("failover")`)
-	p.run(chromedp.Evaluate(`history.back()`, nil)) // they are read again
+	p.run(execute(`history.back()`)) // they are read again
 	p.until(fmt.Sprintf(`tabletop.state().trace_hash === %q`, want.Report.TraceHash))
-	p.run(chromedp.Evaluate(`history.back()`, nil))
+	p.run(execute(`history.back()`))
 	p.until(`tabletop.state().scene === "kudu-3266"`)
 	p.quiet()
 }
@@ -81,8 +81,8 @@ func crowdOfNodes(t *testing.T, browser context.Context, base string) {
 // hold has the page hold files above itself: a script can come by files of the disk through an input alone.
 func (p *tab) hold(paths ...string) {
 	p.t.Helper()
-	p.run(chromedp.Evaluate(`{ const input = document.createElement("input"); input.type = "file"; input.multiple = true; input.id = "dropped"; document.body.append(input); }`, nil),
-		chromedp.SetUploadFiles("#dropped", paths, chromedp.ByQuery))
+	p.run(execute(`{ const input = document.createElement("input"); input.type = "file"; input.multiple = true; input.id = "dropped"; document.body.append(input); }`),
+		chromedp.SetUploadFiles(chromedp.CSS("#dropped"), paths))
 }
 
 // letFall drops what is held.
@@ -95,5 +95,5 @@ const letFall = `{ const input = document.querySelector("#dropped"), dataTransfe
 func (p *tab) drop(paths ...string) {
 	p.t.Helper()
 	p.hold(paths...)
-	p.run(chromedp.Evaluate(letFall, nil))
+	p.run(execute(letFall))
 }

@@ -41,7 +41,7 @@ func TestAWeakenedSearchFindsALessonThatExplainsItselfAndSurvivesAReload(t *test
 	p.sees("#closing", "Search again with this change")
 	p.press("#closing .resembles a")
 	p.shows("kudu-3266")
-	p.run(chromedp.Evaluate(`history.back()`, nil))
+	p.run(execute(`history.back()`))
 	p.until(fmt.Sprintf(`tabletop.state().trace_hash === %q`, before.TraceHash))
 	p.quiet()
 }
@@ -56,8 +56,8 @@ func TestAFindThatCannotBeReadGetsOneLine(t *testing.T) {
 		`'{"version":1,"finds":[]}'`: "not among the latest", `"{"`: "damaged", `'{"version":1,"finds":[null]}'`: "damaged",
 		`'{"version":2}'`: "a later release", `"x".repeat(1_000_001)`: "too large", damagedScene: "search-1.scene:",
 	} {
-		p.run(chromedp.Evaluate(`localStorage["tabletop-finds"] = `+stored+`; location.hash = `+
-			`"#scene=found-3&file=search-1.scene&at=2"`, nil))
+		p.run(execute(`localStorage["tabletop-finds"] = ` + stored + `; location.hash = ` +
+			`"#scene=found-3&file=search-1.scene&at=2"`))
 		p.until(`location.hash.startsWith("#scene=sandbox")`)
 		p.sees("#alert", want)
 		assert.Regexp(t, `^The find cannot be opened: .{10,200}$`, p.text("#alert"))

@@ -112,9 +112,9 @@ func TestALinkToAnotherRunGetsNoStills(t *testing.T) {
 	p := newSlowSite(t).visit(t, "", laptopWindow)
 	const taught = "#scene=create-through-failover&variant=today"
 	for _, other := range []string{taught + "&seed=77", taught + "&set=rtt:9ms", taught + "&at=e9", "#scene=create-through-failover"} {
-		p.run(chromedp.Evaluate(fmt.Sprintf("location.hash = %q", taught), nil))
+		p.run(execute(fmt.Sprintf("location.hash = %q", taught)))
 		p.seesStill("")
-		p.run(chromedp.Evaluate(fmt.Sprintf("location.hash = %q", other), nil))
+		p.run(execute(fmt.Sprintf("location.hash = %q", other)))
 		p.until(`!document.querySelector("#still").checkVisibility() && document.querySelector("#step").disabled`)
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/chromedp/cdproto/emulation"
-	"github.com/chromedp/chromedp"
 )
 
 // flick drags quickly along the longer side of an element.
@@ -16,7 +15,7 @@ func (p person) flick(selector string) {
 	element := fmt.Sprintf("document.querySelector(%q)", selector)
 	p.until(element + "?.checkVisibility()")
 	var box struct{ X, Y, Width, Height float64 }
-	p.run(chromedp.Evaluate(element+".getBoundingClientRect().toJSON()", &box))
+	p.run(evaluate(element+".getBoundingClientRect().toJSON()", &box))
 	along := func(share float64) [2]float64 {
 		if box.Height > box.Width {
 			return [2]float64{box.X + box.Width/2, box.Y + box.Height*share}
@@ -44,12 +43,12 @@ func TestAQuickDragStartsNoFling(t *testing.T) {
 		t.Run(tc.id, func(t *testing.T) {
 			oneWalk(t, tc.id == "race-handle")
 			p := learner(t, tc.address, 1366, 1024)
-			p.run(emulation.SetTouchEmulationEnabled(true))
+			p.run(send(emulation.SetTouchEmulationEnabled, emulation.SetTouchEmulationEnabledParams{Enabled: true}))
 			p.device = "touch"
 			if tc.inDetails {
 				p.press("#details")
 			}
-			p.run(chromedp.Evaluate(`addEventListener("touchmove", (event) => (window.lastMove = event))`, nil))
+			p.run(execute(`addEventListener("touchmove", (event) => (window.lastMove = event))`))
 			p.flick("#" + tc.id)
 			p.until(`!!window.lastMove`)
 			p.holds(`lastMove.defaultPrevented`)

@@ -27,8 +27,8 @@ func (p *tab) dropFolders(paths ...string) {
 	p.t.Helper()
 	const copying = 1
 	data := &input.DragData{Items: []*input.DragDataItem{}, Files: paths, DragOperationsMask: copying}
-	for _, event := range []input.DispatchDragEventType{input.DragEnter, input.DragOver, input.Drop} {
-		p.run(input.DispatchDragEvent(event, 400, 300, data))
+	for _, event := range []input.DispatchDragEventType{"dragEnter", "dragOver", "drop"} {
+		p.run(send(input.DispatchDragEvent, input.DispatchDragEventParams{Type: event, X: 400, Y: 300, Data: data}))
 	}
 }
 
@@ -119,19 +119,19 @@ func TestAPageOnDiskOffersThePickerForADroppedFolder(t *testing.T) {
 	browser := context.WithValue(sharedBrowser(t), newcomer{}, true)
 	dir := swappedServers(t, "%s")
 	p := person{openFile(t, browser, filepath.Join(work, "site", "tabletop.html")), "mouse"}
-	p.run(cdppage.SetInterceptFileChooserDialog(true))
+	p.run(send(cdppage.SetInterceptFileChooserDialog, cdppage.SetInterceptFileChooserDialogParams{Enabled: true}))
 	p.ready()
 	pickers := make(chan *cdppage.EventFileChooserOpened, 1)
-	chromedp.ListenTarget(p.ctx, func(event any) {
+	require.NoError(t, chromedp.Listen(p.ctx, func(event any) {
 		if picker, ok := event.(*cdppage.EventFileChooserOpened); ok {
 			pickers <- picker
 		}
-	})
+	}))
 
 	p.dropFolders(dir)
 	p.sees("#opener", "could not read the dropped folder")
 	p.press("#opener .main")
 	eventually(t, "the folder picker", func() bool { return len(pickers) > 0 })
-	p.run(dom.SetFileInputFiles([]string{dir}).WithBackendNodeID((<-pickers).BackendNodeID))
+	p.run(send(dom.SetFileInputFiles, dom.SetFileInputFilesParams{Files: []string{dir}, BackendNodeID: (<-pickers).BackendNodeID}))
 	p.seesTheTerminalsAccount(t, dir)
 }

@@ -62,9 +62,9 @@ func paintsOf(t *testing.T, script, sabotage string, flags ...chromedp.ExecAlloc
 	p.base = sharedServer(t)
 	p.run(beforeEachPage(script), chromedp.Navigate(p.base+"#scene=kudu-3266&at=5"))
 	p.ready()
-	p.run(chromedp.Evaluate(sabotage+watchPaints, nil), emulation.SetCPUThrottlingRate(6))
+	p.run(execute(sabotage+watchPaints), send(emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: 6}))
 	rest := func() {
-		p.run(chromedp.Evaluate(`tabletopHost.frames.shown()`, nil, awaited))
+		p.run(execute(`tabletopHost.frames.shown()`, awaited))
 	}
 	rest()
 	for _, keys := range []string{kb.PageDown, kb.PageDown, kb.PageDown, kb.PageUp + kb.PageUp + kb.PageUp, kb.PageUp} {
@@ -73,12 +73,12 @@ func paintsOf(t *testing.T, script, sabotage string, flags ...chromedp.ExecAlloc
 	}
 	for _, link := range []string{"kudu-3266&cure=retry", "soft-state&at=4", "kudu-3266-recorded&at=3"} {
 		before := p.text("#caption")
-		p.run(chromedp.Evaluate(fmt.Sprintf(`location.hash = "#scene=%s"`, link), nil))
+		p.run(execute(fmt.Sprintf(`location.hash = "#scene=%s"`, link)))
 		p.until(fmt.Sprintf(`document.querySelector("#caption").textContent !== %q`, before))
 		rest()
 	}
 	var paints []paint
-	p.run(chromedp.Evaluate(`paints`, &paints))
+	p.run(evaluate(`paints`, &paints))
 	p.quiet()
 	return paints
 }

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 
 	"tabletop/internal/chapter"
@@ -19,7 +18,7 @@ func TestTheFrontPageBreaksAClusterWithoutTheSimulator(t *testing.T) {
 		const picture = `#hero > [aria-hidden="false"]`
 		p.sees("#hero-act", "Cut off server A")
 		if size.width < 500 { // A phone's first screen has the buttons that lead to the lessons.
-			p.run(chromedp.Evaluate(`document.querySelector("#front figure").scrollIntoView({block: "center"})`, nil))
+			p.run(execute(`document.querySelector("#front figure").scrollIntoView({block: "center"})`))
 		}
 		p.inSight(picture)
 		p.inSight("#hero-act")
@@ -52,18 +51,18 @@ func TestTheFrontPagesPictureMovesOnceTheSimulatorHasArrived(t *testing.T) {
 	p := site.visit(t, "", laptopWindow)
 	p.prefers("prefers-reduced-motion", "no-preference")
 	p.sees("#hero-act", "Cut off server A")
-	p.run(chromedp.Evaluate(noteHeroFrames, nil))
+	p.run(execute(noteHeroFrames))
 	close(site.arrives)
 	p.until(moves)
 
 	p.press("#hero-act")
-	p.run(chromedp.Evaluate(`heroFrames.clear()`, nil))
+	p.run(execute(`heroFrames.clear()`))
 	p.until(moves)
 	p.until(rests)
 	p.sees(`#hero > [aria-hidden="false"]`, "cut off")
 
 	p.prefers("prefers-reduced-motion", "reduce")
-	p.run(chromedp.Evaluate(`heroFrames.clear()`, nil))
+	p.run(execute(`heroFrames.clear()`))
 	p.press("#hero-act")
 	p.sees("#hero-caption", "raises the price")
 	p.holds(rests + ` && heroFrames.size === 0`)
@@ -87,7 +86,7 @@ func TestALessonsHeaderOpensTheListOfLessons(t *testing.T) {
 func (p person) isDrawn(within, id string) {
 	p.t.Helper()
 	canvas := fmt.Sprintf(`document.querySelector('%s canvas[data-picture="%s"]')`, within, id)
-	p.run(chromedp.Evaluate(canvas+`.scrollIntoView()`, nil))
+	p.run(execute(canvas + `.scrollIntoView()`))
 	p.until(`(c => new Set(new Uint32Array(c.getContext("2d").getImageData(0, 0, c.width, c.height).data.buffer))` +
 		`.size > 20)(` + canvas + `)`)
 }
@@ -102,11 +101,11 @@ func TestTheCourseBeginsWithItsChaptersAndEndsWithItsPictures(t *testing.T) {
 	p.press(`.card[data-scene="create-through-failover"]`)
 	p.until(`tabletop.state().variant === "today" && tabletop.state().screen === "stop"`)
 
-	p.run(chromedp.Evaluate(`location.hash = "#scene=kudu-422-masters&screen=remember"`, nil))
+	p.run(execute(`location.hash = "#scene=kudu-422-masters&screen=remember"`))
 	p.press(`.leads a[href*="scene=failover"]`)
 	p.shows("failover")
 
-	p.run(chromedp.Evaluate(`location.hash = "#scene=cassandra-echo-race&screen=course-end"`, nil))
+	p.run(execute(`location.hash = "#scene=cassandra-echo-race&screen=course-end"`))
 	p.sees(".ideas", runOf(t, "kudu-422-masters").Scene.Remember[0])
 	p.isDrawn(".ideas", "kudu-422-masters")
 	p.accessible()

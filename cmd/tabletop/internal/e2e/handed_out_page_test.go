@@ -9,7 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/cdproto/browser"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -41,7 +40,7 @@ func TestADroppedStopLeavesTheSavedFileWithItsTable(t *testing.T) {
 	require.Equal(t, exitOK, status, stderr)
 
 	p := learner(t, "#scene=kudu-3266", 1280, 720)
-	p.run(browser.SetDownloadBehavior(browser.SetDownloadBehaviorBehaviorAllow).WithDownloadPath(dir))
+	p.run(downloadTo(dir))
 	p.drop(whole)
 	p.sees("#caption", "Before the incident")
 	stops, dropped := p.state().Steps, 0

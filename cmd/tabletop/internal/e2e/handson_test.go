@@ -9,7 +9,6 @@ import (
 	"slices"
 	"testing"
 
-	cdpbrowser "github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
@@ -59,7 +58,7 @@ func TestOpeningLeavesTheFocus(t *testing.T) {
 	p.ready()
 	p.holds(`document.querySelector("#sandbox").click(), document.activeElement.id === "stage"`)
 	p.until(`tabletop.state().scene === "kudu-live" && !document.querySelector("#stage[aria-busy=true]")`)
-	p.run(chromedp.Evaluate(`document.querySelector("#sandbox").click(); document.querySelector("#step").focus()`, nil))
+	p.run(execute(`document.querySelector("#sandbox").click(); document.querySelector("#step").focus()`))
 	p.until(`!document.querySelector("#stage[aria-busy=true]")`)
 	p.holds(`document.activeElement.id === "step"`)
 	p.quiet()
@@ -68,7 +67,7 @@ func TestOpeningLeavesTheFocus(t *testing.T) {
 // reproduces saves the scene and runs it on the command line, then reloads the link.
 func (p person) reproduces() {
 	want, dir := p.state(), p.t.TempDir()
-	p.run(cdpbrowser.SetDownloadBehavior(cdpbrowser.SetDownloadBehaviorBehaviorAllow).WithDownloadPath(dir))
+	p.run(downloadTo(dir))
 	p.press("#actions")
 	p.press(`#menu [data-key="Save as scene"]`)
 	var saved []string
@@ -167,7 +166,7 @@ func takeOver(p person) {
 
 func commandLine(p person) {
 	// chromedp.KeyEvent would type the letter despite preventDefault.
-	open := input.DispatchKeyEvent(input.KeyDown).WithKey("c").WithText("c")
+	open := send(input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: kb.KeyDown, Key: "c", Text: "c"})
 	p.run(open, chromedp.KeyEvent("resu"+kb.Tab))
 	p.accessible()
 	p.run(chromedp.KeyEvent("B" + kb.Enter))
@@ -196,7 +195,7 @@ func actInAnOldSandbox(b *testing.B, layout string) {
 	var frames, scripts []float64
 	for b.Loop() {
 		var took [2]float64
-		p.run(chromedp.Evaluate(fmt.Sprintf(`(async () => {
+		p.run(evaluate(fmt.Sprintf(`(async () => {
 			await tabletop.do({type: "seek", at_us: tabletop.state().at_us + 1e5});
 			await new Promise((done) => setTimeout(done, 300));
 			const began = performance.now(), painted = tabletop.do({type: "act", text: "%s A"});
@@ -208,7 +207,7 @@ func actInAnOldSandbox(b *testing.B, layout string) {
 		frames, scripts = append(frames, took[0]), append(scripts, took[1])
 	}
 	var heap float64
-	p.run(chromedp.Evaluate(`tabletopHost.memory.buffer.byteLength`, &heap))
+	p.run(evaluate(`tabletopHost.memory.buffer.byteLength`, &heap))
 	slices.Sort(frames)
 	slices.Sort(scripts)
 	b.ReportMetric(frames[len(frames)/2], "frame-p50:ms")

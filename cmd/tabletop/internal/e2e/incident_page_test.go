@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -42,9 +41,9 @@ func TestFromDroppedLogsToWhatWouldHaveHelped(t *testing.T) {
 	files := etcdRecording(t, "slow-leader-3.7")
 	p := learner(t, "#scene=kudu-3266", 1280, 720)
 	// Withhold the first trial's request, so that it cannot finish before the click that cancels it.
-	p.run(chromedp.Evaluate(`var post = Worker.prototype.postMessage, held = false, copied;
+	p.run(execute(`var post = Worker.prototype.postMessage, held = false, copied;
 		Worker.prototype.postMessage = function (m, ...rest) { if (m.request.type === "assess" && !held) held = true; else post.call(this, m, ...rest); };
-		navigator.clipboard.writeText = async (text) => { copied = text; }; 0`, nil))
+		navigator.clipboard.writeText = async (text) => { copied = text; }; 0`))
 	p.drop(files...)
 	p.sees("#incident h1", "disk")
 	p.inSight("#incident h1")

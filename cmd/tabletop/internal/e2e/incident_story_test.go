@@ -8,7 +8,6 @@ import (
 	"math"
 	"testing"
 
-	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 )
 
@@ -17,7 +16,7 @@ const litLine = `#logs-rows [aria-current]`
 // stopsInBar returns the number of stops that the progress bar counts.
 func (p person) stopsInBar() (stops int) {
 	p.until(`/Stop \d+ of/.test(document.querySelector(".bar").textContent)`)
-	p.run(chromedp.Evaluate(`+document.querySelector(".bar").textContent.match(/Stop \d+ of (\d+)/)[1]`, &stops))
+	p.run(evaluate(`+document.querySelector(".bar").textContent.match(/Stop \d+ of (\d+)/)[1]`, &stops))
 	return stops
 }
 
@@ -35,7 +34,7 @@ func TestAnIncidentsCursorIsDraggedAndItsLineOpens(t *testing.T) {
 	p.shot("story")
 
 	var track struct{ Left, Top, Width float64 }
-	p.run(chromedp.Evaluate(`document.querySelector("#logs-track").getBoundingClientRect().toJSON()`, &track))
+	p.run(evaluate(`document.querySelector("#logs-track").getBoundingClientRect().toJSON()`, &track))
 	at := func(share float64) [2]float64 { return [2]float64{track.Left + share*track.Width, track.Top + 10} }
 	p.stroke(at(0.1), at(0.3), at(0.5))
 	p.until(`document.querySelector("#logs-track").ariaValueNow === "50"`)
@@ -62,7 +61,7 @@ func BenchmarkStory(b *testing.B) {
 		p.ready()
 		p.hold(paths...)
 		var took struct{ Picture, Median, Longest float64 }
-		p.run(chromedp.Evaluate(fmt.Sprintf(`(async () => {
+		p.run(evaluate(fmt.Sprintf(`(async () => {
 			await new Promise((done) => setTimeout(done, 1000)); // the page's own first frames are over
 			const frame = () => new Promise(requestAnimationFrame), find = (selector) => document.querySelector(selector);
 			const began = performance.now();

@@ -19,7 +19,7 @@ type person struct {
 }
 
 func (p person) is(expression string) (ok bool) {
-	p.run(chromedp.Evaluate(expression, &ok))
+	p.run(evaluate(expression, &ok))
 	return ok
 }
 
@@ -27,17 +27,16 @@ func (p person) is(expression string) (ok bool) {
 func (p person) stroke(points ...[2]float64) {
 	for i, at := range points {
 		if p.device == "touch" {
-			p.run(input.DispatchTouchEvent([]input.TouchType{input.TouchStart, input.TouchMove}[min(i, 1)],
-				[]*input.TouchPoint{{X: at[0], Y: at[1]}}))
+			p.run(touch([]input.DispatchTouchEventType{"touchStart", "touchMove"}[min(i, 1)], &input.TouchPoint{X: at[0], Y: at[1]}))
 		} else {
-			p.run(chromedp.MouseEvent([]input.MouseType{input.MousePressed, input.MouseMoved}[min(i, 1)], at[0], at[1],
+			p.run(chromedp.MouseEvent([]input.DispatchMouseEventType{chromedp.MousePressed, chromedp.MouseMoved}[min(i, 1)], at[0], at[1],
 				chromedp.ButtonLeft, chromedp.ClickCount(1)))
 		}
 	}
 	if at := points[len(points)-1]; p.device == "touch" {
-		p.run(input.DispatchTouchEvent(input.TouchEnd, []*input.TouchPoint{}))
+		p.run(touch(input.DispatchTouchEventTypeTouchEnd))
 	} else {
-		p.run(chromedp.MouseEvent(input.MouseReleased, at[0], at[1], chromedp.ButtonLeft, chromedp.ClickCount(1)))
+		p.run(chromedp.MouseEvent(chromedp.MouseReleased, at[0], at[1], chromedp.ButtonLeft, chromedp.ClickCount(1)))
 	}
 }
 
@@ -49,7 +48,7 @@ func (p person) press(selector string) {
 	p.until(element + "?.checkVisibility({visibilityProperty: true})")
 	if p.device != "keyboard" {
 		var at [2]float64
-		p.run(chromedp.Evaluate(element+`.scrollIntoView({block: "nearest"}); `+
+		p.run(evaluate(element+`.scrollIntoView({block: "nearest"}); `+
 			`(r => [r.x + r.width / 2, r.y + r.height / 2])(`+element+`.getBoundingClientRect())`, &at))
 		p.stroke(at)
 		return
@@ -61,11 +60,11 @@ func (p person) press(selector string) {
 func (p person) typeInto(selector, keys string) {
 	p.t.Helper()
 	p.tabTo(selector)
-	p.run(chromedp.Evaluate(fmt.Sprintf(`window.strayKey = "no element";
+	p.run(execute(fmt.Sprintf(`window.strayKey = "no element";
 		addEventListener("keydown", ({target}) => { strayKey = target.matches(%q) ? "" : target.cloneNode().outerHTML; }, {capture: true, once: true})`,
-		selector), nil), chromedp.KeyEvent(keys))
+		selector)), chromedp.KeyEvent(keys))
 	var stray string
-	p.run(chromedp.Evaluate(`window.strayKey ?? ""`, &stray)) // The key may have loaded another page.
+	p.run(evaluate(`window.strayKey ?? ""`, &stray)) // The key may have loaded another page.
 	require.Empty(p.t, stray, "the key that was meant for %s went elsewhere", selector)
 }
 
@@ -117,4 +116,8 @@ func (p person) stepTo(text string) string {
 	}
 	p.t.Fatalf("no caption has %q", text)
 	return ""
+}
+
+func touch(kind input.DispatchTouchEventType, fingers ...*input.TouchPoint) action {
+	return send(input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: kind, TouchPoints: append([]*input.TouchPoint{}, fingers...)})
 }

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
@@ -29,14 +28,14 @@ func room(t *testing.T, browser context.Context, base string) {
 	p.holds(`document.querySelector("#caption").getBoundingClientRect().height >= 48`) // one line
 	assert.Equal(t, 8, p.state().Step)
 	var node, stop struct{ X, Y float64 }
-	p.run(chromedp.Evaluate(`(() => {
+	p.run(evaluate(`(() => {
 		const n = tabletop.state().nodes.find((n) => n.id === "C"), box = document.querySelector("#stage").getBoundingClientRect();
 		return {X: box.x + n.x, Y: box.y + n.y};
 	})()`, &node))
 	p.run(chromedp.MouseClickXY(node.X, node.Y))
 	p.until(`tabletop.state().selected === "C" && !document.querySelector("#menu").hidden`)
 	p.run(chromedp.KeyEvent("\x1b"))
-	p.run(chromedp.Evaluate(`(({x, y, width, height}) => ({X: x + width / 2, Y: y + height / 2}))(document.querySelector("#tape [data-stop='3']").getBoundingClientRect())`, &stop))
+	p.run(evaluate(`(({x, y, width, height}) => ({X: x + width / 2, Y: y + height / 2}))(document.querySelector("#tape [data-stop='3']").getBoundingClientRect())`, &stop))
 	p.run(chromedp.MouseClickXY(stop.X, stop.Y))
 	p.until(`tabletop.state().step === 3`)
 	at := p.state().AtUs
@@ -50,13 +49,13 @@ func room(t *testing.T, browser context.Context, base string) {
 	p.run(chromedp.KeyEvent(kb.PageDown)) // nothing moves while nobody sees it
 	p.until(`getComputedStyle(document.querySelector("#stage")).visibility === "visible"`)
 	p.click(".quiz label:nth-of-type(2)")
-	p.run(chromedp.Focus("#scene", chromedp.ByQuery), chromedp.KeyEvent(kb.PageDown)) // of a clicker
+	p.run(chromedp.Focus(chromedp.CSS("#scene")), chromedp.KeyEvent(kb.PageDown)) // of a clicker
 	p.until(`document.querySelector("#toast").textContent.endsWith(" Not what you expected.")`)
 	p.shot("room-answer")
 	p.until(`tabletop.state().step === 8 && !tabletop.state().moving`)
 	assert.Equal(t, "kudu-3266", p.state().Scene)
 	require.Empty(t, p.do(`{type: "seek", step: 7}`))
-	p.run(chromedp.Focus("#stage", chromedp.ByQuery), chromedp.KeyEvent("\r", chromedp.KeyModifiers(input.ModifierCtrl)))
+	p.run(chromedp.Focus(chromedp.CSS("#stage")), chromedp.KeyEvent("\r", chromedp.KeyModifiers(chromedp.ModifierCtrl)))
 	p.until(`location.search === "" && ` + displayed + ` === "header stage caption transport lanes side"`)
 	assert.Equal(t, 7, p.state().Step, "the layout changes, and nothing else")
 	p.click("#present")
@@ -77,11 +76,11 @@ func twoRuns(t *testing.T, browser context.Context, base string) {
 	require.Empty(t, p.do(`{type: "open", scene: "kudu-1353-stuck-alter", beside: "shipped"}`))
 	require.Empty(t, p.do(`{type: "seek", step: 8}`))
 	p.shot("two-runs-servers")
-	p.run(chromedp.Evaluate(`(() => {
+	p.run(execute(`(() => {
 		const choice = document.querySelector("#beside");
 		choice.value = "";
 		choice.dispatchEvent(new Event("change"));
-	})()`, nil))
+	})()`))
 	p.until(`tabletop.state().beside === null && !location.hash.includes("beside")`)
 	p.holds(displayed + ` === "header stage caption transport lanes side"`)
 	assert.Equal(t, 8, p.state().Step)
@@ -97,7 +96,7 @@ func embedded(t *testing.T, browser context.Context, base string) {
 		p.holds(displayed + ` === "stage caption transport"`)
 		p.click(`button[aria-label="Step"]`)
 		p.until(`tabletop.state().step === 9`)
-		p.run(chromedp.Focus("#whole", chromedp.ByQuery))
+		p.run(chromedp.Focus(chromedp.CSS("#whole")))
 		p.holds(`new URL(document.querySelector("#whole").href).search === "" && document.querySelector("#whole").href.endsWith("&at=9")`)
 		p.quiet()
 	}

@@ -81,7 +81,7 @@ func (p person) leader() (id string) {
 	p.t.Helper()
 	const leader = `tabletop.state().nodes.find((n) => n.role === "leader" && !n.stale)?.id`
 	p.until(leader)
-	p.run(chromedp.Evaluate(leader, &id))
+	p.run(evaluate(leader, &id))
 	return id
 }
 
@@ -235,7 +235,7 @@ func TestEveryStopFitsInLearn(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=kudu-3266", 1280, 720)
 	// Only the layout is checked, so drawing is switched off.
-	p.run(chromedp.Evaluate(`Object.assign(tabletopHost.frames, {drawFrame() {}, resizeCanvas() {}}) && true`, nil))
+	p.run(execute(`Object.assign(tabletopHost.frames, {drawFrame() {}, resizeCanvas() {}}) && true`))
 	for _, size := range [][2]int64{{1280, 720}, {1920, 1080}, {390, 844}, {390, 664}, {844, 390}} {
 		p.run(chromedp.EmulateViewport(size[0], size[1]))
 		for _, sc := range scenes.Outlines() {
@@ -245,7 +245,7 @@ func TestEveryStopFitsInLearn(t *testing.T) {
 			}
 			require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, sc.ID)))
 			var cut []string
-			p.run(chromedp.Evaluate(whatIsCut, &cut, awaited))
+			p.run(evaluate(whatIsCut, &cut, awaited))
 			assert.Empty(t, cut, "at %v", size)
 		}
 	}
@@ -267,7 +267,7 @@ func TestPresentIsASlide(t *testing.T) {
 func TestAMovingRunDoesNotOverwriteAFollowedLink(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=kudu-3266", 1280, 720)
-	p.run(chromedp.Evaluate(`location.hash = "#scene=soft-state"; tabletop.do({type: "step"}); true`, nil))
+	p.run(execute(`location.hash = "#scene=soft-state"; tabletop.do({type: "step"}); true`))
 	p.shows("soft-state")
 	p.quiet()
 }

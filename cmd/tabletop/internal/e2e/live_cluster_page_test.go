@@ -116,7 +116,7 @@ func TestTheTimelineRewindsAndItsLinkReproducesTheRun(t *testing.T) {
 	require.Empty(t, p.do(`{type: "seek", at_us: 30e6}`))
 	p.accessible()
 	var y float64
-	p.run(chromedp.Evaluate(`document.querySelector("#timeline-track").getBoundingClientRect().y + 60`, &y))
+	p.run(evaluate(`document.querySelector("#timeline-track").getBoundingClientRect().y + 60`, &y))
 	const crashed = `tabletop.state().nodes.find((n) => n.id === "ts-2").process === "crashed"`
 
 	p.stroke([2]float64{690, y}, [2]float64{500, y}, [2]float64{300, y})
@@ -125,7 +125,7 @@ func TestTheTimelineRewindsAndItsLinkReproducesTheRun(t *testing.T) {
 	p.until(crashed + ` && tabletop.state().at_us === 29e6 && location.hash.includes("at=29")`)
 
 	var link, hash string
-	p.run(chromedp.Evaluate(`location.hash`, &link), chromedp.Evaluate(`tabletop.state().trace_hash`, &hash))
+	p.run(evaluate(`location.hash`, &link), evaluate(`tabletop.state().trace_hash`, &hash))
 	require.NotEmpty(t, hash)
 	rows, caption := p.text("#timeline-text"), p.text("#caption")
 	p.press("#live-undo")

@@ -52,7 +52,7 @@ func recordedScenes(t *testing.T, browser context.Context, base string) {
 	assert.Contains(t, p.do(`{type: "command", text: "pause m1"}`), "is recorded")
 	logPanes(t, p)
 	var hash string
-	p.run(chromedp.Evaluate(`location.hash`, &hash))
+	p.run(evaluate(`location.hash`, &hash))
 	again := openTab(t, browser, base, hash, 1280, 720)
 	again.ready()
 	want, got := p.state(), again.state()
@@ -66,7 +66,7 @@ func logPanes(t *testing.T, p *tab) {
 	p.click("#tab-log")
 	p.until(`document.querySelectorAll("#pane-log li").length > 10 && document.querySelector("#pane-log [aria-current]")`)
 	p.holds(`document.querySelectorAll("#pane-log li").length <= 200 && document.querySelector("#pane-log [aria-rowcount]").ariaRowCount > 200`)
-	p.run(chromedp.SendKeys("#pane-log input", "stepping down", chromedp.ByQuery))
+	p.run(chromedp.SendKeys(chromedp.CSS("#pane-log input"), "stepping down"))
 	p.until(`[...document.querySelectorAll("#pane-log li")].every((l) => l.textContent.includes("Stepping down")) &&
 		document.querySelectorAll("#pane-log li").length > 0`)
 	p.shot("desktop-log")
@@ -80,7 +80,7 @@ func logPanes(t *testing.T, p *tab) {
 	at := p.state().AtUs
 	for _, corrected := range []bool{false, true} { // the logs are read again, and the place stays
 		box := `document.querySelector('#pane-files [data-key="Correct the clocks"]')`
-		p.run(chromedp.Evaluate(box+`.dataset.old = "yes"`, nil))
+		p.run(execute(box + `.dataset.old = "yes"`))
 		p.click(`#pane-files [data-key="Correct the clocks"]`)
 		p.until(fmt.Sprintf(`!%s.dataset.old && %s.checked === %t`, box, box, corrected))
 		p.holds(fmt.Sprintf(`document.querySelector("#raw").hidden === %t`, corrected))
@@ -116,7 +116,7 @@ func durations(t *testing.T, p *tab) {
 	}
 	module, err := os.ReadFile(root + "/wasm/page/lib/format.js")
 	require.NoError(t, err)
-	p.run(chromedp.Evaluate(fmt.Sprintf(`(() => { %s; return %s.map(duration) })()`, strings.ReplaceAll(string(module), "export ", ""), list), &got))
+	p.run(evaluate(fmt.Sprintf(`(() => { %s; return %s.map(duration) })()`, strings.ReplaceAll(string(module), "export ", ""), list), &got))
 	assert.Equal(t, want, got)
 }
 
@@ -142,7 +142,7 @@ func droppedLogs(t *testing.T, browser context.Context, base string) {
 	require.Greater(t, s.Events, 100)
 	droppedStage(t, p)
 	takeAlong(t, p, 1)
-	p.run(chromedp.Evaluate(`navigator.clipboard.writeText = async (text) => (window.copied = text)`, nil))
+	p.run(execute(`navigator.clipboard.writeText = async (text) => (window.copied = text)`))
 	p.choose("what the logs tell")
 	p.until(`/^05:05:04.\d{3}  m1 was paused for about .*: it was silent;.*$/m.test(copied) && /^    m1.log:12, m3.log:5$/m.test(copied)`)
 	require.Empty(t, p.do(fmt.Sprintf(`{type: "seek", event: %d}`, s.Events)))
@@ -164,17 +164,17 @@ func droppedLogs(t *testing.T, browser context.Context, base string) {
 // together.
 func logsOfAnother(t *testing.T, p *tab) {
 	before := p.state()
-	p.run(chromedp.Evaluate(`(() => {
+	p.run(execute(`(() => {
 		const data = new DataTransfer();
 		data.setData("text", "I20261121 05:05:20.000000 15382 raft_consensus.cc:1] T 00000000000000000000000000000000 P 77cdf8ff9ea64dc1b1ef747d764d7080 [term 9 LEADER]: Stepping down as leader of term 9\\n");
 		document.body.dispatchEvent(new ClipboardEvent("paste", {clipboardData: data, bubbles: true}));
-	})()`, nil))
+	})()`))
 	p.until(`tabletop.state().file === "pasted text" && document.querySelector("#toast").textContent.includes("Put aside: 3 files.")`)
-	p.run(chromedp.Evaluate(`document.querySelector("#toast button").click()`, nil))
+	p.run(execute(`document.querySelector("#toast button").click()`))
 	p.until(fmt.Sprintf(`tabletop.state().file === "4 files" && tabletop.state().events > %d`, before.Events))
 	require.Empty(t, p.do(`{type: "stop"}`)) // now the address is that of what is shown
 	for _, move := range []struct{ way, file string }{{"back", "pasted text"}, {"back", "3 files"}, {"forward", "pasted text"}} {
-		p.run(chromedp.Evaluate("history."+move.way+"()", nil))
+		p.run(execute("history." + move.way + "()"))
 		p.until(fmt.Sprintf(`tabletop.state().file === %q`, move.file))
 		require.Empty(t, p.do(`{type: "stop"}`))
 	}
@@ -190,7 +190,7 @@ func droppedStage(t *testing.T, p *tab) {
 	assert.Contains(t, p.text("#pane-lesson"), "then logged that something was late")
 	p.holds(`document.querySelector("#pane-lesson .legend") && !document.querySelector("#unit option[value=stop]")`)
 	height := `Math.round(document.querySelector("#stage").getBoundingClientRect().height)`
-	p.run(chromedp.Evaluate(`var high = `+height, nil))
+	p.run(execute(`var high = ` + height))
 	for event := 0; event < p.state().Events; event += 20 {
 		require.Empty(t, p.do(fmt.Sprintf(`{type: "seek", event: %d}`, event)))
 		p.holds(height + ` === high`)
@@ -201,7 +201,7 @@ func droppedStage(t *testing.T, p *tab) {
 	p.holds(`document.querySelector("#menu").hidden`)
 	p.run(chromedp.KeyEvent("p"))
 	p.until(`!document.querySelector("#toast").hidden && document.querySelector("#toast").textContent.includes("no node in them can be paused")`)
-	p.run(chromedp.Evaluate(`document.querySelector("#toast").hidden = true`, nil), chromedp.KeyEvent("x"))
+	p.run(execute(`document.querySelector("#toast").hidden = true`), chromedp.KeyEvent("x"))
 	p.holds(`document.querySelector("#toast").hidden && document.querySelector("#alert").hidden`)
 	p.run(chromedp.KeyEvent("?"))
 	p.until(`document.querySelector("#keys").open`)

@@ -17,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
@@ -157,7 +158,7 @@ func TestAnOfflineVisitAfterADeploymentGetsOneWholeVersion(t *testing.T) {
 	takeALessonOffline := func() (version string) {
 		server.down.Store(true)
 		defer server.down.Store(false)
-		p.run(network.ClearBrowserCache())
+		p.run(send(network.ClearBrowserCache, cdp.Empty{}))
 		visit("#scene=kudu-3266")
 		p.ready()
 		require.Empty(t, p.do(`{type: "seek", step: 8}`))
@@ -176,7 +177,7 @@ func TestAnOfflineVisitAfterADeploymentGetsOneWholeVersion(t *testing.T) {
 	visit("lessons/kudu-3266/index.html")
 	require.Equal(t, "Run it yourself", p.text("#play"))
 	// The browser looks for a new service worker some seconds after a page has loaded. This does it at once.
-	p.run(chromedp.Evaluate(`navigator.serviceWorker.ready.then((registration) => registration.update())`, nil, awaited))
+	p.run(execute(`navigator.serviceWorker.ready.then((registration) => registration.update())`, awaited))
 	p.until(`navigator.serviceWorker.ready.then(({installing, waiting, active}) =>
 		!installing && !waiting && active.state === "activated")`)
 	assert.Equal(t, first, takeALessonOffline(), "an article does not fetch the new programs")

@@ -87,7 +87,7 @@ func loading(t *testing.T, browser context.Context, base string) {
 			p := openTab(t, browser, base, "#scene=kudu-3266", 1280, 720)
 			p.ready()
 			var took map[string]float64
-			p.run(chromedp.Evaluate(`({interactive: performance.getEntriesByName("interactive")[0].startTime,
+			p.run(evaluate(`({interactive: performance.getEntriesByName("interactive")[0].startTime,
 				first: performance.getEntriesByName("first-contentful-paint")[0]?.startTime ?? 0,
 				last: Math.max(...performance.getEntriesByType("resource").map((e) => e.responseEnd)),
 				wasm: performance.getEntriesByName(new URL("main.wasm", location).href)[0].responseEnd})`, &took))
@@ -147,10 +147,10 @@ func setup(t *testing.T, browser context.Context, base string) {
 	p.holds(`[...document.querySelectorAll("#variant option")].map((o) => o.text).join() === [...document.querySelectorAll("#pane-setup .choices b")].map((b) => b.textContent).join()`)
 	p.holds(`document.querySelector("#set-rtt").placeholder === "preset" && document.querySelector("[for=set-rtt]").textContent === "round trip"`)
 	var others []string
-	p.run(chromedp.Evaluate(`[...document.querySelectorAll("#variant option")].map((o) => o.value)`, &others))
+	p.run(evaluate(`[...document.querySelectorAll("#variant option")].map((o) => o.value)`, &others))
 	require.Greater(t, len(others), 1)
 	for _, id := range others {
-		p.run(chromedp.SetValue("#variant", id, chromedp.ByQuery))
+		p.run(chromedp.SetValue(chromedp.CSS("#variant"), id))
 		p.until(fmt.Sprintf(`tabletop.state().variant === %q`, id))
 	}
 	require.Empty(t, p.do(`{type: "seek", step: 5}`))
@@ -183,18 +183,18 @@ func links(t *testing.T, browser context.Context, base string) {
 	require.Empty(t, p.do(`{type: "step"}`))
 	want := p.state()
 	var hash string
-	p.run(chromedp.Evaluate(`location.hash`, &hash))
+	p.run(evaluate(`location.hash`, &hash))
 	again := openTab(t, browser, base, hash, 1280, 720)
 	again.ready()
 	got := again.state()
 	assert.Equal(t, want.TraceHash, got.TraceHash)
 	assert.Equal(t, want.Event, got.Event)
 	assert.Equal(t, want.AtUs, got.AtUs)
-	again.run(chromedp.Evaluate(`location.hash = "#scene=kudu-3266&at=e10"`, nil))
+	again.run(execute(`location.hash = "#scene=kudu-3266&at=e10"`))
 	again.until(`tabletop.state().event === 10`)
-	again.run(chromedp.SetValue("#scene", "failover", chromedp.ByQuery))
+	again.run(chromedp.SetValue(chromedp.CSS("#scene"), "failover"))
 	again.until(`tabletop.state().scene === "failover" && location.hash.includes("failover")`)
-	again.run(chromedp.Evaluate(`history.back()`, nil))
+	again.run(execute(`history.back()`))
 	again.until(`tabletop.state().scene === "kudu-3266" && tabletop.state().event === 10`)
 	again.quiet()
 	p.quiet()
@@ -246,7 +246,7 @@ func ownFiles(t *testing.T, browser context.Context, base string) {
 	}
 	require.Empty(t, p.do(`{type: "step"}`))
 	var address string
-	p.run(chromedp.Evaluate(`location.hash`, &address))
+	p.run(evaluate(`location.hash`, &address))
 	require.Empty(t, p.give("run.ndjson", string(written)))
 	got := p.state()
 	assert.True(t, got.Trace)
@@ -319,7 +319,7 @@ func badLinks(t *testing.T, browser context.Context, base string) {
 			assert.Equal(t, "kudu-3266", p.state().Scene)
 			assert.Len(t, p.state().Branches, 1)
 			var address string
-			p.run(chromedp.Evaluate(`location.hash`, &address))
+			p.run(evaluate(`location.hash`, &address))
 			assert.NotContains(t, address, "acts=")
 			assert.NotContains(t, address, "99999")
 			p.quiet()
@@ -357,7 +357,7 @@ func lanes(t *testing.T, browser context.Context, base string) {
 	p := openTab(t, browser, base, "#scene=kudu-3266&at=8", 1280, 720)
 	p.ready()
 	var box struct{ X, Y, W, H float64 }
-	p.run(chromedp.Evaluate(`(({x, y, width, height}) => ({X: x, Y: y, W: width, H: height}))(document.querySelector("#lanes").getBoundingClientRect())`, &box))
+	p.run(evaluate(`(({x, y, width, height}) => ({X: x, Y: y, W: width, H: height}))(document.querySelector("#lanes").getBoundingClientRect())`, &box))
 	require.Greater(t, box.H, 150.0)
 	require.InDelta(t, 1280, box.W, 1)
 	assert.Contains(t, p.text("#lanes-twin"), "paused, leader of term 1")
@@ -370,12 +370,10 @@ func lanes(t *testing.T, browser context.Context, base string) {
 	p.run(chromedp.MouseClickXY(x, y))
 	p.until(`tabletop.state().step < 8`)
 	at := p.state().AtUs
-	p.run(chromedp.MouseEvent("mouseWheel", x, y, func(e *input.DispatchMouseEventParams) *input.DispatchMouseEventParams {
-		return e.WithDeltaY(-500)
-	}))
+	p.run(chromedp.MouseEvent("mouseWheel", x, y, func(e *input.DispatchMouseEventParams) { e.DeltaY = -500 }))
 	p.until(`tabletop.state().lanes.zoom > 5`)
 	p.holds(fmt.Sprintf(`tabletop.state().lanes.from_us < %d && tabletop.state().lanes.to_us > %d`, at, at))
-	p.run(chromedp.Evaluate(`window.from = tabletop.state().lanes.from_us`, nil),
+	p.run(execute(`window.from = tabletop.state().lanes.from_us`),
 		chromedp.MouseEvent("mousePressed", x, y, chromedp.Button("left"), chromedp.ClickCount(1)),
 		chromedp.MouseEvent("mouseMoved", x+90, y, chromedp.Button("left")),
 		chromedp.MouseEvent("mouseReleased", x+90, y, chromedp.Button("left"), chromedp.ClickCount(1)))
@@ -404,7 +402,7 @@ func keyboard(t *testing.T, browser context.Context, base string) {
 	p.until(`tabletop.state().selected !== ""`)
 	p.run(chromedp.KeyEvent("p"))
 	p.until(`tabletop.state().nodes.some((n) => n.process === "paused")`)
-	p.run(chromedp.Focus("#stage", chromedp.ByQuery), chromedp.KeyEvent(kb.Enter))
+	p.run(chromedp.Focus(chromedp.CSS("#stage")), chromedp.KeyEvent(kb.Enter))
 	p.until(`!document.querySelector("#menu").hidden`)
 	p.run(chromedp.KeyEvent(kb.Escape))
 	p.until(`document.querySelector("#menu").hidden`)
@@ -413,7 +411,7 @@ func keyboard(t *testing.T, browser context.Context, base string) {
 	p.shot("desktop-keys")
 	p.run(chromedp.KeyEvent(kb.Escape))
 	p.until(`!document.querySelector("#keys").open`)
-	p.run(chromedp.Focus("#stage", chromedp.ByQuery))
+	p.run(chromedp.Focus(chromedp.CSS("#stage")))
 	for range 4 { // the stage is no trap for the focus
 		p.run(chromedp.KeyEvent(kb.Tab))
 	}
@@ -437,10 +435,10 @@ func phone(t *testing.T, browser context.Context, base string) {
 	p.click("#tab-node")
 	p.shot("phone-node")
 	var small []string
-	p.run(chromedp.Evaluate(`[...document.querySelectorAll("button, [role=tab], input, select")].filter((e) => e.offsetParent && e.getBoundingClientRect().height < 44).map((e) => e.id || e.textContent)`, &small))
+	p.run(evaluate(`[...document.querySelectorAll("button, [role=tab], input, select")].filter((e) => e.offsetParent && e.getBoundingClientRect().height < 44).map((e) => e.id || e.textContent)`, &small))
 	assert.Empty(t, small, "targets lower than 44 px")
 	var wide float64
-	p.run(chromedp.Evaluate(`document.documentElement.scrollWidth`, &wide))
+	p.run(evaluate(`document.documentElement.scrollWidth`, &wide))
 	assert.LessOrEqual(t, wide, 390.0, "nothing scrolls sideways")
 	phoneLanes(t, p)
 	p.quiet()
@@ -449,17 +447,17 @@ func phone(t *testing.T, browser context.Context, base string) {
 // phoneLanes reads the lanes of a phone, in which time runs down: a tap goes to an instant, or selects a node by its name.
 func phoneLanes(t *testing.T, p *tab) {
 	before := p.state().AtUs
-	p.run(chromedp.Evaluate(`document.querySelector("#tab-time").click(); // and a tap before the next frame
+	p.run(execute(`document.querySelector("#tab-time").click(); // and a tap before the next frame
 		for (const type of ["pointerdown", "pointerup"]) {
 			const { x, y } = document.querySelector("#lanes").getBoundingClientRect();
 			document.querySelector("#lanes").dispatchEvent(new PointerEvent(type, { pointerId: 1, clientX: x + 200, clientY: y + 60 }));
-		}`, nil))
+		}`))
 	assert.Greater(t, p.state().AtUs, before/2, "it is magnified about the cursor")
 	p.until(`document.querySelector("#lanes").offsetHeight > 160`)
 	p.shot("phone-time")
 	tap := func(x, y int) {
 		var at struct{ X, Y float64 }
-		p.run(chromedp.Evaluate(fmt.Sprintf(`(({x, y}) => ({X: x + %d, Y: y + %d}))(document.querySelector("#lanes").getBoundingClientRect())`, x, y), &at))
+		p.run(evaluate(fmt.Sprintf(`(({x, y}) => ({X: x + %d, Y: y + %d}))(document.querySelector("#lanes").getBoundingClientRect())`, x, y), &at))
 		p.run(chromedp.MouseClickXY(at.X, at.Y))
 	}
 	before, stop := p.state().AtUs, p.state().Step
@@ -477,10 +475,10 @@ func phoneLanes(t *testing.T, p *tab) {
 func idle(t *testing.T, browser context.Context, base string) {
 	p := openTab(t, browser, base, "#scene=kudu-3266&at=2", 1280, 720)
 	p.ready()
-	p.run(chromedp.Evaluate(`document.fonts.ready.then(() => tabletopHost.frames.shown())`, nil, awaited))
+	p.run(execute(`document.fonts.ready.then(() => tabletopHost.frames.shown())`, awaited))
 	p.until(`(() => { const n = tabletop.state().frame.frames; const was = window.seen; window.seen = n; window.same = n === was ? (window.same ?? 0) + 1 : 0; return window.same > 20; })()`)
 	var drawn int
-	p.run(chromedp.Evaluate(`new Promise((done) => { const from = tabletop.state().frame.frames; let left = 30; const next = () => left-- ? requestAnimationFrame(next) : done(tabletop.state().frame.frames - from); next(); })`, &drawn, awaited))
+	p.run(evaluate(`new Promise((done) => { const from = tabletop.state().frame.frames; let left = 30; const next = () => left-- ? requestAnimationFrame(next) : done(tabletop.state().frame.frames - from); next(); })`, &drawn, awaited))
 	assert.Zero(t, drawn)
 	p.quiet()
 }
@@ -489,12 +487,12 @@ func idle(t *testing.T, browser context.Context, base string) {
 func contextLoss(t *testing.T, browser context.Context, base string) {
 	p := openTab(t, browser, base, "#scene=kudu-3266&at=4", 1280, 720)
 	p.ready()
-	p.run(chromedp.Evaluate(`window.kept = true;
-		document.querySelector("#picture canvas").getContext("webgl2").getExtension("WEBGL_lose_context").loseContext()`, nil))
+	p.run(execute(`window.kept = true;
+		document.querySelector("#picture canvas").getContext("webgl2").getExtension("WEBGL_lose_context").loseContext()`))
 	p.until(`document.querySelector("#stage .notice")?.textContent.includes("graphics")`)
 	require.Empty(t, p.do(`{type: "seek", step: 5}`))
 	var kept bool
-	p.run(chromedp.Evaluate(`window.kept === true`, &kept))
+	p.run(evaluate(`window.kept === true`, &kept))
 	assert.True(t, kept, "the page has reloaded itself")
 	assert.Equal(t, 5, p.state().Step)
 }
@@ -506,7 +504,7 @@ func brokenWasm(t *testing.T, browser context.Context) {
 	assert.Contains(t, p.text("#first"), runOf(t, "kudu-3266").Scene.Story)
 	assert.NotEmpty(t, p.text("#caption"))
 	var rejected string
-	p.run(chromedp.Evaluate(`tabletop.ready.then(() => "", (e) => e.message)`, &rejected, awaited))
+	p.run(evaluate(`tabletop.ready.then(() => "", (e) => e.message)`, &rejected, awaited))
 	assert.NotEmpty(t, rejected)
 	p.shot("desktop-broken")
 }

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/target"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
@@ -23,14 +22,14 @@ func TestPresenterWindowFromAFile(t *testing.T) {
 	command(t)
 	browser := sharedBrowser(t)
 	room := person{openFile(t, browser, filepath.Join(work, "site", site.SingleName)), "mouse"}
-	room.run(network.EmulateNetworkConditions(true, 0, -1, -1))
+	room.run(offline())
 	room.press(`[data-scene="kudu-3266"]`)
 	room.shows("kudu-3266")
 	opened := chromedp.WaitNewTarget(room.ctx, func(info *target.Info) bool { return info.Type == "page" })
 	room.run(chromedp.KeyEvent("s"))
 	ctx, cancel := chromedp.NewContext(room.ctx, chromedp.WithTargetID(<-opened))
 	t.Cleanup(cancel)
-	require.NoError(t, chromedp.Run(ctx))
+	require.NoError(t, chromedp.Do(ctx))
 	notes := &tab{t: t, ctx: ctx}
 	at := func(stop string) {
 		t.Helper()
@@ -57,7 +56,7 @@ func TestPresenterWindowFromAFile(t *testing.T) {
 		func() { room.run(chromedp.KeyEvent(kb.End + " ")) },
 	} {
 		improvise()
-		room.run(chromedp.Focus("#stage", chromedp.ByQuery))
+		room.run(chromedp.Focus(chromedp.CSS("#stage")))
 		[]*tab{notes, room.tab}[i%2].run(chromedp.KeyEvent(kb.Backspace))
 		at("4")
 		back := room.state()

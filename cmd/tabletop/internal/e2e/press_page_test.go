@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -19,9 +18,9 @@ const etcdWithWrites = "#scene=sandbox-etcd&do=0s workload x steady by=client wi
 // holdAt presses the mouse at a point, and releases it there after meanwhile has returned.
 func (p person) holdAt(x, y float64, meanwhile func()) {
 	p.t.Helper()
-	p.run(chromedp.MouseEvent(input.MousePressed, x, y, chromedp.ButtonLeft, chromedp.ClickCount(1)))
+	p.run(chromedp.MouseEvent(chromedp.MousePressed, x, y, chromedp.ButtonLeft, chromedp.ClickCount(1)))
 	meanwhile()
-	p.run(chromedp.MouseEvent(input.MouseReleased, x, y, chromedp.ButtonLeft, chromedp.ClickCount(1)))
+	p.run(chromedp.MouseEvent(chromedp.MouseReleased, x, y, chromedp.ButtonLeft, chromedp.ClickCount(1)))
 }
 
 // holdOn does the same on a control, which must stay in the page for as long as it is held.
@@ -29,7 +28,7 @@ func (p person) holdOn(selector string, meanwhile func()) {
 	p.t.Helper()
 	p.until(fmt.Sprintf("document.querySelector(%q)?.checkVisibility()", selector))
 	var at [2]float64
-	p.run(chromedp.Evaluate(fmt.Sprintf(`
+	p.run(evaluate(fmt.Sprintf(`
 		addEventListener("mousedown", ({target}) => (window.held = target.closest("button")), {capture: true, once: true});
 		(r => [r.x + r.width / 2, r.y + r.height / 2])(document.querySelector(%q).getBoundingClientRect())`, selector), &at))
 	p.holdAt(at[0], at[1], func() {
@@ -95,7 +94,7 @@ func TestAPressThatIsDraggedAwayDoesNothing(t *testing.T) {
 	t.Parallel()
 	p := runningEtcd(t)
 	var at [2]float64
-	p.run(chromedp.Evaluate(`(r => [r.x + 10, r.y + 10])(document.querySelector("#try-change").getBoundingClientRect())`, &at))
+	p.run(evaluate(`(r => [r.x + 10, r.y + 10])(document.querySelector("#try-change").getBoundingClientRect())`, &at))
 	p.stroke(at, [2]float64{at[0], at[1] - 50})
 	p.watchFor(100)
 	assert.True(t, p.is(`document.querySelector("#menu").hidden`))
@@ -108,10 +107,10 @@ func TestAHeldMouseHitsTheNodeAndTheButtonsInThePresentersWindow(t *testing.T) {
 	notes, _ := presenterOf(room, "")
 	notes.until(`document.querySelector("#remote canvas").width > 300`)
 	var stage struct{ X, Y, Width float64 }
-	room.run(chromedp.Evaluate(`document.querySelector("#stage").getBoundingClientRect().toJSON()`, &stage))
+	room.run(evaluate(`document.querySelector("#stage").getBoundingClientRect().toJSON()`, &stage))
 	holdOnPicture := func(x, y float64) {
 		var picture struct{ X, Y, Width float64 }
-		notes.run(chromedp.Evaluate(`document.querySelector("#remote canvas").getBoundingClientRect().toJSON()`, &picture))
+		notes.run(evaluate(`document.querySelector("#remote canvas").getBoundingClientRect().toJSON()`, &picture))
 		scale := picture.Width / stage.Width
 		notes.holdAt(picture.X+(x-stage.X)*scale, picture.Y+(y-stage.Y)*scale, func() { room.watchFor(40) })
 	}

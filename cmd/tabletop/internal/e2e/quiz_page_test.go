@@ -38,7 +38,7 @@ func quiz(t *testing.T, browser context.Context, base string) {
 
 	p.run(chromedp.KeyEvent(kb.PageUp))
 	p.until(guesses + ` === 3 && document.querySelector(".quiz input:checked").value === "1"`)
-	p.run(chromedp.Focus(`.quiz input:checked`, chromedp.ByQuery), chromedp.KeyEvent(kb.ArrowUp))
+	p.run(chromedp.Focus(chromedp.CSS(`.quiz input:checked`)), chromedp.KeyEvent(kb.ArrowUp))
 	p.until(`document.querySelector(".quiz input:checked").value === "0"`)
 	p.holds(`tabletop.state().step === 7`)
 	p.run(chromedp.KeyEvent(kb.Enter))
@@ -78,7 +78,7 @@ func quizShapes(t *testing.T, browser context.Context, base string) {
 				p := openTab(t, browser, base, "#scene=kudu-3266&at=7", size[0], size[1])
 				p.ready()
 				if theme == "light" {
-					p.run(chromedp.Evaluate(`document.querySelector("#theme").click()`, nil))
+					p.run(execute(`document.querySelector("#theme").click()`))
 				}
 				for _, at := range []int{4, 5, 7, 8} {
 					require.Empty(t, p.do(fmt.Sprintf(`{type: "seek", step: %d}`, at)))

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 )
@@ -16,7 +15,7 @@ import (
 func (p person) dragHandle(to float64) {
 	var at [2][2]float64
 	p.until(`!!document.querySelector("#race-handle")`)
-	p.run(chromedp.Evaluate(fmt.Sprintf(`(([grip, track], share) => {
+	p.run(evaluate(fmt.Sprintf(`(([grip, track], share) => {
 		const [x, y] = [grip.x + grip.width / 2, grip.y + grip.height / 2];
 		return [[x, y], track.height > track.width ? [x, track.y + track.height * share] : [track.x + track.width * share, y]];
 	})([".grip", "#race-handle"].map((s) => document.querySelector(s).getBoundingClientRect()), %f)`, to), &at))
@@ -144,7 +143,7 @@ func BenchmarkReorder(b *testing.B) {
 	p.ready()
 	var ms float64
 	for b.Loop() {
-		p.run(chromedp.Evaluate(median, &ms, awaited))
+		p.run(evaluate(median, &ms, awaited))
 	}
 	b.ReportMetric(ms, "ms-reorder")
 }
@@ -153,12 +152,12 @@ func TestTheHandleGoesAheadOfASlowRun(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=kudu-server-dies&screen=race&handle=0s", 1280, 720)
 	// No timer fires within this script, so only the first slice of the run is done. The clock jumps to end that slice.
-	p.run(chromedp.Evaluate(`var slider = document.querySelector("#race-handle"), now = performance.now, skipped = 0;
+	p.run(execute(`var slider = document.querySelector("#race-handle"), now = performance.now, skipped = 0;
 		var gripAt = () => slider.querySelector(".grip").getBoundingClientRect().left, before = gripAt();
 		performance.now = () => now.call(performance) + (skipped += 10);
 		slider.dispatchEvent(new KeyboardEvent("keydown", {key: "End"}));
 		performance.now = () => now.call(performance) + skipped;
-		var meanwhile = {busy: slider.ariaBusy, shown: slider.ariaValueNow, at: gripAt(), link: location.hash}; 0`, nil))
+		var meanwhile = {busy: slider.ariaBusy, shown: slider.ariaValueNow, at: gripAt(), link: location.hash}; 0`))
 	p.holds(`meanwhile.busy === "true" && meanwhile.shown === "0" && meanwhile.at > before + 500`)
 	p.until(`slider.ariaBusy === "false" && slider.ariaValueNow === slider.ariaValueMax`)
 	p.holds(`Math.abs(gripAt() - meanwhile.at) < 2`)
@@ -171,14 +170,14 @@ func TestTheHandleGoesAheadOfASlowRun(t *testing.T) {
 func TestAPositionThatWasSeenIsPaintedTogetherWithItsWords(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=kudu-3266&screen=race", 1280, 720)
-	p.run(chromedp.Evaluate(`var slider = document.querySelector("#race-handle"), {frames: stage} = tabletopHost;
-		var press = (key) => slider.dispatchEvent(new KeyboardEvent("keydown", {key})); 0`, nil))
+	p.run(execute(`var slider = document.querySelector("#race-handle"), {frames: stage} = tabletopHost;
+		var press = (key) => slider.dispatchEvent(new KeyboardEvent("keydown", {key})); 0`))
 	for _, key := range []string{"Home", "ArrowRight", "ArrowRight"} {
-		p.run(chromedp.Evaluate(fmt.Sprintf(`press(%q)`, key), nil))
+		p.run(execute(fmt.Sprintf(`press(%q)`, key)))
 		p.until(`slider.ariaBusy !== "true" && !stage.due`)
 	}
 	var isDue bool
-	p.run(chromedp.Evaluate(`press("ArrowLeft"); slider.ariaValueNow === "1" && stage.due`, &isDue))
+	p.run(evaluate(`press("ArrowLeft"); slider.ariaValueNow === "1" && stage.due`, &isDue))
 	require.True(t, isDue, "the stage must be painted before the browser paints the position's words")
 	p.quiet()
 }

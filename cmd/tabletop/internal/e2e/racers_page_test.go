@@ -16,7 +16,7 @@ import (
 func (p person) clickRacer(title string) {
 	var at [2]float64
 	p.until(`!document.querySelector("#decision").hidden`)
-	p.run(chromedp.Evaluate(fmt.Sprintf(`(() => {
+	p.run(evaluate(fmt.Sprintf(`(() => {
 		const stage = document.querySelector("#stage"), box = stage.getBoundingClientRect();
 		for (let y = 20; y < box.height; y += 40) {
 			for (let x = 30; x < box.width; x += 80) {
@@ -66,7 +66,7 @@ func BenchmarkChoice(b *testing.B) {
 				for i := range times {
 					require.Empty(b, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, lesson.id)))
 					require.Empty(b, p.do(fmt.Sprintf(`{type: "seek", step: %d}`, lesson.stop)))
-					p.run(chromedp.Evaluate(fmt.Sprintf(choose, way), &times[i], awaited))
+					p.run(evaluate(fmt.Sprintf(choose, way), &times[i], awaited))
 				}
 				slices.Sort(times)
 				b.ReportMetric(times[2], lesson.id+"/"+way+":ms")

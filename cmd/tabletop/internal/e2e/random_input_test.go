@@ -52,7 +52,7 @@ type clickTarget struct {
 // change the run.
 func (p person) actAtRandom(random *rand.Rand) string {
 	var on struct{ Nodes, Menu, Controls []clickTarget }
-	p.run(chromedp.Evaluate(clickable, &on))
+	p.run(evaluate(clickable, &on))
 	var targets []clickTarget
 	switch percent := random.IntN(100); {
 	case len(on.Menu) > 0 && percent < 85:
@@ -96,11 +96,11 @@ func TestRandomInputThrowsNoException(t *testing.T) {
 				t.Parallel()
 				p := learner(t, "#scene="+start, 1280, 720)
 				require.Empty(t, p.state().Error)
-				p.run(chromedp.Evaluate(staysInTab, nil))
+				p.run(execute(staysInTab))
 				random := rand.New(rand.NewPCG(seed, uint64(i)))
 				for range inputs {
 					t.Log(p.actAtRandom(random))
-					p.run(chromedp.Evaluate(`new Promise(requestAnimationFrame)`, nil, awaited))
+					p.run(execute(`new Promise(requestAnimationFrame)`, awaited))
 					p.quiet()
 					// The page shows an exception as a message if it is thrown while an intent is carried out.
 					require.NotRegexp(t, `Cannot (read|set) prop|is not (a function|defined|iterable)`, p.text("#alert")+p.text("#toast"))

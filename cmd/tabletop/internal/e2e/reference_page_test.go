@@ -6,21 +6,19 @@ import (
 	"context"
 	"testing"
 
-	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // stagePixels returns a screenshot of the upper half of the stage, once its latest frame is shown.
 func (p person) stagePixels() string {
-	var picture []byte
-	capture := chromedp.ActionFunc(func(ctx context.Context) (err error) {
-		picture, err = page.CaptureScreenshot().WithClip(&page.Viewport{Y: 60, Width: 1280, Height: 240, Scale: 1}).Do(ctx)
-		return err
-	})
-	p.run(chromedp.Evaluate(`tabletopHost.frames.shown().then(() => true)`, nil, awaited), capture)
-	return string(picture)
+	p.run(execute(`tabletopHost.frames.shown().then(() => true)`, awaited))
+	clip := &page.Viewport{Y: 60, Width: 1280, Height: 240, Scale: 1}
+	picture, err := chromedp.Call(p.ctx, page.CaptureScreenshot, page.CaptureScreenshotParams{Clip: clip})
+	require.NoError(p.t, err)
+	return string(picture.Data)
 }
 
 // changesTheStage reports whether the stage differs after begin, and is as before after end. It tries several times,
@@ -50,8 +48,8 @@ func TestPointingAtWordsOrFocusingThemLightsTheirThing(t *testing.T) {
 	assert.True(t, p.is(`getComputedStyle(`+words+`).color !== getComputedStyle(document.querySelector("#caption")).color`))
 
 	var at [2]float64
-	p.run(chromedp.Evaluate(`(r => [r.x + r.width / 2, r.y + r.height / 2])(`+words+`.getBoundingClientRect())`, &at))
-	pointAt := func(x, y float64) func() { return func() { p.run(chromedp.MouseEvent(input.MouseMoved, x, y)) } }
+	p.run(evaluate(`(r => [r.x + r.width / 2, r.y + r.height / 2])(`+words+`.getBoundingClientRect())`, &at))
+	pointAt := func(x, y float64) func() { return func() { p.run(chromedp.MouseEvent(chromedp.MouseMoved, x, y)) } }
 	assert.True(t, p.changesTheStage(pointAt(at[0], at[1]), pointAt(1, 719)), "under the pointer")
 	assert.False(t, p.changesTheStage(pointAt(1, 710), pointAt(1, 719)), "beside the words")
 	assert.True(t, p.changesTheStage(func() { p.tabTo(selector) }, func() { p.tabTo("#step") }), "with the focus")

@@ -39,13 +39,13 @@ func TestRehearsalAndSweep(t *testing.T) {
 
 	p.press(`[data-key="What decides it?"]`)
 	// After the first cell, withhold further work, so that the sweep cannot finish before the click that cancels it.
-	p.run(chromedp.Evaluate(`var post = Worker.prototype.postMessage;
-		Worker.prototype.postMessage = function (...message) { if (!document.querySelector(".heat button")) post.apply(this, message); }`, nil))
+	p.run(execute(`var post = Worker.prototype.postMessage;
+		Worker.prototype.postMessage = function (...message) { if (!document.querySelector(".heat button")) post.apply(this, message); }`))
 	p.press(`[data-key="Run"]`)
 	p.until(`document.querySelector(".heat button") !== null`)
 	p.press(`#sweep [data-key="Cancel"]`)
 	p.until(`document.querySelector("#sweep-status").textContent.startsWith("Cancelled")`)
-	p.run(chromedp.Evaluate(`Worker.prototype.postMessage = post`, nil))
+	p.run(execute(`Worker.prototype.postMessage = post`))
 	p.pick(`[aria-label="Columns: setting"]`, "n")
 	p.press(`[data-key="Run"]`)
 	p.until(sweepDone)
@@ -84,8 +84,8 @@ func BenchmarkSweep(b *testing.B) {
 	p.press(`#sweep [value="retry"]`)
 	p.pick(`[aria-label="Columns: setting"]`, "pause")
 	p.pick("#sweep-seeds", "500")
-	p.run(chromedp.Evaluate(`globalThis.longest = 0; { let last = performance.now();
-		setInterval(() => { longest = Math.max(longest, performance.now() - last); last = performance.now(); }, 10); }`, nil))
+	p.run(execute(`globalThis.longest = 0; { let last = performance.now();
+		setInterval(() => { longest = Math.max(longest, performance.now() - last); last = performance.now(); }, 10); }`))
 	for b.Loop() {
 		p.press(`[data-key="Run"]`)
 		p.until(sweepDone)
@@ -93,6 +93,6 @@ func BenchmarkSweep(b *testing.B) {
 	require.Contains(b, p.text("#sweep-status"), "12,000 runs")
 	b.ReportMetric(b.Elapsed().Seconds()/float64(b.N)*10_000/12_000, "s/10000-runs")
 	var longest float64
-	p.run(chromedp.Evaluate(`longest`, &longest))
+	p.run(evaluate(`longest`, &longest))
 	b.ReportMetric(longest, "ms-longest-stall")
 }

@@ -68,7 +68,7 @@ func TestTheBrowserDrawsLettersThatTheFontsLack(t *testing.T) {
 		"-- script --\nlead A\nstop role A leader\n  caption A leads.\n  point A : Żó\n"
 	p := openTab(t, sharedBrowser(t), sharedServer(t), "#scene=sandbox", 1280, 720)
 	p.ready()
-	p.run(chromedp.Evaluate(`{
+	p.run(execute(`{
 		const draw = tabletopHost.drawLetter;
 		window.inked = new Set();
 		tabletopHost.drawLetter = (...args) => {
@@ -77,7 +77,7 @@ func TestTheBrowserDrawsLettersThatTheFontsLack(t *testing.T) {
 			return drawn;
 		};
 		true;
-	}`, nil))
+	}`))
 	require.Empty(t, p.do(fmt.Sprintf(`{type: "open", files: [{name: "letters.scene", text: %q}]}`, scene)))
 	require.Empty(t, p.do(`{type: "seek", step: 1}`))
 	p.until(`[...inked].join() === "Ż"`)

@@ -27,10 +27,10 @@ func (p person) stepToScreen(screen string) {
 // end of the reload.
 func (p person) reload() {
 	p.t.Helper()
-	p.run(chromedp.Evaluate(`globalThis.replaced = true`, nil), chromedp.Reload())
+	p.run(execute(`globalThis.replaced = true`), chromedp.Reload())
 	eventually(p.t, "the page is loaded again", func() bool {
 		var loaded bool
-		err := chromedp.Run(p.ctx, chromedp.Evaluate(`!globalThis.replaced && !!globalThis.tabletop`, &loaded))
+		err := chromedp.Do(p.ctx, evaluate(`!globalThis.replaced && !!globalThis.tabletop`, &loaded))
 		return err == nil && loaded
 	})
 	p.ready()
@@ -53,9 +53,9 @@ func TestAReloadAndTheBrowsersBackKeepTheScreenAndItsAnswers(t *testing.T) {
 	p.sees("#closing .scores", "0 of 1 first guesses right")
 	p.accessible()
 
-	p.run(chromedp.Evaluate(`history.back()`, nil))
+	p.run(execute(`history.back()`))
 	p.until(`tabletop.state().screen === "front"`)
-	p.run(chromedp.Evaluate(`history.back()`, nil))
+	p.run(execute(`history.back()`))
 	p.sees(`[data-variant="check-quorum"]`, "Still wrong answers")
 	p.sees(`[data-variant="read-index"]`, "Try it")
 	p.quiet()
@@ -132,11 +132,11 @@ func TestARecordedLessonSaysThatItLoads(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=alter-delete-through-failover&at=2", 1280, 720)
 	const open = `location.hash = "#scene=kudu-3266-log"`
-	p.run(chromedp.Evaluate(`var post = Worker.prototype.postMessage; Worker.prototype.postMessage = () => {}; `+open, nil))
+	p.run(execute(`var post = Worker.prototype.postMessage; Worker.prototype.postMessage = () => {}; ` + open))
 	p.sees("#opening", "What the ticket's lines prove")
 	p.press("#opening button")
 	p.until(`document.querySelector("#opening").hidden && location.hash.startsWith("#scene=alter-delete-through-failover")`)
-	p.run(chromedp.Evaluate(`Worker.prototype.postMessage = post; `+open, nil))
+	p.run(execute(`Worker.prototype.postMessage = post; ` + open))
 	p.shows("kudu-3266-log")
 	p.holds(`document.querySelector("#opening").hidden && document.querySelector("#alert").hidden`)
 }

@@ -17,7 +17,7 @@ func (p person) scrub(share float64) {
 	p.t.Helper()
 	var box [3]float64
 	p.until(`document.querySelector("#scrubber")`)
-	p.run(chromedp.Evaluate(`(r => [r.x, r.width, r.y + r.height / 2])(document.querySelector("#scrubber")`+
+	p.run(evaluate(`(r => [r.x, r.width, r.y + r.height / 2])(document.querySelector("#scrubber")`+
 		`.getBoundingClientRect())`, &box))
 	at := func(share float64) [2]float64 { return [2]float64{box[0] + box[1]*share, box[2]} }
 	p.stroke(at(0.99), at((1+share)/2), at(share))
@@ -48,7 +48,7 @@ func TestTheBarOfStopsIsDraggedAlongByMouseAndByTouch(t *testing.T) {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
 			p := learner(t, "#scene=kudu-3266&at=5", size[0], size[1])
 			middleOf := func(stop int) (at [2]float64) {
-				p.run(chromedp.Evaluate(fmt.Sprintf(`(r => [r.x + r.width / 2, r.y + r.height / 2])`+
+				p.run(evaluate(fmt.Sprintf(`(r => [r.x + r.width / 2, r.y + r.height / 2])`+
 					`(document.querySelector('#stops [data-stop="%d"]').getBoundingClientRect())`, stop), &at))
 				return at
 			}

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -24,14 +23,14 @@ func (p *tab) choose(words string) {
 	p.click("#share")
 	p.until(`!document.querySelector("#menu").hidden`)
 	p.shot("desktop-share")
-	p.run(chromedp.Click(`//*[@id="menu"]//button[contains(., "`+words+`")]`, chromedp.BySearch))
+	p.run(chromedp.Click(`//*[@id="menu"]//button[contains(., "` + words + `")]`))
 }
 
 // takeAlong saves what is shown through the page's menu: its picture, as wide as a slide for each run, and its trace.
 func takeAlong(t *testing.T, p *tab, runs int) {
 	t.Helper()
 	dir := t.TempDir()
-	p.run(browser.SetDownloadBehavior(browser.SetDownloadBehaviorBehaviorAllow).WithDownloadPath(dir))
+	p.run(downloadTo(dir))
 	save := func(kind string) []byte {
 		p.choose(kind)
 		p.until(`document.querySelector("#toast").textContent.startsWith("Saved as ")`)
@@ -43,7 +42,7 @@ func takeAlong(t *testing.T, p *tab, runs int) {
 			return len(saved) > 0
 		})
 		require.NoError(t, os.Remove(path))
-		p.run(chromedp.Evaluate(`Object.assign(document.querySelector("#toast"), {textContent: "", hidden: true})`, nil))
+		p.run(execute(`Object.assign(document.querySelector("#toast"), {textContent: "", hidden: true})`))
 		return saved
 	}
 	slide, err := png.Decode(bytes.NewReader(save("PNG")))

@@ -9,7 +9,6 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/storage"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
@@ -44,8 +43,8 @@ func sharedBrowser(t testing.TB) context.Context {
 		atExit(stop)
 		// The first tab holds both programs, so that later tabs find them compiled.
 		first := &tab{t: t, ctx: browser}
-		first.run(chromedp.Navigate(sharedServer(t)+"extra/scenes.json"), chromedp.Evaluate(`Promise.all(["/main.wasm", "/worker.wasm"]
-			.map((name) => WebAssembly.compileStreaming(fetch(name)))).then((all) => { window.programs = all; })`, nil, awaited))
+		first.run(chromedp.Navigate(sharedServer(t)+"extra/scenes.json"), execute(`Promise.all(["/main.wasm", "/worker.wasm"]
+			.map((name) => WebAssembly.compileStreaming(fetch(name)))).then((all) => { window.programs = all; })`, awaited))
 	}
 	t.Cleanup(func() {
 		if t.Failed() { // Do not reuse a browser that may be hanging.
@@ -64,7 +63,7 @@ const oneCore = `Object.defineProperty(navigator, "hardwareConcurrency", {value:
 // prepareShared sets up a new tab of a shared browser. It clears the storage of an origin that the test has not visited.
 func (p *tab) prepareShared(visited map[string]bool) {
 	p.t.Helper()
-	p.run(emulation.SetEmulatedMedia().WithFeatures([]*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}),
+	p.run(preferring("prefers-reduced-motion", "reduce"),
 		beforeEachPage(oneCore))
 	if os.Getenv("TABLETOP_SHOTS") == "" {
 		p.run(beforeEachPage(unpainted))
@@ -73,6 +72,8 @@ func (p *tab) prepareShared(visited map[string]bool) {
 	require.NoError(p.t, err)
 	if origin := address.Scheme + "://" + address.Host; !visited[origin] {
 		visited[origin] = true
-		p.run(storage.ClearDataForOrigin(origin, "local_storage,indexeddb,cache_storage,service_workers"))
+		p.run(send(storage.ClearDataForOrigin, storage.ClearDataForOriginParams{
+			Origin: origin, StorageTypes: "local_storage,indexeddb,cache_storage,service_workers",
+		}))
 	}
 }

@@ -22,7 +22,7 @@ func seesOneNumberAtEveryStop(room, notes person, title string) {
 	notes.until(fmt.Sprintf(`document.querySelector("#now small")?.textContent.includes(%q)`, title))
 	notes.until(`document.querySelectorAll("#outline ol li").length > 0`)
 	var stops int
-	notes.run(chromedp.Evaluate(`document.querySelectorAll("#outline ol li").length`, &stops))
+	notes.run(evaluate(`document.querySelectorAll("#outline ol li").length`, &stops))
 	shows := func(selector, text string) {
 		room.until(fmt.Sprintf(`document.querySelector(%q).textContent === %q`, selector, text))
 	}
@@ -67,7 +67,7 @@ func TestAStopHasOneNumber(t *testing.T) {
 	room.insistOnLink("#file=example-stale-leader&incident=2&screen=watch")
 	room.until(`tabletop.state().screen === "watch"`)
 	seesOneNumberAtEveryStop(room, notes, "")
-	notes.run(chromedp.Evaluate(`setTimeout(() => close())`, nil))
+	notes.run(execute(`setTimeout(() => close())`))
 }
 
 func TestATicketsNameAndARetiredIDOpenACurrentLesson(t *testing.T) {
@@ -80,7 +80,7 @@ func TestATicketsNameAndARetiredIDOpenACurrentLesson(t *testing.T) {
 	p.sees("#in-course", " of 16")
 
 	for name, id := range map[string]string{"Cassandra-17461": "cassandra-two-rings", "sandbox-kudu": "kudu-live"} {
-		p.run(chromedp.Evaluate(fmt.Sprintf(`location.hash = "#scene=%s"`, name), nil))
+		p.run(execute(fmt.Sprintf(`location.hash = "#scene=%s"`, name)))
 		p.shows(id)
 	}
 	p.quiet()

@@ -13,7 +13,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -82,7 +81,7 @@ func keepsTalk(t *testing.T, release string, first, end int) {
 		// A cure takes several presses today. One of its screens has the released stop, and the last the caption.
 		room.stepInCureUntil(fmt.Sprintf(`tabletop.state().at_us === %s`, atMicros))
 		var got any
-		room.run(chromedp.Evaluate(`tabletop.state()`, &got))
+		room.run(evaluate(`tabletop.state()`, &got))
 		delete(want.State, "step") // The release had other numbers. The time tells the stop.
 		keeps(t, "state", want.State, got)
 		require.False(t, t.Failed(), "the talk has gone another way")
@@ -95,7 +94,7 @@ func keepsTalk(t *testing.T, release string, first, end int) {
 		room.until(fmt.Sprintf(`document.body.innerText.includes(%q)`, want.Title))
 		room.until(`[...document.querySelectorAll("#closing img")].every((image) => image.complete)`)
 		var shown any
-		room.run(chromedp.Evaluate(shownToTheRoom, &shown))
+		room.run(evaluate(shownToTheRoom, &shown))
 		keeps(t, "shown", want.Shown, shown)
 		require.Empty(t, room.do(`{type: "next"}`))
 	}

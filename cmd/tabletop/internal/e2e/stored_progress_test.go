@@ -26,7 +26,7 @@ func TestStoredProgressLeadsBackToTheSameSentence(t *testing.T) {
 	assert.Equal(t, "#scene=failover", p.attribute("#start", "href"), "none of the sentences that the learner has read remains")
 
 	stored := strings.Replace(progress.Storage["tabletop-progress"], `"last":"failover"`, `"last":"raft-partition"`, 1)
-	p.run(chromedp.Evaluate(fmt.Sprintf(`localStorage.setItem("tabletop-progress", %q)`, stored), nil), chromedp.Reload())
+	p.run(execute(fmt.Sprintf(`localStorage.setItem("tabletop-progress", %q)`, stored)), chromedp.Reload())
 	p.ready()
 	p.press("#start")
 	p.sees("#caption", "B and C are a majority, and elect B.")
@@ -43,12 +43,12 @@ func TestAStoredFindOpensWithItsCures(t *testing.T) {
 	readJSON(t, "testdata/finds/beda305/finds.json", &find)
 	p := person{openWithStorage(t, context.WithValue(sharedBrowser(t), newcomer{}, true), find.Storage, find.Link), "mouse"}
 	var state, closing any
-	p.run(chromedp.Evaluate(`tabletop.state()`, &state))
+	p.run(evaluate(`tabletop.state()`, &state))
 	keeps(t, "state", find.State, state)
 
 	p.press("#step")
 	p.sees("#closing", "Search again with this change")
-	p.run(chromedp.Evaluate(`({
+	p.run(evaluate(`({
 		resembles: document.querySelector("#closing .resembles").textContent,
 		cures: [...document.querySelectorAll("#closing .again")].map((button) => button.dataset.key),
 		tally: document.querySelector("#closing h3 .tally").textContent,
@@ -68,7 +68,7 @@ func openWithStorage(t *testing.T, browser context.Context, storage map[string]s
 	// This file has the page's origin, but runs none of its scripts.
 	p := openTab(t, browser, sharedServer(t), "wasm/page/icon.svg", 1280, 720)
 	for key, value := range storage {
-		p.run(chromedp.Evaluate(fmt.Sprintf(`localStorage.setItem(%q, %q)`, key, value), nil))
+		p.run(execute(fmt.Sprintf(`localStorage.setItem(%q, %q)`, key, value)))
 	}
 	p.run(chromedp.Navigate(p.base + hash))
 	p.ready()
@@ -97,7 +97,7 @@ func keepsProgress(t *testing.T, dir string) {
 	for i, id := range want.Done {
 		want.Done[i] = cmp.Or(chapter.Successor(id), id)
 	}
-	p.run(chromedp.Evaluate(`({done: [...document.querySelectorAll(".card.done")].map((card) => card.dataset.scene),
+	p.run(evaluate(`({done: [...document.querySelectorAll(".card.done")].map((card) => card.dataset.scene),
 		start: document.querySelector("#start").getAttribute("href")})`, &got))
 	assert.Equal(t, want, got)
 }
@@ -110,10 +110,10 @@ func TestProgressInARetiredLessonBeginsItsSuccessor(t *testing.T) {
 	assert.Equal(t, "#scene=kudu-tablets", p.attribute("#start", "href"))
 	p.sees("#done", "1 of 16 done.")
 
-	p.run(chromedp.Evaluate(`location.hash = "#scene=kudu-tablets&at=2"`, nil))
+	p.run(execute(`location.hash = "#scene=kudu-tablets&at=2"`))
 	p.until(`JSON.parse(localStorage.getItem("tabletop-progress")).version === 2`)
 	var stored string
-	p.run(chromedp.Evaluate(`localStorage.getItem("tabletop-progress")`, &stored))
+	p.run(evaluate(`localStorage.getItem("tabletop-progress")`, &stored))
 	assert.JSONEq(t, `{"version":2,"last":"kudu-tablets","lessons":{"kudu-tablets":{"stop":2,"done":false},`+
 		`"soft-state":{"stop":4,"done":true},"hard-soft":{"stop":11,"done":true}}}`, stored)
 }
@@ -132,7 +132,7 @@ func TestStoredLayoutKeepsItsMeaning(t *testing.T) {
 	// The default must differ, or the stored choice would prove nothing.
 	p.holds(fmt.Sprintf(`(%s) !== %t`, inLearn, layout.Learn))
 	for key, value := range layout.Storage {
-		p.run(chromedp.Evaluate(fmt.Sprintf(`localStorage.setItem(%q, %q)`, key, value), nil))
+		p.run(execute(fmt.Sprintf(`localStorage.setItem(%q, %q)`, key, value)))
 	}
 	p.run(chromedp.Reload())
 	p.ready()

@@ -29,7 +29,7 @@ func keepsGuesses(t *testing.T, release string) {
 	p := openWithStorage(t, sharedBrowser(t), storage, "")
 	p.click("#my-results")
 	var link string
-	p.run(chromedp.Value("#result-link", &link, chromedp.ByQuery))
+	p.run(into(&link, chromedp.Value(chromedp.CSS("#result-link"))))
 	assert.Equal(t, classOf(t, strings.TrimSpace(readText(t, release+"result-link.txt"))), classOf(t, link))
 	p.quiet()
 }
@@ -62,7 +62,7 @@ func TestStoredResultsGiveTheSameRowOfAClass(t *testing.T) {
 	p := openWithStorage(t, sharedBrowser(t), storage, "")
 	p.click("#my-results")
 	var link string
-	p.run(chromedp.Value("#result-link", &link, chromedp.ByQuery))
+	p.run(into(&link, chromedp.Value(chromedp.CSS("#result-link"))))
 	assert.Equal(t, classOf(t, releasedResultLink(t)), classOf(t, link))
 	p.quiet()
 }
@@ -72,7 +72,7 @@ func TestAStoredResultLinkOpensTheTableOfAClass(t *testing.T) {
 	p := learner(t, releasedResultLink(t), 1280, 720)
 	p.sees("#class-status", "1 learner.")
 	var row []string
-	p.run(chromedp.Evaluate(`[...document.querySelector("#class-tables tbody tr").cells].map((cell) => cell.textContent)`, &row))
+	p.run(evaluate(`[...document.querySelector("#class-tables tbody tr").cells].map((cell) => cell.textContent)`, &row))
 	assert.Equal(t, []string{"Zoë", "2", "The drill", "0 of 1", "1", "1 of 1", ""}, row)
 	p.quiet()
 }

@@ -13,7 +13,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -63,7 +62,7 @@ func keepsStops(t *testing.T, dir string, files map[string][]any) {
 		for i, want := range stops {
 			require.Empty(t, p.do(fmt.Sprintf(`{type: "seek", step: %d}`, i+1)))
 			var got any
-			p.run(chromedp.Evaluate(`tabletop.state()`, &got))
+			p.run(evaluate(`tabletop.state()`, &got))
 			keeps(t, name, want, got)
 		}
 	}
@@ -88,7 +87,7 @@ func keepsStories(t *testing.T, dir string) {
 				require.Empty(t, p.do(`{type: "next"}`))
 			}
 			var got any
-			p.run(chromedp.Evaluate(`tabletop.state()`, &got))
+			p.run(evaluate(`tabletop.state()`, &got))
 			keeps(t, name, want, got)
 		}
 	}

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
@@ -31,7 +30,7 @@ func runOf(t *testing.T, id string) *scenes.Run {
 
 // prefers emulates one media feature, such as prefers-reduced-motion, and clears all earlier ones.
 func (p person) prefers(feature, value string) {
-	p.run(emulation.SetEmulatedMedia().WithFeatures([]*emulation.MediaFeature{{Name: feature, Value: value}}))
+	p.run(preferring(feature, value))
 }
 
 // withMotion reloads the page for a viewer who does not prefer reduced motion.
@@ -73,7 +72,7 @@ const textsOfAStep = `new Promise((resolve) => {
 
 func (p person) textsOfAStep() (seen []textPanel) {
 	p.t.Helper()
-	p.run(chromedp.Evaluate(textsOfAStep, &seen, awaited))
+	p.run(evaluate(textsOfAStep, &seen, awaited))
 	return seen
 }
 
@@ -108,7 +107,7 @@ func TestStepDuringMotionFinishesItAndStays(t *testing.T) {
 	p := learner(t, "#scene=kudu-3266", 1280, 720)
 	p.withMotion()
 	// Freeze the clock, so that no animation ends by itself.
-	p.run(chromedp.Evaluate(`{ const now = performance.now(); performance.now = () => now; }`, nil))
+	p.run(execute(`{ const now = performance.now(); performance.now = () => now; }`))
 	for _, step := range []func(){
 		func() { p.press("#step") },
 		func() { p.run(chromedp.KeyEvent(kb.ArrowRight)) },
@@ -248,7 +247,7 @@ func TestOnAPhoneTheStageKeepsItsSize(t *testing.T) {
 				return [2, height - 2].every((down) => card.contains(document.elementFromPoint(x + width / 2, y + down)));
 			})(document.querySelector('[data-variant=%q]'))`, variant.ID))
 		}
-		p.run(chromedp.Evaluate(`document.querySelector("#closing").scrollTop = 1e4`, nil))
+		p.run(execute(`document.querySelector("#closing").scrollTop = 1e4`))
 		p.until(`getComputedStyle(document.querySelector("#closing"), "::after").content === "none"`)
 	}
 	p.quiet()
@@ -259,7 +258,7 @@ const described = `[...document.querySelectorAll("#twin, #lanes-twin, #diagram-t
 	`e.checkVisibility()).map((e) => e.innerText).join(" ")`
 
 func (p person) described() (text string) {
-	p.run(chromedp.Evaluate(described, &text))
+	p.run(evaluate(described, &text))
 	return text
 }
 
@@ -282,7 +281,7 @@ func TestWhatExplainsThePictureKeepsToIt(t *testing.T) {
 	}
 
 	require.Contains(t, p.described(), "table-1")
-	p.run(chromedp.Evaluate(`location.hash = "#scene=challenge-both-writes"`, nil))
+	p.run(execute(`location.hash = "#scene=challenge-both-writes"`))
 	p.until(`tabletop.state().scene === "challenge-both-writes" && tabletop.state().playing`)
 	assert.NotContains(t, p.described(), "table-1")
 	p.quiet()

@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/target"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
@@ -37,7 +36,7 @@ func presentCourse(t testing.TB, source string, flags ...string) person {
 	}
 	browser = context.WithValue(browser, newcomer{}, true)
 	room := person{openTab(t, browser, "file://"+filepath.ToSlash(file)+"?present", "", 1024, 768), "mouse"}
-	room.run(network.EmulateNetworkConditions(true, 0, -1, -1))
+	room.run(offline())
 	room.ready()
 	return room
 }
@@ -90,7 +89,7 @@ func presenterOf(room person, earlier target.ID) (notes person, id target.ID) {
 	}, patience, 100*time.Millisecond)
 	ctx, cancel := chromedp.NewContext(room.ctx, chromedp.WithTargetID(id))
 	room.t.Cleanup(cancel)
-	require.NoError(room.t, chromedp.Run(ctx, chromedp.EmulateViewport(1200, 720)))
+	require.NoError(room.t, chromedp.Do(ctx, chromedp.EmulateViewport(1200, 720)))
 	return person{&tab{t: room.t, ctx: ctx}, "mouse"}, id
 }
 
@@ -216,7 +215,7 @@ func BenchmarkTalk(b *testing.B) {
 	for card, lesson := range map[string]string{"1": "raft-partition", "3": "kudu-3266", "5": "recording"} {
 		require.Empty(b, room.do(`{type: "part", step: `+card+`}`))
 		var ms float64
-		room.run(chromedp.Evaluate(`(async (began) => {
+		room.run(evaluate(`(async (began) => {
 			document.body.dispatchEvent(new KeyboardEvent("keydown", {key: "PageDown", bubbles: true}));
 			await tabletopHost.frames.shown();
 			return performance.now() - began;

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
@@ -111,7 +112,7 @@ func TestTheMenuOffersTheLessonAsOnePageAndTheGlossary(t *testing.T) {
 	article.sees(".answers", "That it still leads.")
 	article.holds(`location.pathname === "/lessons/kudu-3266/"`)
 	article.accessible()
-	p.run(page.BringToFront())
+	p.run(send(page.BringToFront, cdp.Empty{}))
 
 	p.press("#more")
 	p.press(`#menu [data-key="Glossary"]`)

@@ -258,7 +258,7 @@ func TestKnobsAndCuresFit(t *testing.T) {
 				p.run(chromedp.EmulateViewport(size[0], size[1]))
 				require.Empty(t, p.do(intent))
 				var cut []string
-				p.run(chromedp.Evaluate(`tabletopHost.frames.shown().then(() => `+trialIsCut+`)`, &cut, awaited))
+				p.run(evaluate(`tabletopHost.frames.shown().then(() => `+trialIsCut+`)`, &cut, awaited))
 				assert.Empty(t, cut, "%s, %s at %v", sc.ID, intent, size)
 			}
 		}

@@ -69,7 +69,7 @@ func walk(t *testing.T, browser context.Context, base string) {
 	p.click(`button[aria-label="Play"]`)
 	p.until(`tabletop.state().step === 1 && !tabletop.state().playing`)
 	// Freeze the clock, so that the run cannot stop before the click.
-	p.run(chromedp.Evaluate(`{ const now = performance.now(); performance.now = () => now; }`, nil))
+	p.run(execute(`{ const now = performance.now(); performance.now = () => now; }`))
 	p.click(`button[aria-label="Play"]`)
 	p.until(`tabletop.state().playing`)
 	p.click(`button[aria-label="Stop"]`)
@@ -80,7 +80,7 @@ func walk(t *testing.T, browser context.Context, base string) {
 // scrub drags along the tape with the mouse.
 func scrub(t *testing.T, p *tab) {
 	var box struct{ X, Y, W, H float64 }
-	p.run(chromedp.Evaluate(`(({x, y, width, height}) => ({X: x, Y: y, W: width, `+
+	p.run(evaluate(`(({x, y, width, height}) => ({X: x, Y: y, W: width, `+
 		`H: height}))(document.querySelector("#tape").getBoundingClientRect())`, &box))
 	y := box.Y + 28
 	p.run(chromedp.MouseEvent("mousePressed", box.X+box.W*0.3, y, chromedp.Button("left"), chromedp.ClickCount(1)))

@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -50,7 +49,7 @@ func TestEachExampleOpensInOneClickAndPlaysWithItsLines(t *testing.T) {
 		p.run(chromedp.Reload())
 		p.ready()
 		p.sees(".bar", last)
-		p.run(chromedp.Evaluate(`location.hash = "#log"`, nil))
+		p.run(execute(`location.hash = "#log"`))
 		p.until(`document.querySelector('#opener[open] ` + link + `') !== null`)
 		p.quiet()
 	}
@@ -60,7 +59,7 @@ func TestAnExampleOpensWithoutANetwork(t *testing.T) {
 	t.Parallel()
 	command(t)
 	p := openFile(t, sharedBrowser(t), filepath.Join(work, "site", site.SingleName))
-	p.run(chromedp.Evaluate(`location.hash = "#file=example-lost-tablets&screen=watch&incident=1&at=2"`, nil))
+	p.run(execute(`location.hash = "#file=example-lost-tablets&screen=watch&incident=1&at=2"`))
 	p.until(`(s => s.screen === "watch" && s.step === 2 && s.lines.length > 0)(tabletop.state())`)
 	p.alone()
 }
@@ -82,7 +81,7 @@ func TestEditedStopsAreSavedAndOpenedAgain(t *testing.T) {
 	const note = "<img src=x> We were paged here."
 	dir := t.TempDir()
 	p := learner(t, "#file=example-slow-disk&screen=watch&incident=2&at=story-2", 1280, 720)
-	p.run(browser.SetDownloadBehavior(browser.SetDownloadBehaviorBehaviorAllow).WithDownloadPath(dir))
+	p.run(downloadTo(dir))
 	p.sees(".bar", "Stop 2 of")
 	steps := p.stopsInBar()
 	p.press("#edit-stop")

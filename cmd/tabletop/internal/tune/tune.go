@@ -22,9 +22,9 @@ import (
 	"slices"
 )
 
-// Knows reports whether programs of a version of Go, such as "go1.26.8", may be given to Program. Where goroutines resume is a
+// Knows reports whether programs of a version of Go, such as "go1.27.5", may be given to Program. Where goroutines resume is a
 // matter between Go's compiler and its runtime: a version is added when the tests of this package pass with it.
-func Knows(goVersion string) bool { return version.Lang(goVersion) == "go1.26" }
+func Knows(goVersion string) bool { return version.Lang(goVersion) == "go1.27" }
 
 // Program returns a program that does the same as the one given, both in WebAssembly's binary format. It needs the names of the
 // functions, which the linker's flag -s omits, and omits them itself. It fails without them, and if the program is cut short.

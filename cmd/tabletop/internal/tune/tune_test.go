@@ -126,7 +126,7 @@ func TestWhatCannotBeTuned(t *testing.T) {
 }
 
 func TestKnows(t *testing.T) {
-	for version, want := range map[string]bool{"go1.26.0": true, "go1.26.8": true, "go1.27rc1": false, "devel": false} {
+	for version, want := range map[string]bool{"go1.27.0": true, "go1.27.5": true, "go1.28rc1": false, "devel": false} {
 		assert.Equal(t, want, Knows(version), version)
 	}
 }

@@ -81,7 +81,7 @@ func TestTuningSwitch(t *testing.T) {
 	for _, c := range []struct {
 		version, value string
 		tunes, warns   bool
-	}{{"go1.26.8", "", true, false}, {"go1.26.8", "off", false, false}, {"go1.99.0", "", false, true},
+	}{{"go1.27.5", "", true, false}, {"go1.27.8", "off", false, false}, {"go1.99.0", "", false, true},
 		{"go1.99.0", "off", false, false}} {
 		t.Setenv(tuneSwitch, c.value)
 		tools := Toolchain{GOVERSION: c.version}

@@ -15,7 +15,7 @@ import (
 	"tabletop/cmd/tabletop/internal/tune"
 )
 
-var errNoGo = errors.New("building the page needs Go, which is not on PATH: install Go 1.26, " +
+var errNoGo = errors.New("building the page needs Go, which is not on PATH: install Go 1.27, " +
 	"or use a Tabletop package, which has the page inside (docs/install.md)")
 
 // Toolchain holds the output of `go env` for the Go installation that builds the checkout.
