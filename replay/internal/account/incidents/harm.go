@@ -31,7 +31,13 @@ func (c *cluster) harms(n *Incident) claim.Claims {
 	}
 	add(true, n.Harm.Gone(), c.wrongAnswers(n))
 	add(true, longest(n.outagesOf(chronicle.WritesRefused)))
-	add(true, c.failedCalls(n), n.mostAway(), c.dropped(n), c.timeouts(n), c.failedWithoutLeader(n))
+	// One or two failed requests say less about an incident than its outage does.
+	var fewTimeouts claim.Claim
+	timeouts := c.timeouts(n)
+	if count, _ := timeouts.Value("count").(claim.Count); count.N <= 2 {
+		fewTimeouts, timeouts = timeouts, claim.Claim{}
+	}
+	add(true, c.failedCalls(n), n.mostAway(), c.dropped(n), timeouts, c.failedWithoutLeader(n))
 	if n.Harm != nil {
 		add(n.Harm.Count(query.Unavailable) > 0, c.tabletHarm(n))
 	}
@@ -46,7 +52,7 @@ func (c *cluster) harms(n *Incident) claim.Claims {
 		add(n.leaderless() >= electionTime, c.withoutLeader(n))
 	}
 	add(true, missingMasters(n), c.blockedTableChange(n), c.withoutServers(n), c.forced(n))
-	add(true, unserved, slow)
+	add(true, unserved, fewTimeouts, slow)
 	if n.Harm == nil && len(n.copies) > 0 {
 		add(false, tables.Copying(claim.CopiedUnexplained, n.copies))
 	}
