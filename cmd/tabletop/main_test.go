@@ -43,7 +43,7 @@ func TestWrongUsage(t *testing.T) {
 		{"run kudu-3266 --set pause=long", []string{"long"}},
 		{"run kudu-3266 --set machine", []string{"KEY=VALUE"}},
 		{"run kudu-3266 --seed many", []string{"many"}},
-		{"hunt kudu-3266 --seeds many", []string{`--seeds "many"`, "a whole number"}},
+		{"hunt kudu-3266 --seeds many", []string{`"many" for "--seeds"`, "must be a non-negative integer"}},
 		{"run kudu-3266 -json", []string{"valid: ", "--json"}},
 		{"run --seed", []string{"seed"}},
 		{"run kudu-3266 --trace -", []string{"--trace", "a file is expected", "export"}},

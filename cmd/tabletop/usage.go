@@ -3,7 +3,6 @@ package main
 import (
 	"errors"
 	"fmt"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -17,17 +16,10 @@ func (e *usageError) Error() string { return e.text }
 
 func usagef(format string, args ...any) error { return &usageError{fmt.Sprintf(format, args...)} }
 
-// flagError says what would have been right in place of a wrong flag or value.
+// flagError says what would have been right in place of an unknown flag.
 func flagError(c *cobra.Command, err error) error {
 	if _, isUnknown := errors.AsType[*pflag.NotExistError](err); isUnknown {
 		return usagef("%s: %v; valid: %s", nameOf(c), err, flagNames(c))
-	}
-	if wrong, ok := errors.AsType[*pflag.InvalidValueError](err); ok && errors.As(err, new(*strconv.NumError)) {
-		expected := "a whole number"
-		if wrong.GetFlag().Value.Type() == "bool" {
-			expected = "true or false"
-		}
-		return usagef("%s: --%s %q: %s is expected", nameOf(c), wrong.GetFlag().Name, wrong.GetValue(), expected)
 	}
 	return usagef("%s: %v", nameOf(c), err)
 }

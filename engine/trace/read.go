@@ -341,7 +341,7 @@ func (d *decoder) value(c *Change, raw json.RawMessage) error {
 	}
 	v, err := strconv.ParseUint(string(raw), 10, 64)
 	if err != nil {
-		return fmt.Errorf("expected a number as the value of %s, found %q", c.Field, raw)
+		return fmt.Errorf("expected a number as the value of %s, found %q", c.Field, []byte(raw))
 	}
 	c.Value = v
 	return nil
@@ -350,7 +350,7 @@ func (d *decoder) value(c *Change, raw json.RawMessage) error {
 func word(raw json.RawMessage) (string, error) {
 	var s string
 	if err := json.Unmarshal(raw, &s); err != nil {
-		return "", fmt.Errorf("expected a string as the value, found %q", raw)
+		return "", fmt.Errorf("expected a string as the value, found %q", []byte(raw))
 	}
 	return s, nil
 }

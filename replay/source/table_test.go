@@ -46,7 +46,7 @@ func TestExports(t *testing.T) {
 func TestExportsThatAreCutShort(t *testing.T) {
 	for _, c := range []struct{ file, want, why string }{
 		{`[{"line":"a","pod":"m1"},{"line":"b`, "m1 | a\n", "unexpected EOF"},
-		{`[{"line":"a","pod":"m1"},}`, "m1 | a\n", "invalid character '}'"},
+		{`[{"line":"a","pod":"m1"},}`, "m1 | a\n", "invalid character ','"},
 		{"pod,message\nm1,a\nm1,\"" + strings.Repeat("b\n", 4<<20), "\nm1 | a\n", "too long"},
 		{`[{"line":"a","pod":"m1"},{"line":"` + strings.Repeat("b", 8<<20), "m1 | a\n", "too long"},
 	} {
