@@ -370,7 +370,8 @@ func lanes(t *testing.T, browser context.Context, base string) {
 	p.run(chromedp.MouseClickXY(x, y))
 	p.until(`tabletop.state().step < 8`)
 	at := p.state().AtUs
-	p.run(chromedp.MouseEvent("mouseWheel", x, y, func(e *input.DispatchMouseEventParams) { e.DeltaY = -500 }))
+	// The browser wants both distances, and chromedp leaves out one that is zero.
+	p.run(chromedp.MouseEvent(chromedp.MouseWheel, x, y, func(e *input.DispatchMouseEventParams) { e.DeltaX, e.DeltaY = 0.001, -500 }))
 	p.until(`tabletop.state().lanes.zoom > 5`)
 	p.holds(fmt.Sprintf(`tabletop.state().lanes.from_us < %d && tabletop.state().lanes.to_us > %d`, at, at))
 	p.run(execute(`window.from = tabletop.state().lanes.from_us`),

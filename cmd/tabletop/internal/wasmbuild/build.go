@@ -25,7 +25,7 @@ func buildFlags() []string {
 		"golang.org/x/sync/...", "github.com/hajimehoshi/ebiten/v2/...", "github.com/golang/freetype/...",
 		"github.com/anishathalye/...", "archive/zip", "bufio", "container/...", "context", "crypto/...", "embed",
 		// encoding/binary stays inlined, because reading logs uses it.
-		"encoding/base...", "encoding/csv", "encoding/gob", "encoding/hex", "encoding/json",
+		"encoding/base...", "encoding/csv", "encoding/gob", "encoding/hex", "encoding/json/...",
 		"fmt", "go/...", "hash/...", "html", "image/...", "io/...", "iter", "log/...", "math/big", "math/rand/...",
 		"net", "net/netip", "net/url",
 		"os/...", "path/...", "reflect", "regexp/...", "syscall", "syscall/js", "text/...", "unique", "weak",
