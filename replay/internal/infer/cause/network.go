@@ -12,6 +12,7 @@ import (
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
+	"tabletop/replay/text"
 )
 
 const (
@@ -380,7 +381,24 @@ func (c *cut) proven(b *linkFailure) bool {
 		mayHaveBeenDown = !startIsLogged
 	}
 	logsComplete := !filtered && !omitted && !mayHaveBeenDown
-	return b.confirmed() && logsComplete && !c.silent(b.From) && !c.silent(b.To)
+	ran := func(n roster.NodeIndex) bool { return !c.silent(n) && !c.wasStillStarting(n, b) }
+	return b.confirmed() && logsComplete && ran(b.From) && ran(b.To)
+}
+
+// raftBegins selects the first lines of Raft in a process of etcd. A new member begins in term 0.
+var raftBegins = evidence.Where(func(f *timeline.Fact) bool {
+	return f.Says(text.TermIs) && f.Statement.Reason == text.ReasonFromDisk || f.Says(text.RoleIs) && f.Statement.Term == 0
+})
+
+// wasStillStarting reports whether a node's log begins during a start that lasted into a link failure. Such a node writes
+// lines, but answers no peer yet.
+func (c *cut) wasStillStarting(n roster.NodeIndex, b *linkFailure) bool {
+	first := c.Stated(n, raftBegins).Within(b.First, b.Until+threshold.TooLate).First()
+	if first == nil || !c.Node(n).Profile.PeerStreams {
+		return false
+	}
+	_, startIsLogged := c.Start(n, first.At)
+	return !startIsLogged
 }
 
 // coincidence reports whether a link failure may be much older than the cut, and so unrelated to it. This concerns a
