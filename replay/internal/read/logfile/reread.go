@@ -50,8 +50,10 @@ func (l *Log) linesFrom(line int) func() []byte {
 		}
 		return b
 	}
-	for range line - from.Line {
-		next()
+	for range line - from.Line { // Thousands of lines may be skipped, so they are not copied.
+		for more := true; more; {
+			_, more, _ = lines.ReadLine()
+		}
 	}
 	return next
 }
