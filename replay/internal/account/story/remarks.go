@@ -258,8 +258,13 @@ func (w *writer) citeRemarks(all []remark) {
 
 // showLine gives a candidate the first of its claim's lines that is cited by its time. The stop waits a moment for that line.
 func (s *search) showLine(c *candidate, wait trace.Time) {
+	fits := func(line cited) bool {
+		// The line of an earlier campaign has another term than the picture.
+		isOutdated := line.Kind == chronicle.Campaign && line.At < c.at-threshold.CauseEstimate
+		return line.At <= c.at+wait && !isOutdated
+	}
 	for _, ref := range c.says.Lines[:min(len(c.says.Lines), mostLinesSearched)] {
-		if i := slices.IndexFunc(s.cited, func(line cited) bool { return line.ref == ref && line.At <= c.at+wait }); i >= 0 {
+		if i := slices.IndexFunc(s.cited, func(line cited) bool { return line.ref == ref && fits(line) }); i >= 0 {
 			c.at, c.events = max(c.at, s.cited[i].At), []int{i}
 			return
 		}
