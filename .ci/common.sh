@@ -44,7 +44,8 @@ await() {
 # tools PROGRAM:PACKAGE… installs what every check needs, and the Debian packages of the given programs if those are missing.
 tools() {
   local missing=() as_root=() tool
-  for tool in node:nodejs npm:npm etcd:etcd-server etcdctl:etcd-client "$@"; do
+  command -v npm >/dev/null || { echo "install Node.js 26: Debian's own is too old for the linters" >&2; return 1; }
+  for tool in etcd:etcd-server etcdctl:etcd-client "$@"; do
     command -v "${tool%:*}" >/dev/null || missing+=("${tool#*:}")
   done
   command -v chromium >/dev/null || command -v chromium-browser >/dev/null || command -v google-chrome >/dev/null ||
