@@ -126,8 +126,8 @@ func (r *membershipLog) leaves(n roster.NodeIndex) change {
 func (r *membershipLog) addChange(f *timeline.Fact, id string, what claim.Kind) {
 	n, ok := r.Roster.Index[id]
 	l, _ := r.Process(f.Node, f.Raw)
-	replays := l.Started && r.caughtUp[f.Node] != l.From && !r.Node(f.Node).Profile.LogsChangesOnce
-	if !ok || replays {
+	isStarting := l.Started && r.caughtUp[f.Node] != l.From || !l.Started && r.seemsToReplay(f)
+	if !ok || isStarting && !r.Node(f.Node).Profile.LogsChangesOnce {
 		return
 	}
 	c := change{r.Node(f.Node).Cluster, id, what}
@@ -140,6 +140,20 @@ func (r *membershipLog) addChange(f *timeline.Fact, id string, what claim.Kind) 
 		r.claims[c], r.all = v, append(r.all, v)
 	}
 	v.Spans[0].To.At, v.Lines = f.At, append(v.Lines, f.Ref)
+}
+
+var (
+	additions  = evidence.Where(func(f *timeline.Fact) bool { return f.Says(text.Admits) && f.Statement.Peer != "" })
+	catchingUp = evidence.Where(func(f *timeline.Fact) bool { return f.Statement != nil && timeline.CaughtUp(f) })
+)
+
+// seemsToReplay reports whether a change is an old one, in a log that begins while its process is starting. The process
+// then catches up just afterwards, or adds several members at once, which no operator can.
+func (r *membershipLog) seemsToReplay(f *timeline.Fact) bool {
+	addsAnother := func(other *timeline.Fact) bool { return f.Kind == text.Admits && other.Statement.Peer != f.Statement.Peer }
+	caughtUp := r.Stated(f.Node, catchingUp).Within(f.At, f.At+threshold.ClusterRestart).First()
+	return caughtUp != nil && !r.endedBy(f.Node, f.At, caughtUp.At) ||
+		f.Statement.Peer != "" && r.Stated(f.Node, additions).Within(f.At-threshold.TooLate, f.At+threshold.TooLate).Find(addsAnother) != nil
 }
 
 // clusterRecreated reports the clusters that were set up again, so that their terms restarted at 1.
