@@ -168,5 +168,6 @@ func Kind(f source.File, o Options) string {
 }
 
 func serversOf(causes *cause.Result, known *evidence.Record) tables.Servers {
-	return tables.Servers{Silences: causes.Silences(), Unnoticed: causes.Unnoticed, Wipes: known.Wipes}
+	hasLog := func(n roster.NodeIndex) bool { return known.Node(n).HasLines }
+	return tables.Servers{Silences: causes.Silences(), Unnoticed: causes.Unnoticed, Wipes: known.Wipes, HasLog: hasLog}
 }

@@ -125,7 +125,10 @@ func withQuietMinutes(t *testing.T, logs []captured, r report.Report) []captured
 		delete(latest, id)
 	}
 	for _, f := range nodeFaults(r) {
-		if f.Open && f.kind == report.CauseUnknown {
+		// A member that is cut off keeps campaigning. One that has fallen silent is paused too, and would write nothing.
+		file, hasLog := latest[f.node]
+		fellSilent := hasLog && f.kind == report.CausePartition && instant(end).Sub(instant(*file.Last)) > 10*time.Second
+		if f.Open && f.kind == report.CauseUnknown || fellSilent {
 			delete(latest, f.node)
 		}
 	}
@@ -204,7 +207,8 @@ func unsupportedClaims(t *testing.T, part, whole report.Report) (all []string) {
 	for _, f := range nodeFaults(part) {
 		same := func(o nodeFault) bool {
 			beginsInTime := at(o.From).Add(-slack).Before(at(f.To))
-			lastsLongEnough := o.Open || at(f.From).Add(-slack).Before(at(o.To))
+			mayBeEarlier := f.FromBound == "or-earlier" && f.ToBound == "or-earlier" // The node's log begins after it.
+			lastsLongEnough := o.Open || mayBeEarlier || at(f.From).Add(-slack).Before(at(o.To))
 			killedAsPlanned := f.kind == report.CauseCrash && o.kind == report.CauseShutdown && len(whole.Tables) > 0
 			// An etcd that fails to start logs the lines of a shutdown too, and a filter may have removed its error.
 			closedItself := f.kind == report.CauseShutdown && o.kind == report.CauseError

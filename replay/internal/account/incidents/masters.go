@@ -49,6 +49,7 @@ func (c *cluster) causeClaims(n *Incident, faults []*cause.Fault) claim.Claims {
 		return cause.Claims(faults, c.ofKudu(n))
 	}
 	var others []*cause.Fault
+	var lastStart claim.Moment
 	whole := faults[first].Whole
 	says, span := claim.New(claim.AllStopped).Known(claim.Inferred), faults[first].Each()[0].Span()
 	for _, f := range faults {
@@ -58,12 +59,19 @@ func (c *cluster) causeClaims(n *Incident, faults []*cause.Fault) claim.Claims {
 		}
 		says = says.Of(slices.Concat(says.Nodes, f.Nodes)...).By(f.Lines...)
 		span.To = claim.At(max(span.To.At, f.To()))
+		if f.To() == span.To.At {
+			lastStart = f.Span().To
+		}
 		for _, part := range f.Each() {
 			span.From = betterBeginning(span.From, part.Span().From)
 		}
 	}
 	if len(says.Nodes) < 2 {
 		return cause.Claims(faults, c.ofKudu(n))
+	}
+	// A log that lacks its node's start shows only by when that was.
+	if lastStart.At == span.To.At && lastStart.Bound == claim.Upper {
+		span.To = lastStart
 	}
 	hasServers := slices.ContainsFunc(says.Nodes, func(n roster.NodeIndex) bool {
 		return c.Nodes[n].Kind == trace.TabletServer

@@ -168,7 +168,7 @@ func readAlike(a, b *fault) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	hasOwnFigures := a.Kind == claim.Collected || a.Kind == claim.CollectedOften
+	hasOwnFigures := a.Kind == claim.Collected || a.Kind == claim.CollectedOften || a.Kind == claim.LateHeartbeats
 	return !hasOwnFigures && a.Kind == b.Kind && a.Reason == b.Reason && a.isNamed() == b.isNamed()
 }
 

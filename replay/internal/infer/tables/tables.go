@@ -88,13 +88,14 @@ type Servers struct {
 	// Unnoticed returns the times in which a server may have been down, although no peer missed it.
 	Unnoticed func(roster.NodeIndex) []corrected.Span
 	Wipes     func(roster.NodeIndex) []evidence.Wipe
+	HasLog    func(roster.NodeIndex) bool
 }
 
 // Read derives the history of all tablets from a trace. The log line of event i is refs[i].
 func Read(t *trace.Trace, refs []logfile.Ref, origin corrected.Time, facts []timeline.Fact, servers Servers) *Result {
 	r := &Result{Tablets: new(query.TabletReader).Read(t), t: t, refs: refs, origin: origin}
 	for _, tablet := range r.All {
-		r.addTablet(tablet)
+		r.addTablet(tablet, servers)
 	}
 	slices.SortStableFunc(r.Spells, func(a, b *Spell) int { return cmp.Compare(a.From, b.From) })
 	slices.SortStableFunc(r.Unexplained, func(a, b Copy) int { return cmp.Compare(a.From, b.From) })
@@ -192,13 +193,13 @@ func lostIn(s query.TabletStatus) (lost claim.Nodes) {
 }
 
 // addTablet records the unhealthy intervals and the copies of one tablet.
-func (r *Result) addTablet(tablet *query.TabletHistory) {
+func (r *Result) addTablet(tablet *query.TabletHistory, servers Servers) {
 	first := len(r.Spells)
 	var open *Spell
 	var before query.TabletStatus
 	leader := roster.None
 	for i, s := range tablet.Statuses {
-		if open != nil && open.Health == query.Unavailable && r.electsSoon(tablet.Statuses[i:]) {
+		if open != nil && open.Health == query.Unavailable && r.electsSoon(tablet.Statuses[i:], servers) {
 			s.Health = query.Unavailable
 		}
 		next := r.nextInterval(open, before, s)
@@ -232,10 +233,11 @@ func (r *Result) addTablet(tablet *query.TabletHistory) {
 }
 
 // electsSoon reports whether a tablet has no leader in the first of some statuses, and gets one soon. It serves nobody until
-// then, even if it has a majority. Its leader may only lack a log if none follows, or if its replicas are not all known.
-func (r *Result) electsSoon(statuses []query.TabletStatus) bool {
+// then, even if it has a majority. That takes the logs of all its replicas, since any of them may have been elected.
+func (r *Result) electsSoon(statuses []query.TabletStatus, servers Servers) bool {
 	now := statuses[0]
-	if now.Leader() != 0 || now.Partial || now.Unknown || len(now.Replicas) == 0 {
+	lacksLog := func(replica query.TabletReplica) bool { return !servers.HasLog(node(replica.Server)) }
+	if now.Leader() != 0 || now.Partial || now.Unknown || len(now.Replicas) == 0 || slices.ContainsFunc(now.Replicas, lacksLog) {
 		return false
 	}
 	for _, later := range statuses[1:] {
