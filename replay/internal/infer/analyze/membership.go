@@ -150,10 +150,15 @@ var (
 // seemsToReplay reports whether a change is an old one, in a log that begins while its process is starting. The process
 // then catches up just afterwards, or adds several members at once, which no operator can.
 func (r *membershipLog) seemsToReplay(f *timeline.Fact) bool {
-	addsAnother := func(other *timeline.Fact) bool { return f.Kind == text.Admits && other.Statement.Peer != f.Statement.Peer }
+	addsAnother := func(other *timeline.Fact) bool {
+		return f.Kind == text.Admits && other.Statement.Peer != f.Statement.Peer
+	}
 	caughtUp := r.Stated(f.Node, catchingUp).Within(f.At, f.At+threshold.ClusterRestart).First()
-	return caughtUp != nil && !r.endedBy(f.Node, f.At, caughtUp.At) ||
-		f.Statement.Peer != "" && r.Stated(f.Node, additions).Within(f.At-threshold.TooLate, f.At+threshold.TooLate).Find(addsAnother) != nil
+	if caughtUp != nil && !r.endedBy(f.Node, f.At, caughtUp.At) {
+		return true
+	}
+	atOnce := r.Stated(f.Node, additions).Within(f.At-threshold.TooLate, f.At+threshold.TooLate)
+	return f.Statement.Peer != "" && atOnce.Find(addsAnother) != nil
 }
 
 // clusterRecreated reports the clusters that were set up again, so that their terms restarted at 1.
