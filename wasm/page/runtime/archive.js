@@ -148,7 +148,9 @@ export class Desk {
 // isLog tells logs from scenes and traces by how they begin. A trace that keeps the report of its logs opens as they do.
 export async function isLog(blob) {
   const begin = async (bytes) => new TextDecoder().decode(await blob.slice(0, bytes).arrayBuffer()), head = await begin(4096);
-  if (/^\ufeff?\s*\{\s*"format"\s*:\s*"tabletop-trace"/.test(head)) return /^[^\n]*[\]}],"report":\{"version":\d+,/.test(await begin(4 << 20));
+  if (/^\ufeff?\s*\{\s*"format"\s*:\s*"tabletop-trace"/.test(head)) {
+    return /^[^\n]*[\]}],"report":\{"version":\d+,/.test(await begin(4 << 20));
+  }
   if (/^<!doctype html>\s*<!-- tabletop-post-mortem /.test(head)) return false;
   return !/^-- [a-z]+ --\s*$/m.test(head);
 }

@@ -94,7 +94,7 @@ func keepsStories(t *testing.T, dir string) {
 	p.quiet()
 }
 
-// corrected maps the hashes and times that a release got wrong to today's.
+// corrected maps each hash or time that an earlier release stored wrongly to the value that is expected now.
 var corrected = map[string]string{
 	// A tablet is unavailable until it has a leader again. The release ended its outage when it had a majority.
 	"2026-12-30T11:03:49.943581000Z": "2026-12-30T11:03:50.100553000Z",

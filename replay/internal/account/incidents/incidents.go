@@ -60,8 +60,8 @@ type Incident struct {
 	Damage, Because claim.Claim
 	// WorstHarm stands for the incident in a list beside the one that is explained. It has the fault in a few words.
 	WorstHarm claim.Claim
-	// AfterCause is told after Because: that only a failure detector dates the fault, how the fault deposed the leader,
-	// or that its node came back as another member.
+	// AfterCause has the sentences that follow Because. They say that the fault began before a failure detector noticed
+	// it, how the fault deposed the leader, or that the node came back as another member.
 	AfterCause claim.Claims
 	// HurtRequests is true if Damage tells of requests that failed, were slow or were not served.
 	HurtRequests bool

@@ -69,7 +69,7 @@ func (c *cluster) causeClaims(n *Incident, faults []*cause.Fault) claim.Claims {
 	if len(says.Nodes) < 2 {
 		return cause.Claims(faults, c.ofKudu(n))
 	}
-	// A log that lacks its node's start shows only by when that was.
+	// If a node's log begins after its start, the start may have been earlier than the first line.
 	if lastStart.At == span.To.At && lastStart.Bound == claim.Upper {
 		span.To = lastStart
 	}

@@ -259,7 +259,7 @@ func (w *writer) citeRemarks(all []remark) {
 // showLine gives a candidate the first of its claim's lines that is cited by its time. The stop waits a moment for that line.
 func (s *search) showLine(c *candidate, wait trace.Time) {
 	fits := func(line cited) bool {
-		// The line of an earlier campaign has another term than the picture.
+		// An earlier campaign had a lower term, so its line would contradict the term in the picture.
 		isOutdated := line.Kind == chronicle.Campaign && line.At < c.at-threshold.CauseEstimate
 		return line.At <= c.at+wait && !isOutdated
 	}

@@ -9,6 +9,8 @@ import (
 const (
 	were    = "{nodes} {nodes:was|were}"
 	lasting = "[{once} for {length}]" + repeatedly
+	// contactLost has two wordings, because of three or more nodes only some may have lost each other.
+	contactLost = "{among:some of|contact with} {nodes} {among:lost contact with each other|was lost}"
 	// outOfContact says how long the network failed. Complaints give only a lower bound, and no sign of an end.
 	outOfContact = "[{once} for {lasted}[ and at most {longest}]]" + repeatedly +
 		"[{complaintsLast}, and the nodes still complain of that when the logs end]"
@@ -103,7 +105,7 @@ var causeSentences = map[claim.Kind]string{
 	claim.Link:    "{node}–{peer}",
 	// The cause may also be a pause, which only delays messages, or a stopped process, which refuses them. So these two
 	// do not say that messages were lost.
-	claim.MessagesLost: notReached + "[{!unreached}{among:some of|contact with} {nodes} {among:lost contact with each other|was lost}" + outOfContact + "]" + unknownCause,
+	claim.MessagesLost: notReached + "[{!unreached}" + contactLost + outOfContact + "]" + unknownCause,
 	claim.MessagesLostBetween: notReached + "[{!unreached}contact between {nodes} was lost" + outOfContact + "]" +
 		unknownCause,
 	claim.UnreadCall:    "{node} asked {peer} for its vote, and {peer} did not get the request" + lostUntil,

@@ -53,7 +53,7 @@ var shortSentences = map[claim.Kind]string{
 	claim.LinkFailed:           "{links} failed",
 	claim.OnlyOneComplained:    "{witness} could not reach {unreached}",
 	claim.StillForming:         "the new cluster took {length} to elect its first leader",
-	claim.MessagesLost:         couldNotReach + "[{!unreached}{among:some of|contact with} {nodes} {among:lost contact with each other|was lost}]" + unknownReason,
+	claim.MessagesLost:         couldNotReach + "[{!unreached}" + contactLost + "]" + unknownReason,
 	claim.MessagesLostBetween:  couldNotReach + "[{!unreached}contact between {nodes} was lost]" + unknownReason,
 	claim.NemesisKilled:        "the nemesis killed {nodes}",
 	claim.NemesisPaused:        "the nemesis paused {nodes}",

@@ -70,8 +70,8 @@ func (j *pass) slowRequests() {
 	}
 }
 
-// isWorthReporting reports whether an episode has enough requests. Those that failed count together with those of the
-// same time that were seriously slow, which are among all the node's lines.
+// isWorthReporting reports whether an episode has enough requests for a finding. If its requests failed, the seriously
+// slow ones of the same time count too. The parameter all has all of the node's lines about slow requests.
 func isWorthReporting(episode, all []slowLine) bool {
 	const minRequests = 3
 	first, last, requests := episode[0], episode[len(episode)-1], 0
@@ -81,7 +81,9 @@ func isWorthReporting(episode, all []slowLine) bool {
 	if requests < minRequests && first.outcome() == text.ReasonRequestFailed {
 		merelySlow := &text.Statement{}
 		for _, l := range adjoining(all, slowLine{at: first.at, says: merelySlow}, slowLine{at: last.at, says: merelySlow}) {
-			requests += numeric.Bit(l.length >= threshold.TooLate)
+			if l.length >= threshold.TooLate {
+				requests++
+			}
 		}
 	}
 	return requests >= minRequests || first.says.Reason == text.ReasonDropped
