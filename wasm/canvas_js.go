@@ -55,7 +55,7 @@ func (c *canvas) run() error {
 func (c *canvas) paint() {
 	began := time.Now()
 	c.list.Reset()
-	c.page.session.Display.Draw(&c.list)
+	c.page.navigator.Draw(&c.list)
 	picture := c.painter.Render(&c.list, int(c.width), int(c.height), float32(c.ratio))
 	if c.pixels.IsUndefined() || c.pixels.Get("length").Int() != len(picture.Pix) {
 		c.pixels = js.Global().Get("Uint8ClampedArray").New(len(picture.Pix))

@@ -18,10 +18,11 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/internal/export/frontexample"
 	"tabletop/render/draw"
+	"tabletop/render/view"
 	"tabletop/replay/report"
 	"tabletop/wasm/internal/navigator"
+	"tabletop/wasm/internal/output"
 	"tabletop/wasm/internal/protocol"
-	"tabletop/wasm/internal/session"
 	"tabletop/wasm/internal/workerproto"
 )
 
@@ -41,7 +42,6 @@ type picture interface {
 // page is the boundary to the browser: one object each way.
 type page struct {
 	navigator *navigator.Navigator
-	session   *session.Session
 	host      js.Value
 	picture   picture
 	palette   assets.Palette
@@ -61,9 +61,8 @@ func main() {
 	debug.SetMemoryLimit(memoryLimit)
 	debug.SetGCPercent(300) // a collection takes as long as a frame, and the page holds some ten megabytes
 	runtime.GC()            // the first takes as long as five others, for the browser has to compile it: better now than in front of logs
-	p := &page{session: session.New(), host: js.Global().Get("tabletopHost"), palette: assets.Dark()}
+	p := &page{navigator: navigator.New(), host: js.Global().Get("tabletopHost"), palette: assets.Dark()}
 	assets.SetFallback(newBrowserLetters(p.host))
-	p.navigator = navigator.New(p.session)
 	defer p.recover()
 	if p.host.Get("webgl").Bool() {
 		p.picture = newScreen(p)
@@ -82,14 +81,14 @@ func (p *page) object() js.Value {
 	object.Set("call", js.FuncOf(func(_ js.Value, args []js.Value) any { return p.call(args[0].String()) }))
 	object.Set("tick", js.FuncOf(func(js.Value, []js.Value) any { return p.tick() }))
 	object.Set("state", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.state()) }))
-	object.Set("place", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.navigator.Place()) }))
+	object.Set("shortState", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.navigator.ShortState()) }))
 	p.addQueries(object)
 	object.Set("receive", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		go p.receive(args[0].String(), args[1], args[2])
 		return nil
 	}))
 	object.Set("lesson", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.navigator.Lesson()) }))
-	object.Set("catalogue", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.Library.Entries()) }))
+	object.Set("catalogue", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.navigator.Page.Library.Entries()) }))
 	object.Set("count", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.count()) }))
 	object.Set("moveHand", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		return p.showHand(p.navigator.MoveHand(args[0].String()))
@@ -97,19 +96,19 @@ func (p *page) object() js.Value {
 	object.Set("followHand", js.FuncOf(func(js.Value, []js.Value) any { return p.followHand() }))
 	object.Set("lookAhead", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.lookAhead()) }))
 	object.Set("lane", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		node, at := p.session.Display.Lane(float32(args[0].Float()), float32(args[1].Float()))
+		node, at := p.navigator.Session().Display.Lane(float32(args[0].Float()), float32(args[1].Float()))
 		if node != "" {
 			return node
 		}
 		return float64(at)
 	}))
 	object.Set("slides", js.FuncOf(func(js.Value, []js.Value) any { return p.slides() }))
-	object.Set("stagePicture", js.FuncOf(func(js.Value, []js.Value) any { return pixelsOf(p.session.StagePicture(p.palette)) }))
+	object.Set("stagePicture", js.FuncOf(func(js.Value, []js.Value) any { return pixelsOf(output.StagePicture(p.navigator.Session(), p.palette)) }))
 	object.Set("stopPicture", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		return pixelsOf(p.session.StopPicture(args[0].Int(), float32(args[1].Float()), p.palette))
+		return pixelsOf(output.StopPicture(p.navigator.Session(), args[0].Int(), float32(args[1].Float()), p.palette))
 	}))
 	object.Set("lessonPicture", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		return pixelsOf(p.session.LessonPicture(args[0].String(), float32(args[1].Float()), p.palette))
+		return pixelsOf(output.LessonPicture(p.navigator.Session(), args[0].String(), float32(args[1].Float()), p.palette))
 	}))
 	object.Set("outcomePicture", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		size := draw.Point{X: float32(args[1].Float()), Y: float32(args[2].Float())}
@@ -124,7 +123,7 @@ func (p *page) object() js.Value {
 		return played.Frame(args[0].Int(), int64(args[1].Float()), args[2].Bool())
 	}))
 	object.Set("trace", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		shown := p.session.TraceToSave()
+		shown := output.TraceToSave(p.navigator.Session())
 		go write(args[0], func(w io.Writer) error { return trace.Write(w, shown) })
 		return nil
 	}))
@@ -136,11 +135,13 @@ func (p *page) object() js.Value {
 			if err != nil {
 				return err
 			}
-			return p.session.WritePostMortem(w, rehearsals, withTrace)
+			return output.WritePostMortem(p.navigator.Session(), w, rehearsals, withTrace)
 		})
 		return nil
 	}))
-	object.Set("account", js.FuncOf(func(_ js.Value, args []js.Value) any { return encode(p.session.Account(args[0].Int())) }))
+	object.Set("account", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		return encode(output.Account(p.navigator.Session(), args[0].Int()))
+	}))
 	object.Set("faces", js.FuncOf(func(js.Value, []js.Value) any { return encode(faces()) }))
 	object.Set("font", js.FuncOf(func(_ js.Value, args []js.Value) any { return given("Uint8Array", assets.Font(args[0].Int())) }))
 	return object
@@ -156,7 +157,7 @@ func given(kind string, b []byte) js.Value {
 // slides returns what is shown as pictures: their pixels, width and height.
 func (p *page) slides() js.Value {
 	var all []any
-	for _, slide := range p.session.Slides(p.palette) {
+	for _, slide := range output.Slides(p.navigator.Session(), p.palette) {
 		all = append(all, pixelsOf(slide))
 	}
 	return js.ValueOf(all)
@@ -245,7 +246,7 @@ func (p *page) receive(report string, ndjson, answered js.Value) {
 	allowForFile(ndjson.Length())
 	text := make([]byte, ndjson.Length())
 	js.CopyBytesToGo(text, ndjson)
-	n, err := p.session.Library.Receive(l, &unhurried{rest: text})
+	n, err := p.navigator.Page.Library.Receive(l, &unhurried{rest: text})
 	breathe()
 	runtime.GC() // of what reading left: else it comes in the middle of the first frame
 	breathe()
@@ -340,8 +341,8 @@ func (p *page) arrange(text string) bool {
 	}
 	switch {
 	case x.Type == "size" && x.Width > 0 && x.Height > 0 && x.Ratio > 0:
-		p.session.Display.SetScreen(x.Screen)
-		p.session.Display.Arrange(draw.Point{X: x.Stage.W, Y: x.Stage.H}, draw.Box(x.Lanes.X, x.Lanes.Y, x.Lanes.W, x.Lanes.H))
+		lanes := draw.Box(x.Lanes.X, x.Lanes.Y, x.Lanes.W, x.Lanes.H)
+		p.navigator.Arrange(draw.Point{X: x.Stage.W, Y: x.Stage.H}, lanes, x.Screen*view.RoomLabel)
 		p.picture.resize(x.Width, x.Height, x.Ratio)
 	case x.Type == "theme":
 		if palette, known := assets.Theme(x.Theme); known {
@@ -364,7 +365,7 @@ func (p *page) wake() {
 // tick lets time pass, and reports whether the page's state has changed.
 func (p *page) tick() bool {
 	defer p.recover()
-	if !p.session.Tick(now()) {
+	if !p.navigator.Tick(now()) {
 		return false
 	}
 	p.wake()

@@ -8,61 +8,66 @@ import (
 
 	"tabletop/render/draw"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/display"
+	"tabletop/wasm/internal/lesson"
 	"tabletop/wasm/internal/navigator"
+	"tabletop/wasm/internal/output"
 	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/sandbox"
 )
 
 // addQueries adds the functions by which the page's controls query the session. None of them changes the session, and
 // each returns JSON.
 func (p *page) addQueries(object js.Value) {
-	n, s, d := p.navigator, p.session, &p.session.Display
+	n, s := p.navigator, p.navigator.Session
+	d := func() *display.Display { return s().Display }
 	point := func(args []js.Value) draw.Point {
 		return draw.Point{X: float32(args[0].Float()), Y: float32(args[1].Float())}
 	}
 	for name, query := range map[string]func(args []js.Value) any{
-		"hit":           func(args []js.Value) any { return d.Hit(point(args).X, point(args).Y) },
-		"laneMessage":   func(args []js.Value) any { return d.LaneMessage(point(args).X, point(args).Y) },
-		"split":         func(args []js.Value) any { return d.Split(point(args), point(args[2:])) },
-		"complete":      func(args []js.Value) any { return s.Menus().Complete(args[0].String()) },
-		"messages":      func([]js.Value) any { return d.Messages() },
-		"inspection":    func([]js.Value) any { return d.Inspection() },
-		"diagrams":      func([]js.Value) any { return d.Diagrams() },
-		"diagramText":   func([]js.Value) any { return d.DiagramText() },
-		"timelineTime":  func(args []js.Value) any { return d.TimelineTime(float32(args[0].Float())) },
-		"timelineText":  func([]js.Value) any { return d.TimelineText() },
-		"changes":       func([]js.Value) any { return s.SettingChanges() },
-		"countChange":   func([]js.Value) any { return s.CountChange() },
-		"legend":        func([]js.Value) any { return d.Legend() },
-		"scrubbed":      func([]js.Value) any { return s.Scrubbed() },
+		"hit":           func(args []js.Value) any { return d().Hit(point(args).X, point(args).Y) },
+		"laneMessage":   func(args []js.Value) any { return d().LaneMessage(point(args).X, point(args).Y) },
+		"split":         func(args []js.Value) any { return d().Split(point(args), point(args[2:])) },
+		"complete":      func(args []js.Value) any { return s().Menus().Complete(args[0].String()) },
+		"messages":      func([]js.Value) any { return d().Messages() },
+		"inspection":    func([]js.Value) any { return d().Inspection() },
+		"diagrams":      func([]js.Value) any { return d().Diagrams() },
+		"diagramText":   func([]js.Value) any { return d().DiagramText() },
+		"timelineTime":  func(args []js.Value) any { return d().TimelineTime(float32(args[0].Float())) },
+		"timelineText":  func([]js.Value) any { return d().TimelineText() },
+		"changes":       func([]js.Value) any { return sandbox.SettingChanges(s()) },
+		"countChange":   func([]js.Value) any { return sandbox.CountChange(s()) },
+		"legend":        func([]js.Value) any { return d().Legend() },
+		"scrubbed":      func([]js.Value) any { return s().Transport.Scrubbed() },
 		"glossary":      func([]js.Value) any { return scenes.Glossary() },
-		"handout":       func([]js.Value) any { return s.Handout() },
-		"ownTexts":      func([]js.Value) any { return s.Library.OwnTexts() },
-		"sceneText":     func([]js.Value) any { return s.SceneText() },
-		"sceneSource":   func([]js.Value) any { return s.SceneSource() },
-		"sceneFile":     func([]js.Value) any { return s.SceneFile() },
-		"guideWorks":    func([]js.Value) any { return s.GuideWorks() },
-		"isTurn":        func(args []js.Value) any { return d.IsTurn(args[0].String()) },
-		"isAttempt":     func(args []js.Value) any { return s.IsAttempt(args[0].String()) },
-		"common":        func(args []js.Value) any { return s.Menus().Common(args[0].String()) },
-		"requests":      func(args []js.Value) any { return s.Menus().Requests(args[0].String(), args[1].String()) },
+		"handout":       func([]js.Value) any { return output.Handout(s()) },
+		"ownTexts":      func([]js.Value) any { return n.Page.Library.OwnTexts() },
+		"sceneText":     func([]js.Value) any { return output.SceneText(s()) },
+		"sceneSource":   func([]js.Value) any { return output.SceneSource(s()) },
+		"sceneFile":     func([]js.Value) any { return output.SceneFile(s()) },
+		"guideWorks":    func([]js.Value) any { return sandbox.GuideWorks(s()) },
+		"isTurn":        func(args []js.Value) any { return d().IsTurn(args[0].String()) },
+		"isAttempt":     func(args []js.Value) any { return lesson.IsAttempt(s(), args[0].String()) },
+		"common":        func(args []js.Value) any { return s().Menus().Common(args[0].String()) },
+		"requests":      func(args []js.Value) any { return s().Menus().Requests(args[0].String(), args[1].String()) },
 		"view":          func([]js.Value) any { return n.View() },
-		"address":       func([]js.Value) any { return n.Address().String() },
-		"sharedAddress": func([]js.Value) any { return n.SharedAddress().String() },
-		"stopAddress":   func([]js.Value) any { return n.StopAddress().String() },
+		"address":       func([]js.Value) any { return n.Place().String() },
+		"sharedAddress": func([]js.Value) any { return n.Place().ForOthers().String() },
+		"unsavedEdits":  func([]js.Value) any { return n.Page.Library.Edits.Unsaved() },
 		"link":          func(args []js.Value) any { return navigator.Link(args[0].String()) },
 		"results":       func(args []js.Value) any { return n.Results(args[0].String()) },
-		"census":        func([]js.Value) any { return n.Census() },
+		"census":        func([]js.Value) any { return lesson.Census(s(), n.Page.Counter) },
 		"nextJob": func(args []js.Value) any {
 			var running []*protocol.Job
 			_ = json.Unmarshal([]byte(args[0].String()), &running) // If this fails, some seeds are merely run twice.
 			return n.NextJob(running...)
 		},
 		"roomBeside": func(args []js.Value) any {
-			corner := d.RoomBeside(args[0].String(), point(args[1:]))
+			corner := d().RoomBeside(args[0].String(), point(args[1:]))
 			return []float32{corner.X, corner.Y}
 		},
 		"menu": func(args []js.Value) any {
-			return s.Menus().For(protocol.Target{Node: args[0].String(), Peer: args[1].String(), Message: args[2].Int()})
+			return s().Menus().For(protocol.Target{Node: args[0].String(), Peer: args[1].String(), Message: args[2].Int()})
 		},
 	} {
 		object.Set(name, js.FuncOf(func(_ js.Value, args []js.Value) any { return encode(query(args)) }))

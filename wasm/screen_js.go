@@ -37,7 +37,7 @@ func (s *screen) frame(l *draw.List, _, _ float32) bool {
 	}
 	s.dirty = false
 	l.Reset()
-	s.page.session.Display.Draw(l)
+	s.page.navigator.Draw(l)
 	return true
 }
 

@@ -44,12 +44,9 @@ func largeTypes() []string {
 		"scenes.parser",
 		"scenes.runner",
 		"scenes/internal/condition.Judge",
-		"wasm/internal/display.Display",
 		"wasm/internal/narration.Narrator",
 		"wasm/internal/narration.cluster",
 		"wasm/internal/narration.wording",
-		"wasm/internal/navigator.Navigator",
-		"wasm/internal/session.Session",
 	}
 }
 

@@ -137,7 +137,8 @@ export function createApp(go, front, extra) {
   const text = new LearnText({ services, lines, quiz: lessonPane.quiz, glossary: lessonPane.glossary });
   const handsOn = new HandsOn({ simulator, act, refresh, toast, actions, share, text, inspect, openScene, search, menu });
   const bar = new LearnBar({ simulator, act, menu, tabs, share, toast });
-  const race = new RaceDiagram({ simulator, act, onDragged, onAhead: () => addressBar.update(simulator.query("place")) });
+  const race = new RaceDiagram({ simulator, act, onDragged, onAhead: () => addressBar.update(simulator.query("shortState")) });
+  const editor = new StopEditor({ simulator, act, share, toast, rehearsal });
   const census = new Census({ simulator });
   const busy = () => archive.busy || rehearsal.trial?.running || search.dialog.open || sweep.sweep?.running;
 
@@ -145,8 +146,7 @@ export function createApp(go, front, extra) {
     archive, bar, keys, new FirstTab(),
     new NodeButtons({ simulator, actions, scale }), new MoveButton({ simulator, act, scale }),
     new IncidentScreen({ simulator, act, archive, share, rehearsal, goTo }),
-    new StopEditor({ simulator, act, share, toast, rehearsal }),
-    front, lastStop, presenter,
+    editor, front, presenter,
     new Header({ simulator, act, archive, tabs, share, presenter, keys, openScene, onLayout: () => bar.tellLayout() }),
     new Tape({ act }),
     new Onward(services),
@@ -196,21 +196,21 @@ export function createApp(go, front, extra) {
   }
 
   // heard does the browser's part of an intent, whoever has sent it.
-  function heard(intent, { exit, follow }) {
-    lastStop.heard(intent);
+  function heard(intent, { exit, follow, unplaced }) {
+    if (unplaced) editor.offerCopies(unplaced);
     if (follow) location.hash = follow;
     if (exit === "logs") rehearsal.backToLogs();
     else if (exit) handToDeck(exit === "next-slide" ? "next" : "prev");
     if (["next", "solve", "again", "previous", "screen", "leave", "check"].includes(intent.type) && learning()) tabs.close("inspect");
-    if (["choose", "answer"].includes(intent.type)) front.drillAnswered(simulator.query("place"));
-    if (intent.type !== "open") return;
+    if (["choose", "answer"].includes(intent.type)) front.drillAnswered(simulator.query("shortState"));
+    if (intent.type !== "open" && intent.type !== "address") return;
     toast.hide(); // it spoke of what was open before
     toast.clear();
   }
 
   // startSandbox has a sandbox run when a learner opens it.
   function startSandbox() {
-    if (learning() && simulator.query("place").live?.sandbox) simulator.call({ type: "play" });
+    if (learning() && simulator.query("shortState").live?.sandbox) simulator.call({ type: "play" });
   }
 
   // perform is window.tabletop.do: movements are complete when it resolves.

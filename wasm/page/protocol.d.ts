@@ -14,6 +14,11 @@ export interface Action {
   args: Argument[];
 }
 
+export interface Ahead {
+  stop: number;
+  text: string;
+}
+
 export interface Answer {
   seed: number;
   cause: string;
@@ -307,6 +312,12 @@ export interface DrillTrial {
   advice: string;
 }
 
+export interface Edit {
+  clock: string;
+  caption: string;
+  remark: string;
+}
+
 export interface Editing {
   title: string;
   dropped: number;
@@ -450,46 +461,81 @@ export interface Inspection {
   chain: Step[];
 }
 
-export interface Intent {
-  type: string;
-  scene: string;
-  variant: string;
-  beside: string;
-  seed: unknown;
-  settings: Record<string, unknown>;
-  acts: Act[];
-  from: string;
-  do: string[];
-  until: string;
-  show: string;
-  files: File[];
-  ids: Record<string, string>;
-  logs: number | null;
-  file: string;
-  at_us: number | null;
-  step: number | null;
-  event: number | null;
-  key: string;
-  value: unknown;
-  text: string;
-  node: string;
-  id: unknown;
-  cause: string;
-  change: string;
-  screen: string;
-  option: number | null;
-  list: string[];
-  unit: string;
-  slider: number | null;
-  speed: number | null;
-  factor: number | null;
-  by: number | null;
-  job: Job | null;
-  reduced: boolean;
-  dragged: boolean;
-  on: boolean;
-  animate: boolean;
-}
+export type Intent = { animate?: boolean } & (
+  | { type: "act"; text?: string }
+  | { type: "add-node" }
+  | { type: "add-server" }
+  | { type: "address"; text?: string; files?: File[]; logs?: number | null }
+  | { type: "again" }
+  | { type: "answer"; cause?: string; node?: string; change?: string }
+  | { type: "attempt"; text?: string; on?: boolean }
+  | { type: "back"; unit?: string }
+  | { type: "belief"; on?: boolean }
+  | { type: "beside"; variant?: string }
+  | { type: "branch"; id?: string | number | boolean }
+  | { type: "check"; step: number }
+  | { type: "choose"; text: string }
+  | { type: "command"; text?: string }
+  | { type: "counted"; job?: Job | null }
+  | { type: "course"; list?: string[]; text?: string }
+  | { type: "cure"; variant?: string; seed?: string | number | boolean; step?: number | null; dragged?: boolean; on?: boolean }
+  | { type: "decide"; variant?: string; on?: boolean }
+  | { type: "drag"; value?: string | number | boolean }
+  | { type: "drop-stop"; step?: number | null }
+  | { type: "edit-stop"; step?: number | null; text?: string; value?: string | number | boolean }
+  | { type: "faster" }
+  | { type: "guess"; step?: number | null; id?: string | number | boolean; option: number }
+  | { type: "hint" }
+  | { type: "hold"; option?: number | null }
+  | { type: "inspect"; event?: number | null }
+  | { type: "keep-logs"; scene?: string; logs: number }
+  | { type: "knob"; value?: string | number | boolean; seed?: string | number | boolean; dragged?: boolean }
+  | { type: "layout"; text?: string; on?: boolean }
+  | { type: "learn"; on?: boolean }
+  | { type: "leave"; step?: number | null; event?: number | null; at_us?: number | null }
+  | { type: "lesson" }
+  | { type: "list-changes"; text?: string; list?: string[] }
+  | { type: "marks"; on?: boolean }
+  | { type: "motion"; reduced?: boolean }
+  | { type: "new-cluster" }
+  | { type: "next"; unit?: string }
+  | { type: "next-send" }
+  | { type: "offer"; files?: File[]; on?: boolean }
+  | { type: "often"; on?: boolean }
+  | { type: "open"; scene?: string; file?: string; files?: File[]; logs?: number | null; variant?: string; seed?: string | number | boolean; settings?: Record<string, string | number | boolean>; acts?: Act[]; from?: string; do?: string[]; until?: string; beside?: string; show?: string; on?: boolean; edits_of?: string[] }
+  | { type: "order"; option: number }
+  | { type: "part"; step: number }
+  | { type: "play"; on?: boolean }
+  | { type: "point"; node?: string; text?: string }
+  | { type: "previous"; unit?: string }
+  | { type: "race"; on?: boolean }
+  | { type: "rehearse"; files: File[]; variant?: string; at_us: number; ids?: Record<string, string>; on?: boolean }
+  | { type: "reorder"; node?: string }
+  | { type: "repair"; list: string[] }
+  | { type: "reset" }
+  | { type: "restore-stops"; step?: number | null }
+  | { type: "retry"; on?: boolean }
+  | { type: "reveal" }
+  | { type: "screen"; screen?: string }
+  | { type: "scrub"; slider: number }
+  | { type: "seed"; seed: string | number | boolean }
+  | { type: "seek"; step?: number | null; event?: number | null; at_us?: number | null }
+  | { type: "select"; node?: string; on?: boolean }
+  | { type: "set"; key?: string; value?: string | number | boolean }
+  | { type: "show"; text?: string }
+  | { type: "slower" }
+  | { type: "solve" }
+  | { type: "speed"; slider?: number | null; speed?: number | null }
+  | { type: "step"; unit?: string }
+  | { type: "stop" }
+  | { type: "summary"; step?: number }
+  | { type: "try"; variant?: string }
+  | { type: "undo" }
+  | { type: "unit"; unit?: string }
+  | { type: "variant"; variant?: string }
+  | { type: "watch"; step?: number | null }
+  | { type: "what-if"; key?: string; value?: string | number | boolean; on?: boolean }
+  | { type: "zoom"; factor?: number | null; at_us?: number | null; by?: number | null });
 
 export interface Job {
   text: string;
@@ -540,6 +586,12 @@ export interface Lanes {
   zoom: number;
   from_us: number;
   to_us: number;
+}
+
+export interface LastStop {
+  address: string;
+  step: number;
+  title: string;
 }
 
 export interface Latest {
@@ -623,8 +675,9 @@ export interface Lesson {
 }
 
 export interface Link {
-  open: Intent;
-  placed: boolean;
+  scene: string;
+  file: string;
+  fresh: boolean;
   problems: string[];
 }
 
@@ -862,6 +915,11 @@ export interface RaceDiagram {
   dragged: boolean;
 }
 
+export interface Reached {
+  stop: number;
+  done: boolean;
+}
+
 export interface Rebuilt {
   known: number;
   of: number;
@@ -878,6 +936,7 @@ export interface Reply {
   notice?: string;
   exit?: string;
   follow?: string;
+  unplaced?: Edit[];
 }
 
 export interface Result {
@@ -1189,6 +1248,9 @@ export interface View {
   step: boolean;
   back: boolean;
   coming: Coming | null;
+  ahead: Ahead;
+  last_stop: LastStop | null;
+  reached: Reached | null;
   progress: Progress;
   path: number[];
   path_stops: PathStop[];
@@ -1200,6 +1262,7 @@ export interface View {
   guesses: Record<string, number>;
   incident: number;
   onward: Onward;
+  editable: boolean;
   trying: boolean;
   returns: boolean;
   solved: string;

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/render/player"
 	"tabletop/render/view"
@@ -20,46 +19,39 @@ import (
 // run, so that an answer which comes later in one run is not missed.
 type comparison struct {
 	Pane
-	ownName  string        // the heading above the current run
 	halts    []trace.Time  // the times of both runs' stops
 	parted   trace.EventID // the first event in which the two runs differ
 	recorded bool          // whether the other run is not a variant, but the logs that the scene was made from
 }
 
-func newComparison(own, other *runs.Content) *comparison {
-	t := other.Trace
-	return &comparison{halts: halts(own.Run, other.Run), Pane: Pane{
-		run:    other,
+// compare puts the stage's second run beside the one that is shown, on the same scale.
+func (d *Display) compare() {
+	own, other, t := d.run, d.stage.Beside, d.stage.Beside.Trace
+	c := &comparison{halts: halts(own.Run, other.Run), parted: trace.NoEvent, recorded: other.Variant.ID == runs.TheRecording}
+	c.Pane = Pane{
+		stage: d.stage, Choice: d.Choice, run: other,
 		player: player.New(player.Branch{Trace: t, Stops: other.StopEvents()}),
 		model:  view.Model{Group: t.MainGroup(), Illegal: other.Illegal, GaveUp: other.Logs.GaveUp, Name: paneTitle(other.Run)},
 		lanes:  view.NewLanes(t, t.MainGroup(), nil),
-	}}
-}
-
-// CompareWithVariant shows the run of another variant beside the current one.
-func (d *Display) CompareWithVariant(other *scenes.Run) {
-	own, t := d.run, other.Trace
-	c := newComparison(own, &runs.Content{Run: other, Illegal: check.Illegal(t, other.Findings)})
-	c.ownName, c.parted = paneTitle(own.Run), runs.CommonPrefix(own.Trace, t, 0)
-	if int(c.parted) < len(t.Events) {
-		c.model.Marks = []view.HistoryMark{{At: t.Events[c.parted].At, Words: "the runs part"}}
 	}
-	d.compare(c)
-}
-
-// CompareWithRecording shows the simulation of an incident and the incident's logs side by side.
-func (d *Display) CompareWithRecording(recording *runs.Content) {
-	own := d.run
-	c := newComparison(own, recording)
-	c.ownName, c.parted, c.recorded = "Simulation: "+cmp.Or(own.Variant.Title, own.Variant.ID), trace.NoEvent, true
-	for _, set := range own.Changed() {
-		c.ownName += ", " + set.Key + " " + set.Value
+	c.player.SetReducedMotion(d.stage.ReducedMotion)
+	if c.recorded {
+		d.model.Name = "Simulation: " + cmp.Or(own.Variant.Title, own.Variant.ID)
+		for _, set := range own.Changed() {
+			d.model.Name += ", " + set.Key + " " + set.Value
+		}
+	} else {
+		d.model.Name, c.parted = paneTitle(own.Run), runs.CommonPrefix(own.Trace, t, 0)
+		if int(c.parted) < len(t.Events) {
+			c.model.Marks = []view.HistoryMark{{At: t.Events[c.parted].At, Words: "the runs part"}}
+		}
 	}
-	d.compare(c)
+	d.beside, d.Choice.zoom = c, view.Zoom{} // The old zoom referred to another time scale.
+	scale := view.NewAxis(d.End(), runs.StopTimes(own.Run), 0, 1)
+	c.lanes.Rescale(scale)
+	d.lanes.Rescale(scale)
+	d.player.Accompany(c.halts, t.End())
 }
-
-// Compares reports whether a second run is shown beside the current one.
-func (d *Display) Compares() bool { return d.beside != nil }
 
 // Beside returns the pane of the second run, if the display compares two.
 func (d *Display) Beside() *Pane { return &d.beside.Pane }
@@ -85,22 +77,13 @@ func halts(own, other *scenes.Run) []trace.Time {
 	return all
 }
 
-// Pace returns what the player needs while two runs are compared: the times at which to halt, and the end of the second
-// run. Both are zero if only one run is shown.
-func (d *Display) Pace() (halts []trace.Time, end trace.Time) {
-	c := d.beside
-	if c == nil {
-		return nil, 0
-	}
-	return c.halts, c.run.Trace.End()
-}
-
-// Follow moves the other run to the current run's position.
-func (c *comparison) Follow(own *Pane) {
+// follow moves the other run to the current run's position.
+func (c *comparison) follow(own *Pane) {
 	c.player.Follow(own.player, c.parted)
 	m := &c.model
 	m.Cursor, m.At, m.Flights = c.player.Cursor(), own.player.At(), c.player.Flights()
-	m.Ahead, m.Mode, m.Selected = own.model.Ahead, own.model.Mode, c.run.Trace.Lookup(own.selectedID())
+	m.Ahead, m.Mode, m.Selected = own.model.Ahead, own.model.Mode, c.run.Trace.Lookup(own.SelectedID())
+	own.model.Marks = m.Marks
 	own.model.Asked = false // Half of the stage is too small for the question.
 	if c.recorded {
 		return

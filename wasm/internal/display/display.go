@@ -1,5 +1,5 @@
-// Package display draws a run at its player's position: the stage, the lanes, and any second run beside them. It keeps
-// what the viewer has chosen to look at, and finds what is under the pointer. It never changes a run.
+// Package display draws a Stage: a run at its player's position, the lanes, and any second run beside them. It keeps what
+// the viewer has chosen to look at, and finds what is under the pointer. It never changes a run.
 package display
 
 import (
@@ -13,55 +13,72 @@ import (
 	"tabletop/render/player"
 	"tabletop/render/slide"
 	"tabletop/render/view"
-	"tabletop/scenes"
 	"tabletop/wasm/internal/motion"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
 )
 
-// Display draws the stage and the lanes. It builds the view.Model of the run that is shown, and keeps that model at the
-// player's position.
+// Stage is everything that a display draws.
+type Stage struct {
+	Room
+	Cues
+	Run    *runs.Content
+	Player *player.Player
+	Beside *runs.Content // a second run to show; nil for none
+	// Version differs from the last stage's if the run is another one, and Revision also if it has new findings.
+	Version, Revision int
+	Learn             bool // whether the layout is Learn, which is paced for a learner and has no lanes
+	Motion            motion.Frame
+}
+
+// Room is the part of a stage that the browser and the viewer's settings decide.
+type Room struct {
+	Size  draw.Point // the stage's size in CSS pixels
+	Lanes draw.Rect  // where the lanes or the timeline are on the canvas; empty if they do not fit
+	// LeastLabel is the smallest size of a label. It is 0 outside a presentation.
+	LeastLabel    float32
+	ReducedMotion bool
+	// Marks says whether the lanes show the notes from an imported client history, such as the start of a test phase.
+	Marks bool
+}
+
+// Cues is the part of a stage that an activity decides.
+type Cues struct {
+	OnlyLearn bool // whether the screen does not exist in Details
+	// Trial says that the run is that of a knob or a cure. Its stops ask the learner nothing.
+	Trial    bool
+	Hints    bool              // whether every task has its hint, because an audience cannot click to ask for one
+	RacersAt int               // the stop whose racers can be clicked; 0 for none
+	Recalled int               // the stop to draw in place of the player's position, as on a closing card; 0 for none
+	Race     *view.RaceDiagram // the diagram to show whenever the player rests; nil for none
+	// Asked is the paused node for which the learner wants to choose which waiting message it reads first; 0 for none.
+	Asked trace.NodeID
+}
+
+// Display builds the view.Model of a stage's run, and keeps that model at the player's position.
 type Display struct {
 	Pane
-	beside        *comparison // nil unless a second run is shown
-	learn         bool        // whether the Learn layout is chosen, which is paced for a learner and has no lanes
-	lastDescribed *protocol.Latest
-	timeline      *view.Timeline // nil until a live run has been drawn
-	viewerChoice
-	racersAt int // the stop whose racers can be clicked; 0 for none
-
-	race    racePicture
-	still   *Still // nil unless the stage shows a drawing of another run
-	planned plannedStep
-	motion  motion.Frame
-	lit     string // the words of the sentence at which the viewer points
-	// asked is the paused node for which the learner wants to choose which waiting message it reads first; 0 for none.
-	asked      trace.NodeID
-	size       draw.Point // the stage's size in CSS pixels
-	area       draw.Rect  // where the lanes or the timeline are on the canvas; empty if they do not fit
-	leastLabel float32    // the smallest size of a label; see view.Model
-	zoom       view.Zoom
+	beside   *comparison    // nil unless a second run is shown
+	timeline *view.Timeline // nil until a live run has been drawn
+	race     racePicture
+	planner  planner
 	// horizon is where the time axis of a live run ended when the lanes were last scaled.
 	horizon trace.Time
 	seen    trace.Time // the latest time that the viewer has seen
-	// marked says whether the lanes show the notes from an imported client history, such as the start of a test phase.
-	marked bool
-	// inTrial is true while the knob screen or the cure screen shows another run of the lesson. The stops of such a run
-	// ask the learner for no command.
-	inTrial     bool
-	hinted      *scenes.Turn // the task for which the learner has asked for a hint
-	alwaysHints bool
-
-	reducedMotion bool
 }
 
 // Pane draws one run on the stage and the lanes.
 type Pane struct {
-	run     *runs.Content
-	player  *player.Player
-	model   view.Model // the model exactly at the player's position
-	picture picture
-	lanes   *view.Lanes
+	// All panes of a display share these.
+	stage  *Stage
+	Choice *Choice
+
+	run           *runs.Content
+	player        *player.Player
+	model         view.Model // the model exactly at the player's position
+	picture       picture
+	lanes         *view.Lanes
+	lastDescribed *protocol.Latest
 	// plansStep is true for a pane that is never shown, and only gives one end of a step.
 	plansStep bool
 }
@@ -99,78 +116,93 @@ func (p *Pane) textDescription() string {
 	return strings.Join(m.Sentences(m.LearnLayout(p.picture.layout.Size)), " ")
 }
 
-func (p *Pane) selectedID() string {
-	if n := int(p.model.Selected); n == 0 || n > len(p.run.Trace.Nodes()) {
+// SelectedID returns the id of the selected node, or "".
+func (p *Pane) SelectedID() string {
+	if n := int(p.Choice.Selected); n == 0 || n > len(p.run.Trace.Nodes()) {
 		return ""
 	}
-	return p.run.Trace.Node(p.model.Selected).ID
+	return p.run.Trace.Node(p.Choice.Selected).ID
 }
 
 // New returns a display that shows nothing yet.
-func New() Display { return Display{size: draw.Point{X: 860, Y: 568}} }
+func New() *Display {
+	d := &Display{Pane: Pane{stage: &Stage{}, Choice: &Choice{}}}
+	d.planner.display = d
+	return d
+}
 
 // Group returns the raft group that the stage shows, 0 for none.
-func (d *Display) Group() trace.GroupID { return d.model.Group }
+func (p *Pane) Group() trace.GroupID { return p.model.Group }
 
-// State returns the cluster's state at the player's place.
-func (d *Display) State() query.State { return d.model.State() }
+// State returns the cluster's state at the player's place. A run that has grown since the last Show has a new cursor.
+func (p *Pane) State() query.State {
+	p.model.Cursor = p.player.Cursor()
+	return p.model.State()
+}
 
-// SetReducedMotion turns animations off or on.
-func (d *Display) SetReducedMotion(on bool) {
-	d.reducedMotion, d.model.ReducedMotion = on, on
-	if !d.isEmpty() {
-		d.player.SetReducedMotion(on)
+// Show brings the display up to date with a stage, and with the position of its player. Nodes whose places change glide
+// there, unless Settle follows.
+func (d *Display) Show(stage Stage) {
+	was := *d.stage
+	*d.stage = stage
+	isOtherPlayer := stage.Player != was.Player
+	if isOtherPlayer || stage.ReducedMotion != was.ReducedMotion {
+		stage.Player.SetReducedMotion(stage.ReducedMotion)
+	}
+	if isOtherPlayer && d.run != nil {
+		d.Choice.Selected, d.Choice.zoom, d.horizon = stage.Run.Trace.Lookup(d.SelectedID()), view.Zoom{}, 0
+	}
+	switch {
+	case stage.Version != was.Version:
+		d.load()
+	case stage.Revision != was.Revision:
+		d.showChecks()
+	}
+	if d.run.Growing() {
+		d.lanes.Grow(d.run.Trace)
+	}
+	if stage.Beside != nil && d.beside == nil {
+		d.compare()
+	}
+	if stage.Learn != was.Learn {
+		d.picture = picture{}
+	}
+	if stage.Race != was.Race || stage.Room != was.Room {
+		d.race = racePicture{}
+	}
+	d.follow()
+	if stage.Room != was.Room || stage.Recalled != was.Recalled || stage.Race != was.Race {
+		d.Settle()
 	}
 }
 
-// Grow takes in the events that a live run has added.
-func (d *Display) Grow() { d.lanes.Grow(d.run.Trace) }
-
-func (d *Display) isEmpty() bool { return d.run == nil }
-
-// Reset prepares for a run that was just opened. The viewer's choices are kept only if the run is of the same scene and
-// file.
-func (d *Display) Reset(r *runs.Content, p *player.Player) {
-	p.SetReducedMotion(d.reducedMotion)
-	selected := ""
-	if !d.isEmpty() && d.run.Scene.ID == r.Scene.ID && d.run.File == r.File {
-		selected = d.selectedID()
-	} else {
-		d.viewerChoice, d.model.Mode, d.picture = viewerChoice{}, view.Omniscient, picture{}
-	}
-	d.model.Selected, d.zoom, d.horizon = r.Trace.Lookup(selected), view.Zoom{}, 0
-}
-
-// Show makes the model of a run, and shows it alone.
-func (d *Display) Show(r *runs.Content, p *player.Player) {
-	goesOn := r.Growing() && !d.isEmpty() && r.Trace.Extends(d.run.Trace)
-	d.run, d.player = r, p
-	d.beside, d.seen = nil, 0
-	d.lastDescribed = nil
-	d.motion = motion.Frame{}
-	if d.selectedID() == "" {
-		d.model.Selected = 0
+// load makes the model of the stage's run, and shows it alone.
+func (d *Display) load() {
+	r := d.stage.Run
+	goesOn := r.Growing() && d.run != nil && r.Trace.Extends(d.run.Trace)
+	d.run, d.player = r, d.stage.Player
+	d.player.Accompany(nil, 0)
+	d.beside, d.seen, d.lastDescribed, d.Choice.inspected = nil, 0, nil, nil
+	if int(d.Choice.Selected) > len(r.Trace.Nodes()) {
+		d.Choice.Selected = 0
 	}
 	if goesOn {
 		// An action at the present keeps the model, because its index of the trace would take long to rebuild. At is
 		// cleared so that zoomed lanes scroll back to the cursor.
-		d.model.Group, d.model.Inspected, d.model.At = r.Trace.MainGroup(), nil, 0
+		d.model.Group, d.model.At = r.Trace.MainGroup(), 0
 	} else {
 		d.lanes = nil
 		begins := r.Trace.Header.Origin
 		d.model = view.Model{
-			Group: r.Trace.MainGroup(), Selected: d.model.Selected, Mode: d.model.Mode, Name: r.ViewName,
-			ReducedMotion: d.reducedMotion, Wall: begins.Known, Begins: begins.At,
+			Group: r.Trace.MainGroup(), Name: r.ViewName, Wall: begins.Known, Begins: begins.At,
 			GaveUp: r.Logs.GaveUp, Warnings: r.Logs.Warnings,
 		}
 	}
-	d.ShowMarks(d.marked)
-	d.ShowChecks()
-	d.Follow()
+	d.showChecks()
 }
 
-// ShowChecks shows what the checks found, and builds the lanes. A live run's lanes have a linear time scale.
-func (d *Display) ShowChecks() {
+// showChecks shows what the checks found, and builds the lanes. A live run's lanes have a linear time scale.
+func (d *Display) showChecks() {
 	d.model.Illegal = d.run.Illegal
 	// Making the lanes reads the whole trace, so it waits while the timeline is shown in their place.
 	switch {
@@ -182,58 +214,40 @@ func (d *Display) ShowChecks() {
 	if !d.run.Growing() {
 		return
 	}
-	if ratio := float64(d.horizon) / float64(d.run.Horizon); ratio < 1 && d.zoom.Width() < 1 {
-		d.zoom = view.Zoom{From: d.zoom.From * ratio, To: d.zoom.To * ratio}
+	if ratio, zoom := float64(d.horizon)/float64(d.run.Horizon), &d.Choice.zoom; ratio < 1 && zoom.Width() < 1 {
+		*zoom = view.Zoom{From: zoom.From * ratio, To: zoom.To * ratio}
 	}
 	d.horizon = d.run.Horizon
 	d.lanes.Rescale(view.NewAxis(d.horizon, nil, 0, 1))
 }
 
-// ShowMarks shows or hides the notes from an imported client history, such as the start of a test phase.
-func (d *Display) ShowMarks(on bool) {
-	d.marked, d.model.Marks = on, nil
-	if on {
-		d.model.Marks = d.run.Logs.Marks
-	}
-}
-
-// compare puts a second run beside the one that is shown, on the same scale.
-func (d *Display) compare(c *comparison) {
-	c.player.SetReducedMotion(d.reducedMotion)
-	d.beside, d.model.Name, d.model.Marks = c, c.ownName, c.model.Marks
-	d.zoom = view.Zoom{} // The old zoom referred to another time scale.
-	scale := view.NewAxis(d.End(), runs.StopTimes(d.run.Run), 0, 1)
-	c.lanes.Rescale(scale)
-	d.lanes.Rescale(scale)
-	d.Arrange(d.size, d.area)
-}
-
-// Follow moves the model to the player's position.
-func (d *Display) Follow() {
+// follow moves the model to the player's position.
+func (d *Display) follow() {
 	d.setPlans()
-	if at := d.player.At(); at != d.model.At {
-		d.zoom = d.zoom.Follow(d.lanes.Whole().X(at))
+	m, c := &d.model, d.Choice
+	if at := d.player.At(); at != m.At {
+		c.zoom = c.zoom.Follow(d.lanes.Whole().X(at))
 	}
-	d.model.Cursor, d.model.At, d.model.Flights = d.player.Cursor(), d.player.At(), d.player.Flights()
-	d.model.Asked = !d.inTrial && d.run.Asks(d.player.Cursor().Event())
-	d.seen, d.model.Ahead = max(d.seen, d.player.At()), 0
+	m.Selected, m.Mode, m.Inspected, m.ReducedMotion = c.Selected, c.mode, c.inspected, d.stage.ReducedMotion
+	m.Cursor, m.At, m.Flights = d.player.Cursor(), d.player.At(), d.player.Flights()
+	m.Asked = !d.stage.Trial && d.run.Asks(d.player.Cursor().Event())
+	d.seen, m.Ahead, m.Hint, m.Marks = max(d.seen, d.player.At()), 0, "", nil
 	if d.run.HidesEnd && d.seen < d.End() {
-		d.model.Ahead = d.seen + 1
+		m.Ahead = d.seen + 1
 	}
-	d.model.Hint = ""
-	d.setFocus(&d.Pane)
+	if d.stage.Marks {
+		m.Marks = d.run.Logs.Marks
+	}
+	d.setFocus(d.player.StopInSight())
 	if d.beside != nil {
-		d.beside.Follow(&d.Pane)
-		d.setFocus(&d.beside.Pane)
+		d.beside.follow(&d.Pane)
+		d.beside.setFocus(d.player.StopInSight())
 	}
 	d.compose()
 }
 
-// FollowAtOnce is Follow without the nodes gliding to their places.
-func (d *Display) FollowAtOnce() {
-	d.Follow()
-	d.picture.glided = 1
-}
+// Settle puts the nodes at their places at once.
+func (d *Display) Settle() { d.picture.glided = 1 }
 
 // End returns the end of the run that is shown, or of the longer of two compared runs.
 func (d *Display) End() trace.Time {
@@ -244,43 +258,23 @@ func (d *Display) End() trace.Time {
 	return end
 }
 
-// SetScreen gives the height of the screen that an audience looks at, which sets the smallest label size. It is 0
-// outside a presentation, and takes effect with the next Arrange.
-func (d *Display) SetScreen(height float32) { d.leastLabel = height * view.RoomLabel }
-
-// Arrange gives the stage its size and the lanes their place on the canvas.
-func (d *Display) Arrange(stage draw.Point, lanes draw.Rect) {
-	d.size, d.area = stage, lanes
-	d.race.drawn = nil
-	if !d.isEmpty() {
-		d.FollowAtOnce()
-	}
-}
-
 // Draw appends the stage and the lanes to a display list. A compared run is drawn in the right half.
 func (d *Display) Draw(l *draw.List) {
-	if d.isEmpty() {
-		return
-	}
-	if d.still != nil && d.Fits(d.still) {
-		appendList(l, &d.still.list)
-		return
-	}
-	if d.Learning() {
+	if d.stage.Learn {
 		d.drawStage(l)
 		d.drawTimeline(l)
 		return
 	}
-	d.Pane.draw(l, d.ownLanes(), d.zoom)
+	d.Pane.draw(l, d.ownLanes(), d.Choice.zoom)
 	if d.beside == nil {
 		return
 	}
 	first, middle := len(l.Ops), d.middle()
-	d.beside.draw(l, d.ownLanes(), d.zoom)
+	d.beside.draw(l, d.ownLanes(), d.Choice.zoom)
 	l.Move(first, middle)
 	line := draw.Style{Fill: draw.Solid(draw.Rule)}
-	l.Rect(draw.Box(middle, 0, 1, d.size.Y), 0, line)
-	l.Rect(draw.Box(middle, d.area.Min.Y, 1, d.area.Max.Y-d.area.Min.Y), 0, line)
+	l.Rect(draw.Box(middle, 0, 1, d.stage.Size.Y), 0, line)
+	l.Rect(draw.Box(middle, d.stage.Lanes.Min.Y, 1, d.stage.Lanes.Max.Y-d.stage.Lanes.Min.Y), 0, line)
 }
 
 // middle returns the x at which the second of two compared runs begins, or 0 without a comparison.
@@ -288,7 +282,7 @@ func (d *Display) middle() float32 {
 	if d.beside == nil {
 		return 0
 	}
-	return float32(int(d.size.X / 2))
+	return float32(int(d.stage.Size.X / 2))
 }
 
 // ownLanes returns the area of the current run's lanes on the canvas.
@@ -296,7 +290,7 @@ func (d *Display) ownLanes() draw.Rect {
 	if d.hasTimeline() {
 		return draw.Rect{}
 	}
-	area := d.area
+	area := d.stage.Lanes
 	if middle := d.middle(); middle > 0 {
 		area.Max.X = middle
 	}
@@ -313,8 +307,10 @@ func (d *Display) xInPane(x float32) float32 {
 
 // Describe adds to a state what the stage and the lanes show.
 func (d *Display) Describe(out *protocol.State) {
-	out.Nodes, out.Selected, out.Lanes, out.Marked, out.Asked = d.nodes(), d.selectedID(), d.scale(), d.marked, d.model.Asked
+	out.Nodes, out.Selected, out.Marked, out.Asked = d.nodes(), d.SelectedID(), d.stage.Marks, d.model.Asked
 	out.PositionInSight, out.Turn, out.Latest = d.player.StopInSight(), d.describeTurn(), d.latest()
+	whole, zoom := d.lanes.Whole(), d.Choice.zoom
+	out.Lanes = protocol.Lanes{Zoom: 1 / zoom.Width(), FromUs: whole.Time(zoom.From), ToUs: whole.Time(zoom.From + zoom.Width())}
 	_, layout, scale := d.OnStage()
 	for _, place := range layout.Places {
 		out.Nodes[place.Node-1].X, out.Nodes[place.Node-1].Y = place.At.X*scale, place.At.Y*scale
@@ -336,4 +332,29 @@ func (d *Display) Describe(out *protocol.State) {
 		out.Beside = b.state()
 		out.Twin += " Beside it, with " + out.Beside.Variant + ": " + b.textDescription()
 	}
+}
+
+// DescribeLanes adds the height of the lanes and their sentences to a lesson.
+func (p *Pane) DescribeLanes(out *protocol.Lesson) {
+	out.LanesHeight = p.lanes.Height()
+	if !p.hasTimeline() {
+		out.LanesText = strings.Join(p.lanes.Sentences(0), " ")
+	}
+}
+
+// References returns how the words look that refer to things in the picture.
+func (d *Display) References() []protocol.Reference {
+	var drawn []view.Reference
+	switch p := &d.picture; {
+	case !d.stage.Learn || !d.showsCluster():
+	case p.step != nil:
+		drawn = p.step.References()
+	default:
+		drawn = p.model.References(p.layout)
+	}
+	all := []protocol.Reference{}
+	for _, r := range drawn {
+		all = append(all, protocol.Reference{Words: r.Words, Color: r.ColorName(), Number: r.Number})
+	}
+	return all
 }

@@ -3,7 +3,6 @@ package display
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -15,102 +14,6 @@ import (
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
 )
-
-// viewerChoice is what the viewer has chosen to look at. It overrides the focus of the lesson's stops.
-type viewerChoice struct {
-	chosen *query.Show // the chosen diagram; nil to follow the lesson
-	// opened is the Kudu master whose close-up the viewer has opened by clicking its disk or memory, or 0.
-	opened     trace.NodeID
-	selectedAt int // the stop at which the node was selected; at other stops the selection is not in focus
-}
-
-// ChooseDiagram shows the diagram that a text names. An empty text returns the choice to the lesson.
-func (d *Display) ChooseDiagram(text string) error {
-	var chosen *query.Show
-	if text != "" {
-		show, err := query.ParseShow(text)
-		for _, id := range show.Nodes {
-			if err == nil && nodeNamed(d.run.Trace, id) == 0 {
-				err = fmt.Errorf("unknown node %q", id)
-			}
-		}
-		if err != nil {
-			return fmt.Errorf("show: %w", err)
-		}
-		chosen = &show
-	}
-	d.chosen, d.model.Mode = chosen, view.Omniscient
-	return nil
-}
-
-// SelectNode selects a node, or none if id is empty. With open, it also opens a master's close-up, or closes it again.
-func (d *Display) SelectNode(id string, open bool) error {
-	if id == "" {
-		d.model.Selected, d.model.Mode, d.opened = 0, view.Omniscient, 0
-		return nil
-	}
-	t := d.run.Trace
-	n := t.Lookup(id)
-	if n == 0 {
-		var ids []string
-		for _, node := range t.Nodes() {
-			ids = append(ids, node.ID)
-		}
-		return fmt.Errorf("unknown node %q; valid: %s", id, strings.Join(ids, ", "))
-	}
-	d.opened = d.openedMaster()
-	switch {
-	case open && d.opened == n:
-		d.opened = 0
-	case open:
-		d.opened = n
-	}
-	d.model.Selected, d.selectedAt = n, d.player.StopInSight()
-	return nil
-}
-
-// openedMaster returns the master whose close-up the viewer has opened, or 0. In a live run it stays open while the
-// viewer acts on other nodes, so that they can watch it react.
-func (d *Display) openedMaster() trace.NodeID {
-	if d.run.Growing() || d.selection() == d.opened {
-		return d.opened
-	}
-	return 0
-}
-
-// Selected returns the selected node, 0 for none.
-func (d *Display) Selected() trace.NodeID { return d.model.Selected }
-
-// Deselect leaves no node selected.
-func (d *Display) Deselect() { d.model.Selected = 0 }
-
-// Reselect restores a selection that Selected returned.
-func (d *Display) Reselect(node trace.NodeID) { d.model.Selected = node }
-
-// Inspect puts an event into the inspector. NoEvent closes it.
-func (d *Display) Inspect(event trace.EventID) {
-	d.model.Inspected = nil
-	if event != trace.NoEvent {
-		d.model.Inspected = &event
-	}
-}
-
-// ChosenDiagram returns the viewer's choice in the form that links use. It is empty while the lesson chooses the
-// diagram.
-func (d *Display) ChosenDiagram() string {
-	if d.chosen == nil {
-		return ""
-	}
-	return d.chosen.String()
-}
-
-// ShowBelief shows the stage as the selected node believes it to be.
-func (d *Display) ShowBelief(on bool) {
-	d.model.Mode = view.Omniscient
-	if on && d.model.Selected != 0 {
-		d.model.Mode = view.Belief
-	}
-}
 
 // nodeNamed finds a node by its id, or by its name, which in logs is easier to write. It returns 0 for none.
 func nodeNamed(t *trace.Trace, name string) trace.NodeID {
@@ -162,33 +65,26 @@ func showsCatalog(run *runs.Content) bool {
 	return vocab.TraitsOf(run.Trace).Catalog && run.Scene.Omitted()&query.OmitCatalog == 0
 }
 
-// selection returns the node that was selected at this stop, 0 for none.
-func (d *Display) selection() trace.NodeID {
-	if d.selectedAt != d.player.StopInSight() {
-		return 0
-	}
-	return d.model.Selected
-}
-
-// setFocus sets what a pane's picture focuses on, from the lesson's stop and the viewer's choices.
-func (d *Display) setFocus(p *Pane) {
-	run := p.run
+// setFocus sets what a pane's picture focuses on, from the lesson's stop and the viewer's choices. The
+// viewer is at the given stop of the main run.
+func (p *Pane) setFocus(stop int) {
+	run, c := p.run, p.Choice
 	f, since := lessonFocus(run, p.player)
 	f.Omit |= run.Scene.Omitted() & query.OmitCatalog        // This applies even where the run has no stop.
 	if run.Scene.Sandbox && vocab.TraitsOf(run.Trace).Ring { // A sandbox has no stops that could ask for the ring.
 		f.Diagram = query.RingDiagram
 	}
-	if !d.Learning() { // Details shows the state that a drill otherwise hides.
+	if !p.stage.Learn { // Details shows the state that a drill otherwise hides.
 		f.Omit &^= query.OmitState
 	}
 	var pinned []trace.NodeID
-	if d.chosen != nil {
-		chosen := d.chosen.Resolve(func(name string) trace.NodeID { return nodeNamed(run.Trace, name) })
+	if c.diagram != nil {
+		chosen := c.diagram.Resolve(func(name string) trace.NodeID { return nodeNamed(run.Trace, name) })
 		f.Diagram, f.Tablet, f.ValuesStyle, pinned = chosen.Diagram, chosen.Tablet, chosen.ValuesStyle, chosen.Nodes
 		f.View, f.CloseUp = chosen.View, chosen.CloseUp
 		f.Omit &^= query.OmitState
 	}
-	switch selected := d.selection(); {
+	switch selected := c.selectionAt(stop); {
 	case pinned != nil:
 		f.Nodes = pinned
 	case selected == 0 || f.Only || f.CloseUp || int(selected) > len(run.Trace.Nodes()):
@@ -200,19 +96,19 @@ func (d *Display) setFocus(p *Pane) {
 		f.Nodes = []trace.NodeID{selected}
 	}
 	// The viewer has changed the stop's picture.
-	if d.chosen != nil || d.selection() != 0 && f.Diagram == query.MapDiagram {
+	if c.diagram != nil || c.selectionAt(stop) != 0 && f.Diagram == query.MapDiagram {
 		f.Subjects, f.Played, f.Dim = nil, nil, false
 	}
 	p.model.Focus, p.model.Since = f, since
 }
 
 // DescribeFocus adds to a state the nodes, subjects and diagram that are in focus.
-func (d *Display) DescribeFocus(out *protocol.State, r runs.Run) {
-	t := d.run.Trace
+func (p *Pane) DescribeFocus(out *protocol.State, r runs.Run) {
+	t := p.run.Trace
 	var nodes []trace.NodeID
-	if n := d.player.StopReached(); n > 0 {
-		nodes = d.run.Stops[n-1].Focus().Nodes
-		for _, s := range d.run.Stops[n-1].Focus().Subjects {
+	if n := p.player.StopReached(); n > 0 {
+		nodes = p.run.Stops[n-1].Focus().Nodes
+		for _, s := range p.run.Stops[n-1].Focus().Subjects {
 			out.Subjects = append(out.Subjects, view.SubjectText(t, s))
 		}
 		if e := r.Subject(n - 1); e != trace.NoEvent && t.Events[e].Node != 0 {
@@ -223,12 +119,12 @@ func (d *Display) DescribeFocus(out *protocol.State, r runs.Run) {
 		out.Focus = append(out.Focus, t.Node(n).ID)
 	}
 	out.Subject = out.About
-	if d.selection() != 0 {
+	if p.Choice.selectionAt(p.player.StopInSight()) != 0 {
 		out.Subject = out.Selected
 	}
-	out.Show = d.ChosenDiagram()
-	out.Diagram = string(d.model.Focus.Diagram)
-	out.Lens = d.model.Mode == view.Belief && d.model.Selected != 0
+	out.Show = p.Choice.Diagram()
+	out.Diagram = string(p.model.Focus.Diagram)
+	out.Lens = p.model.Mode == view.Belief && p.model.Selected != 0
 	if out.Lens {
 		out.Diagram = string(query.BeliefsDiagram)
 	}
@@ -268,9 +164,9 @@ func (d *Display) Legend() []protocol.LegendEntry {
 		return []protocol.LegendEntry{}
 	}
 	m, layout, _ := d.OnStage()
-	entries := m.Legend(layout, d.lanes, d.ownLanes(), d.zoom)
+	entries := m.Legend(layout, d.lanes, d.ownLanes(), d.Choice.zoom)
 	if b := d.beside; b != nil {
-		entries = append(entries, b.picture.model.Legend(b.picture.layout, b.lanes, d.ownLanes(), d.zoom)...)
+		entries = append(entries, b.picture.model.Legend(b.picture.layout, b.lanes, d.ownLanes(), d.Choice.zoom)...)
 	}
 	out := []protocol.LegendEntry{}
 	for i, e := range entries {
@@ -289,8 +185,8 @@ func legendSample(e view.LegendEntry, index int) string {
 }
 
 // Diagrams returns the diagrams that have something to show at the cursor.
-func (d *Display) Diagrams() []protocol.DiagramChoice {
-	state, t := d.model.State(), d.run.Trace
+func (p *Pane) Diagrams() []protocol.DiagramChoice {
+	state, t := p.model.State(), p.run.Trace
 	all := []protocol.DiagramChoice{}
 	offer := func(submenu, label string, show query.Show) {
 		all = append(all, protocol.DiagramChoice{Label: label, Submenu: submenu, Show: show.String()})
@@ -318,7 +214,7 @@ func (d *Display) Diagrams() []protocol.DiagramChoice {
 			}
 		}
 	}
-	if d.model.Group != 0 {
+	if p.model.Group != 0 {
 		offer("", "Log", query.Show{Diagram: query.LogDiagram})
 		offer("", "Members", query.Show{Diagram: query.MembersDiagram})
 	}

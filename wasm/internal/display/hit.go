@@ -10,7 +10,7 @@ import (
 
 // Hit returns what is under a point of the stage.
 func (d *Display) Hit(x, y float32) (target protocol.Target) {
-	if d.isEmpty() || d.playsCure() || d.ShowsRace() {
+	if d.playsCure() || d.ShowsRace() {
 		return target
 	}
 	m, layout, scale := d.OnStage()
@@ -49,18 +49,18 @@ func (d *Display) Hit(x, y float32) (target protocol.Target) {
 
 // LaneMessage returns the number of the message under a point of the lanes, 0 for none.
 func (d *Display) LaneMessage(x, y float32) int {
-	if d.isEmpty() || d.ownLanes().Empty() || d.run.FromLogs || d.xInPane(x) != x {
+	if d.ownLanes().Empty() || d.run.FromLogs || d.xInPane(x) != x {
 		return 0
 	}
-	return protocol.EventNumber(d.model.MessageAt(d.lanes, d.ownLanes(), d.zoom, draw.Point{X: x, Y: y}))
+	return protocol.EventNumber(d.model.MessageAt(d.lanes, d.ownLanes(), d.Choice.zoom, draw.Point{X: x, Y: y}))
 }
 
 // Lane returns what is under a point of the lanes: a node's id if the point is on the node's name, or else an instant.
 func (d *Display) Lane(x, y float32) (node string, at trace.Time) {
-	if d.isEmpty() || d.ownLanes().Empty() {
+	if d.ownLanes().Empty() {
 		return "", 0
 	}
-	n, at := d.model.Under(d.lanes, d.ownLanes(), d.zoom, draw.Point{X: d.xInPane(x), Y: y})
+	n, at := d.model.Under(d.lanes, d.ownLanes(), d.Choice.zoom, draw.Point{X: d.xInPane(x), Y: y})
 	if n != 0 {
 		return d.run.Trace.Node(n).ID, 0
 	}
@@ -97,6 +97,9 @@ func (d *Display) Split(from, to draw.Point) string {
 	}
 	return "split " + strings.Join(left, " ")
 }
+
+// playsCure reports whether the stage shows the stops of a cure, which take no commands. Every other trial has a diagram.
+func (p *Pane) playsCure() bool { return p.stage.Trial && p.stage.Race == nil }
 
 // masterAt returns the id of the master under a point of the stage, "" for none.
 func (d *Display) masterAt(x, y float32) string {

@@ -8,10 +8,6 @@ import (
 	"tabletop/wasm/internal/inspect"
 )
 
-// AskOrderAt records that the learner wants to choose which waiting message a paused node reads first. Node 0 clears
-// that.
-func (d *Display) AskOrderAt(node trace.NodeID) { d.asked = node }
-
 // showRacers makes a picture show the two messages that wait at a paused node, if the learner is to choose their order.
 // The parameter asked is the node whose order the learner has asked to set, or 0.
 func showRacers(m *view.Model, asked trace.NodeID) {

@@ -28,7 +28,7 @@ func (p *Pane) quotesOwnLines() bool {
 // Logs returns the chart's cursor and the lines below the picture of logs, or nil if the stage shows something else.
 func (d *Display) Logs() *protocol.LogsPanel {
 	const rows = 3
-	if !d.Learning() {
+	if !d.stage.Learn {
 		return nil
 	}
 	m, layout, scale := d.OnStage()
@@ -37,10 +37,10 @@ func (d *Display) Logs() *protocol.LogsPanel {
 		return nil
 	}
 	out := &protocol.LogsPanel{
-		Left:   logs.Track.Min.X * scale / d.size.X,
-		Top:    logs.Track.Min.Y * scale / d.size.Y,
-		Width:  logs.Track.Dx() * scale / d.size.X,
-		Height: logs.Track.Dy() * scale / d.size.Y,
+		Left:   logs.Track.Min.X * scale / d.stage.Size.X,
+		Top:    logs.Track.Min.Y * scale / d.stage.Size.Y,
+		Width:  logs.Track.Dx() * scale / d.stage.Size.X,
+		Height: logs.Track.Dy() * scale / d.stage.Size.Y,
 		FromUs: logs.From,
 		ToUs:   logs.To,
 		AtUs:   m.At,

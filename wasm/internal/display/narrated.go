@@ -31,24 +31,22 @@ func (p *Pane) narratedSubjects() []query.Subject {
 	return p.run.Narrator.SubjectsAt(p.player.Cursor().Event(), p.run.Illegal, p.player.Playing())
 }
 
-// ShowMotion sets which frame of a live run's motion is drawn. It takes effect with the next Follow.
-func (d *Display) ShowMotion(frame motion.Frame) { d.motion = frame }
-
 // PlanOf returns the plan of a live run's leg. It is a motion.Planner.
 func (d *Display) PlanOf(leg *motion.Leg) player.Plan {
-	if d.reducedMotion {
+	if d.stage.ReducedMotion {
 		return nil
 	}
-	return d.stepAlong(leg)
+	return d.planner.stepAlong(leg)
 }
 
-func (d *Display) stepAlong(leg *motion.Leg) *view.Step {
-	inputs := d.inputsOfStep(0)
+func (pl *planner) stepAlong(leg *motion.Leg) *view.Step {
+	d := pl.display
+	inputs := pl.inputsOfStep(0)
 	inputs.leg = leg
-	if d.planned.inputs == inputs {
-		return d.planned.Step
+	if pl.inputs == inputs {
+		return pl.step
 	}
-	from, to := d.modelAtPosition(leg.From), d.modelAtPosition(leg.To)
+	from, to := pl.modelAtPosition(leg.From), pl.modelAtPosition(leg.To)
 	for _, s := range from.Focus.Subjects { // The earlier sentence stays for a part of the leg.
 		if s.Kind == query.ShelfSubject || s.Kind == query.CellSubject {
 			to.Focus.Played = append(to.Focus.Played, s)
@@ -66,31 +64,31 @@ func (d *Display) stepAlong(leg *motion.Leg) *view.Step {
 	if to.OneRequest && vocab.TraitsOf(d.run.Trace).Ring {
 		to.NarratedAfter = func(here trace.EventID) *trace.EventID { return cmp.Or(d.narratedAfter(here), to.Narrated) }
 	}
-	d.planned = plannedStep{Step: view.NewStep(from, to, inputs.size, ""), inputs: inputs}
-	return d.planned.Step
+	pl.step, pl.inputs = view.NewStep(from, to, inputs.size, ""), inputs
+	return pl.step
 }
 
-func (d *Display) modelAtPosition(at motion.Position) view.Model {
-	return d.modelAfter(func(p *player.Player) { at.MoveTo(p) })
+func (pl *planner) modelAtPosition(at motion.Position) view.Model {
+	return pl.modelAfter(func(p *player.Player) { at.MoveTo(p) })
 }
 
 // composeLeg makes the picture a frame of a live run's motion, and reports whether there is such a frame.
 func (d *Display) composeLeg() bool {
-	frame := d.motion
+	frame := d.stage.Motion
 	switch {
-	case frame.Leg == nil || !d.Animates():
+	case frame.Leg == nil || !d.stage.Animates():
 		return false
 	case frame.IsPlanned:
-		d.showStep(d.stepAlong(frame.Leg), frame.Micros)
+		d.showStep(d.planner.stepAlong(frame.Leg), frame.Micros)
 	default:
-		d.picture.model = d.modelAtPosition(frame.Leg.From)
+		d.picture.model = d.planner.modelAtPosition(frame.Leg.From)
 		d.picture.layOut(d.placeLanes(0))
 	}
 	return true
 }
 
 // Follows reports whether the picture draws any of some messages that the narration follows.
-func (d *Display) Follows(sends []trace.EventID) bool { return slices.ContainsFunc(sends, d.slowsFor) }
+func (p *Pane) Follows(sends []trace.EventID) bool { return slices.ContainsFunc(sends, p.slowsFor) }
 
 // Animates reports whether the narrated parts of a live run are played by plans.
-func (d *Display) Animates() bool { return d.Learning() && !d.reducedMotion }
+func (s Stage) Animates() bool { return s.Learn && !s.ReducedMotion }

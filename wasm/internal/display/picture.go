@@ -18,13 +18,10 @@ import (
 // picture is what a pane draws on the stage. Its model is a copy, which may be a few events away from the player's
 // position.
 type picture struct {
-	model   view.Model
-	layout  view.Layout
-	scale   float32   // the factor by which the layout is magnified
-	lanes   draw.Rect // the area of the lanes beside the nodes, divided by lanesScale; usually empty
-	pointed trace.NodeID
-	// recalled is the number of a stop to draw in place of the player's position, as on a closing card; 0 for none.
-	recalled int
+	model  view.Model
+	layout view.Layout
+	scale  float32   // the factor by which the layout is magnified
+	lanes  draw.Rect // the area of the lanes beside the nodes, divided by lanesScale; usually empty
 
 	step   *view.Step // the step that is played or rewound; nil at a stop
 	played int64      // the position in that step, in microseconds
@@ -39,9 +36,6 @@ const (
 	lanesScale  = 1.25 // This makes the lanes' text as large as the picture's smallest text.
 )
 
-// Learning reports whether the Learn layout is shown. A comparison of two runs always uses Details.
-func (d *Display) Learning() bool { return d.learn && d.beside == nil && !d.isEmpty() }
-
 // OnStage returns the model and layout that are drawn, and by how much they are magnified.
 func (p *Pane) OnStage() (*view.Model, view.Layout, float32) {
 	return &p.picture.model, p.picture.layout, p.picture.scale
@@ -52,70 +46,72 @@ func (d *Display) compose() {
 	if d.composeStep() {
 		return
 	}
-	m := d.pictureModel(&d.Pane)
+	stop := d.player.StopInSight()
+	m := d.pictureModel(stop)
 	d.player.SetPace(nil)
 	switch {
-	case d.Learning():
+	case d.stage.Learn:
 		d.markTargets(m)
 		d.player.SetPace(d.slowsFor)
-		d.picture.layOut(d.placeLanes(d.player.StopInSight()))
+		d.picture.layOut(d.placeLanes(stop))
 	case d.beside == nil:
-		d.picture.layOut(d.size)
+		d.picture.layOut(d.stage.Size)
 	default:
-		d.pictureModel(&d.beside.Pane)
+		d.beside.pictureModel(stop)
 		for _, p := range []*picture{&d.picture, &d.beside.picture} {
-			p.layOut(draw.Point{X: d.middle(), Y: d.size.Y})
+			p.layOut(draw.Point{X: d.middle(), Y: d.stage.Size.Y})
 			p.glided = 1
 		}
 	}
 }
 
-// pictureModel makes the model of a pane's picture.
-func (d *Display) pictureModel(p *Pane) *view.Model {
+// pictureModel makes the model of a pane's picture, for a viewer who is at a stop of the main run.
+func (p *Pane) pictureModel(viewerAt int) *view.Model {
 	p.model.State() // Build the index now, so that the copy shares it.
 	p.picture.model = p.model
+	learn, c := p.stage.Learn, p.Choice
 	m, n := &p.picture.model, p.player.StopInSight()
-	m.AllMessages, m.LeastLabel = !d.Learning(), d.leastLabel
-	m.FromEvents = d.chosen != nil
-	if d.Learning() { // The caption says what is shown, so the picture needs no name.
+	m.AllMessages, m.LeastLabel = !learn, p.stage.LeastLabel
+	m.FromEvents = c.diagram != nil
+	if learn { // The caption says what is shown, so the picture needs no name.
 		m.Name, m.Narrated = "", p.narratedRequest()
 	}
 	m.OneRequest = p.run.Scene.Sandbox && p.run.Scene.Challenge == nil
-	m.Pointed, m.ActiveClientsOnly = p.picture.pointed, !p.run.Scene.Sandbox
-	hasNoDiagram := d.chosen == nil && m.Focus.Diagram == query.NoDiagram
+	m.Pointed, m.ActiveClientsOnly = c.pointed, !p.run.Scene.Sandbox
+	hasNoDiagram := c.diagram == nil && m.Focus.Diagram == query.NoDiagram
 	if showsCatalog(p.run) || m.HasTabletServers() {
-		d.focusKudu(p, m)
+		p.focusKudu(m, viewerAt)
 	} else if hasNoDiagram && p.run.Scene.Sandbox && m.Group != 0 {
 		m.Focus.Diagram = query.LogDiagram
 	}
-	if p.run.Scene.Challenge != nil && d.Learning() { // A challenge omits what its lesson's picture omits.
+	if p.run.Scene.Challenge != nil && learn { // A challenge omits what its lesson's picture omits.
 		m.Focus.Omit |= p.run.Scene.Omitted()
 		if m.HasTabletServers() { // Following a request through the masters' logs would hide the soft state.
 			m.Narrated = nil
 		}
 	}
-	m.Lit, m.OrderIsAsked = d.lit, n > 0 && n == d.racersAt
-	if d.Learning() && p.run.Narrator != nil && d.chosen == nil {
+	m.Lit, m.OrderIsAsked = c.lit, n > 0 && n == p.stage.RacersAt
+	if learn && p.run.Narrator != nil && c.diagram == nil {
 		m.Focus.Subjects, m.Focus.Played, m.Followed = p.narratedSubjects(), nil, p.run.Narrator.Slows
 	}
-	wantsRace := d.asked != 0 || p.run.Scene.Challenge != nil
+	wantsRace := p.stage.Asked != 0 || p.run.Scene.Challenge != nil
 	atRest := !p.player.Playing() && !p.player.Moving()
-	if wantsRace && atRest && p.run.Growing() && d.Learning() {
-		showRacers(m, d.asked)
+	if wantsRace && atRest && p.run.Growing() && learn {
+		showRacers(m, p.stage.Asked)
 	}
 	if b, _ := p.player.Branch(); n > 0 && !p.run.Growing() {
 		m.About = &b.Stops[n-1]
 	}
-	if stop := p.picture.recalled; stop > 0 && stop <= len(p.run.Stops) {
+	if stop := p.stage.Recalled; stop > 0 && stop <= len(p.run.Stops) {
 		moveToStop(m, p.run, stop)
-	} else if stop := p.previewedStop(); stop > 0 && d.Learning() && !d.inTrial {
+	} else if stop := p.previewedStop(); stop > 0 && learn && !p.stage.Trial {
 		moveToStop(m, p.run, stop)
 		m.Name = "Preview. Step starts at the beginning."
-	} else if stop := p.stopOfStory(); stop > 0 && d.Learning() && !d.inTrial {
+	} else if stop := p.stopOfStory(); stop > 0 && learn && !p.stage.Trial {
 		moveToStop(m, p.run, stop)
 		m.Focus.Subjects, m.Since = nil, m.About
 	}
-	byStops := d.Learning() || d.player.Unit() == player.UnitStop
+	byStops := learn || p.player.Unit() == player.UnitStop
 	if byStops && !p.run.Growing() && !p.run.Scene.Sandbox {
 		m.Settle()
 	}
@@ -124,12 +120,12 @@ func (d *Display) pictureModel(p *Pane) *view.Model {
 
 // focusKudu sets what a Kudu picture shows. Selecting a node does not change which nodes the lesson's stop has in
 // focus.
-func (d *Display) focusKudu(p *Pane, m *view.Model) {
-	if m.Mode != view.Belief && d.selection() == 0 {
+func (p *Pane) focusKudu(m *view.Model, viewerAt int) {
+	if m.Mode != view.Belief && p.Choice.selectionAt(viewerAt) == 0 {
 		m.Selected = 0
 	}
-	m.Opened = d.openedMaster()
-	if d.chosen != nil {
+	m.Opened = p.Choice.openedAt(p.run, viewerAt)
+	if p.Choice.diagram != nil {
 		return
 	}
 	if m.Mode != view.Belief {
@@ -159,14 +155,6 @@ func (p *Pane) stopOfStory() int {
 	return p.run.Path()[0] - 1
 }
 
-// Recall draws a stop, whatever the player's position. With 0 the picture follows the player again.
-func (d *Display) Recall(stop int) {
-	if d.picture.recalled != stop {
-		d.picture.recalled = stop
-		d.FollowAtOnce()
-	}
-}
-
 func moveToStop(m *view.Model, run *runs.Content, stop int) {
 	events := append([]trace.EventID{trace.NoEvent}, run.StopEvents()...)
 	m.Cursor = run.Trace.Cursor()
@@ -176,22 +164,22 @@ func moveToStop(m *view.Model, run *runs.Content, stop int) {
 }
 
 // markTargets marks the nodes that the learner is to act on, or the one that has solved a challenge.
-func (d *Display) markTargets(m *view.Model) {
-	if turn := d.Task(); turn != nil && !d.inTrial && d.isHinted(turn) {
-		m.Targets, m.CutTargets = d.targets(turn), d.dragged(turn)
-	} else if e := d.run.Solved; d.run.Solver != 0 && e <= m.Cursor.Event() {
-		m.Targets = []trace.NodeID{d.run.Solver}
+func (p *Pane) markTargets(m *view.Model) {
+	if turn := p.Task(); turn != nil && !p.stage.Trial && p.isHinted(turn) {
+		m.Targets, m.CutTargets = targets(turn, p.State(), p.run.Trace), dragged(turn, p.State())
+	} else if e := p.run.Solved; p.run.Solver != 0 && e <= m.Cursor.Event() {
+		m.Targets = []trace.NodeID{p.run.Solver}
 	}
 }
 
 // slowsFor reports whether time slows down for a message. The player calls it while moving, before the model has been
 // updated.
-func (d *Display) slowsFor(send trace.EventID) bool {
-	if d.run.Narrator != nil && !d.run.Narrator.Slows(send) {
+func (p *Pane) slowsFor(send trace.EventID) bool {
+	if p.run.Narrator != nil && !p.run.Narrator.Slows(send) {
 		return false
 	}
-	m := &d.picture.model
-	m.Cursor = d.player.Cursor()
+	m := &p.picture.model
+	m.Cursor = p.player.Cursor()
 	return m.Prominence(send) == query.Shown
 }
 
@@ -204,14 +192,14 @@ func (d *Display) placeLanes(stop int) draw.Point {
 		return cluster.Max
 	}
 	wantsLanes := stop != 0 && d.run.Stops[stop-1].Lanes() && !d.run.HasChronicle()
-	lanesFit := d.size.X >= leastWidth && d.leastLabel <= 0
-	showsLesson := !d.run.Growing() && !d.inTrial
+	lanesFit := d.stage.Size.X >= leastWidth && d.stage.LeastLabel <= 0
+	showsLesson := !d.run.Growing() && !d.stage.Trial
 	if !wantsLanes || !lanesFit || !showsLesson {
-		return d.size
+		return d.stage.Size
 	}
-	left, height := d.size.X*nodesShare/lanesScale, min(d.lanes.Height()*1.4, d.size.Y/lanesScale)
-	d.picture.lanes = draw.Box(left, (d.size.Y/lanesScale-height)/2, d.size.X/lanesScale-left, height)
-	return draw.Point{X: d.size.X * nodesShare, Y: d.size.Y}
+	left, height := d.stage.Size.X*nodesShare/lanesScale, min(d.lanes.Height()*1.4, d.stage.Size.Y/lanesScale)
+	d.picture.lanes = draw.Box(left, (d.stage.Size.Y/lanesScale-height)/2, d.stage.Size.X/lanesScale-left, height)
+	return draw.Point{X: d.stage.Size.X * nodesShare, Y: d.stage.Size.Y}
 }
 
 // layOut places the nodes, and starts a glide if their places have changed.
@@ -232,7 +220,7 @@ func (p *picture) layOut(size draw.Point) {
 func (p *picture) shown() view.Layout { return p.layout.Glide(p.from, p.glided) }
 
 // Gliding reports whether nodes are on their way to new places.
-func (d *Display) Gliding() bool { return !d.isEmpty() && d.picture.glided < 1 }
+func (d *Display) Gliding() bool { return d.picture.glided < 1 }
 
 // Glide moves the nodes on, and reports whether any moved; now is the wall clock in microseconds.
 func (d *Display) Glide(now int64) bool {
@@ -261,24 +249,10 @@ func (d *Display) drawPicture(l *draw.List) {
 	p := &d.picture
 	p.draw(l)
 	if first := len(l.Ops); !p.lanes.Empty() {
-		p.model.Lanes(l, d.lanes, p.lanes, d.zoom)
+		p.model.Lanes(l, d.lanes, p.lanes, d.Choice.zoom)
 		l.Scale(first, lanesScale)
 	}
 }
-
-// SetLearn switches between Learn, at a human pace, and Details, with every message.
-func (d *Display) SetLearn(on bool) {
-	if d.learn == on {
-		return
-	}
-	d.learn, d.picture = on, picture{}
-	if !d.isEmpty() {
-		d.FollowAtOnce()
-	}
-}
-
-// Point marks what the viewer points at in the text: the node with an id, or the subjects of a phrase. Either may be "".
-func (d *Display) Point(id, phrase string) { d.picture.pointed, d.lit = d.run.Trace.Lookup(id), phrase }
 
 // Image renders the Learn picture, with any timeline below it, at a width in pixels.
 func (d *Display) Image(p assets.Palette, width float32) *image.RGBA {
@@ -288,13 +262,10 @@ func (d *Display) Image(p assets.Palette, width float32) *image.RGBA {
 	} else {
 		d.drawPicture(&l)
 	}
-	height := d.size.Y
+	height := d.stage.Size.Y
 	if d.hasTimeline() {
 		d.drawTimeline(&l)
-		height = max(height, d.area.Max.Y)
+		height = max(height, d.stage.Lanes.Max.Y)
 	}
-	return raster.Render(&l, p, int(d.size.X), int(height), width/max(d.size.X, 1))
+	return raster.Render(&l, p, int(d.stage.Size.X), int(height), width/max(d.stage.Size.X, 1))
 }
-
-// Width returns the width of the stage in CSS pixels.
-func (d *Display) Width() float32 { return d.size.X }

@@ -1,55 +1,33 @@
 package display
 
 import (
+	"fmt"
+	"slices"
+
 	"tabletop/render/draw"
 	"tabletop/render/view"
+	"tabletop/wasm/internal/protocol"
 )
 
-// racePicture is the sequence diagram on the stage. Placing its labels is slow, so the drawing is cached.
+// racePicture caches the drawing of the stage's race diagram, because placing its labels is slow.
 type racePicture struct {
-	diagram *view.RaceDiagram // nil if no diagram is set
-	drawn   *draw.List        // the cached drawing; nil until it is needed
-	track   view.RaceTrack
-	text    []string
-}
-
-// SetRace shows a diagram on the stage whenever the player rests. With a nil diagram the stage shows the cluster.
-func (d *Display) SetRace(diagram *view.RaceDiagram) {
-	if diagram == nil && d.race.diagram == nil {
-		return
-	}
-	before, _ := d.shareWithRace()
-	d.race = racePicture{diagram: diagram}
-	after, _ := d.shareWithRace()
-	if after != before {
-		d.FollowAtOnce()
-	}
-}
-
-// OfferRacersAt lets the learner click one of the two racers that a stop shows, so that it goes first. With 0 no stop
-// offers that.
-func (d *Display) OfferRacersAt(stop int) {
-	if d.racersAt == stop {
-		return
-	}
-	d.racersAt = stop
-	if !d.isEmpty() {
-		d.Follow()
-	}
+	drawn *draw.List // the cached drawing; nil until it is needed
+	track view.RaceTrack
+	text  []string
 }
 
 // ShowsRace reports whether the stage has a race's diagram now.
 func (d *Display) ShowsRace() bool {
-	return d.race.diagram != nil && d.Learning() && !d.player.Moving()
+	return d.stage.Race != nil && d.stage.Learn && !d.player.Moving()
 }
 
 // shareWithRace divides the stage between the cluster and the race diagram. The cluster's area is empty unless both are
 // shown.
 func (d *Display) shareWithRace() (cluster, diagram draw.Rect) {
-	if d.race.diagram == nil {
+	if d.stage.Race == nil {
 		return cluster, diagram
 	}
-	return d.race.diagram.Share(draw.Rect{Max: d.size}, d.leastLabel)
+	return d.stage.Race.Share(draw.Rect{Max: d.stage.Size}, d.stage.LeastLabel)
 }
 
 // showsCluster reports whether no diagram hides the cluster.
@@ -62,7 +40,7 @@ func (d *Display) drawnRace() *draw.List {
 	if d.race.drawn == nil {
 		d.race.drawn = &draw.List{}
 		_, area := d.shareWithRace()
-		d.race.track = d.race.diagram.Draw(d.race.drawn, area, d.leastLabel)
+		d.race.track = d.stage.Race.Draw(d.race.drawn, area, d.stage.LeastLabel)
 	}
 	return d.race.drawn
 }
@@ -77,20 +55,49 @@ func (d *Display) drawStage(l *draw.List) {
 	}
 }
 
-// RaceTrack returns the area of the race diagram in which the viewer can drag the slider that moves one event in time.
-// It also returns the size of the stage.
-func (d *Display) RaceTrack() (view.RaceTrack, draw.Point) {
-	d.drawnRace()
-	return d.race.track, d.size
-}
-
 // RaceText returns the diagram in sentences, nil if none is shown.
 func (d *Display) RaceText() []string {
 	if !d.ShowsRace() {
 		return nil
 	}
 	if d.race.text == nil {
-		d.race.text = d.race.diagram.Sentences()
+		d.race.text = d.stage.Race.Sentences()
 	}
 	return d.race.text
+}
+
+// DescribeRace describes the race diagram on the stage, or returns nil if there is none.
+func (d *Display) DescribeRace() *protocol.RaceDiagram {
+	diagram := d.stage.Race
+	if !d.ShowsRace() {
+		return nil
+	}
+	out := &protocol.RaceDiagram{Sentences: d.RaceText(), Often: len(diagram.Plots) > 0}
+	if winner, found := diagram.Race.Winner(); found {
+		out.Order = "This comes first: " + diagram.Race.Racers[winner].Text + "."
+	}
+	if diagram.Handle != nil {
+		out.Handle, out.CanShowOften = d.describeHandle(diagram), len(diagram.Race.Racers) > 0
+	}
+	return out
+}
+
+func (d *Display) describeHandle(diagram *view.RaceDiagram) *protocol.Handle {
+	d.drawnRace()
+	track, stage := d.race.track, d.stage.Size
+	shares := func(r draw.Rect) protocol.Box {
+		return protocol.Box{Left: r.Min.X / stage.X, Top: r.Min.Y / stage.Y, Width: r.Dx() / stage.X, Height: r.Dy() / stage.Y}
+	}
+	h := diagram.Handle
+	out := &protocol.Handle{Label: h.Label, ValueText: h.ValueText(), Places: track.Places, Down: track.Down}
+	out.Track, out.Grip = shares(track.Box), shares(track.Grip)
+	position, _ := slices.BinarySearch(h.Positions, h.Value)
+	out.Position = min(position, len(h.Positions)-1)
+	for _, at := range h.Positions {
+		out.Values = append(out.Values, d.run.Scene.Knob.Setting(at).Value)
+	}
+	if len(diagram.Race.Outcomes) > 0 {
+		out.ValueText = fmt.Sprintf("%s. %s", out.ValueText, diagram.Race.Outcomes[0].Text)
+	}
+	return out
 }

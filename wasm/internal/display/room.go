@@ -39,8 +39,8 @@ func (d *Display) RoomBeside(id string, size draw.Point) draw.Point {
 		func(ink draw.Rect) bool { return ink.Intersect(nearby).Empty() })
 
 	best, least := node, float32(math.MaxFloat32)
-	for y := max(node.Y-reach-size.Y, margin); y <= min(node.Y+reach, d.size.Y-size.Y-margin); y += stride {
-		for x := max(node.X-reach-size.X, margin); x <= min(node.X+reach, d.size.X-size.X-margin); x += stride {
+	for y := max(node.Y-reach-size.Y, margin); y <= min(node.Y+reach, d.stage.Size.Y-size.Y-margin); y += stride {
+		for x := max(node.X-reach-size.X, margin); x <= min(node.X+reach, d.stage.Size.X-size.X-margin); x += stride {
 			box := draw.Box(x, y, size.X, size.Y)
 			// Of two places that are equally near, the one that is centred on the node looks as if it belongs to it.
 			cost := distance(node, box) + distance(node, draw.Box(x+size.X/2, y+size.Y/2, 0, 0))/4

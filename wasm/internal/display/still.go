@@ -4,23 +4,19 @@ import "tabletop/render/draw"
 
 // Still is a finished drawing of the stage, which does not keep its run in memory.
 type Still struct {
-	list       draw.List
-	size       draw.Point
-	leastLabel float32
+	Room Room // the room that it was drawn for
+	list draw.List
 }
 
 // Still draws the stage of the Learn layout.
 func (d *Display) Still() *Still {
-	s := &Still{size: d.size, leastLabel: d.leastLabel}
+	s := &Still{Room: d.stage.Room}
 	d.drawStage(&s.list)
 	return s
 }
 
-// Fits reports whether a still was drawn for the stage as it is arranged now.
-func (d *Display) Fits(s *Still) bool { return s.size == d.size && s.leastLabel == d.leastLabel }
-
-// ShowStill has the stage show a still in place of the run, as long as the still fits. With nil it shows the run.
-func (d *Display) ShowStill(s *Still) { d.still = s }
+// Draw appends the drawing to a display list.
+func (s *Still) Draw(l *draw.List) { appendList(l, &s.list) }
 
 func appendList(to, more *draw.List) {
 	for _, op := range more.Ops {

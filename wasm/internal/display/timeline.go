@@ -10,13 +10,11 @@ import (
 )
 
 // hasTimeline reports whether the timeline of what clients got takes the place of the lanes.
-func (d *Display) hasTimeline() bool {
-	return !d.isEmpty() && d.Learning() && d.run.Growing()
-}
+func (p *Pane) hasTimeline() bool { return p.stage.Learn && p.run.Growing() }
 
 func (d *Display) drawTimeline(l *draw.List) {
-	if d.hasTimeline() && !d.area.Empty() {
-		d.model.Timeline(l, d.currentTimeline(), d.area)
+	if d.hasTimeline() && !d.stage.Lanes.Empty() {
+		d.model.Timeline(l, d.currentTimeline(), d.stage.Lanes)
 	}
 }
 
@@ -25,7 +23,7 @@ func (d *Display) TimelineTime(share float32) trace.Time {
 	if !d.hasTimeline() {
 		return 0
 	}
-	return d.currentTimeline().TimeAt(d.area, d.area.Min.X+share*d.area.Dx())
+	return d.currentTimeline().TimeAt(d.stage.Lanes, d.stage.Lanes.Min.X+share*d.stage.Lanes.Dx())
 }
 
 // TimelineText returns a sentence for each row of the timeline.

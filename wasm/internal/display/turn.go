@@ -1,91 +1,52 @@
 package display
 
 import (
-	"errors"
 	"slices"
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
+	"tabletop/engine/trace/query"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 )
 
 // Task returns the command that the learner is asked to give at the player's position, or nil.
-func (d *Display) Task() *scenes.Turn {
-	n := d.player.StopReached()
-	hasLeftStop := d.player.Playing() || d.player.StopInSight() > n
-	if n == 0 || d.run.Growing() || hasLeftStop {
+func (p *Pane) Task() *scenes.Turn {
+	n := p.player.StopReached()
+	hasLeftStop := p.player.Playing() || p.player.StopInSight() > n
+	if n == 0 || p.run.Growing() || hasLeftStop {
 		return nil
 	}
-	if b, _ := d.player.Branch(); b.Stops[n-1] != d.player.Cursor().Event() {
+	if b, _ := p.player.Branch(); b.Stops[n-1] != p.player.Cursor().Event() {
 		return nil
 	}
 	// Ask for no command on a closing card, or at the last stop that Learn shows, from which Step leads to the ending.
-	if d.picture.recalled > 0 || d.Learning() && n == d.run.PathEnd() {
+	if p.stage.Recalled > 0 || p.stage.Learn && n == p.run.PathEnd() {
 		return nil
 	}
-	return d.run.Stops[n-1].Turn
+	return p.run.Stops[n-1].Turn
 }
 
-func (d *Display) describeTurn() *protocol.Turn {
-	turn := d.Task()
+func (p *Pane) describeTurn() *protocol.Turn {
+	turn := p.Task()
 	if turn == nil {
 		return nil
 	}
 	out := &protocol.Turn{Text: turn.Text, Command: turn.Command.String(), Nodes: []string{},
-		Drag: d.dragged(turn), Hinted: d.isHinted(turn)}
-	for _, n := range d.targets(turn) {
-		out.Nodes = append(out.Nodes, d.run.Trace.Node(n).ID)
+		Drag: dragged(turn, p.State()), Hinted: p.isHinted(turn)}
+	for _, n := range targets(turn, p.State(), p.run.Trace) {
+		out.Nodes = append(out.Nodes, p.run.Trace.Node(n).ID)
 	}
 	return out
 }
 
-// Hint highlights the nodes that the learner's current task is about.
-func (d *Display) Hint() error {
-	turn := d.Task()
-	if turn == nil {
-		return errors.New("hint: it is not the learner's turn")
-	}
-	d.hinted = turn
-	return nil
-}
-
-// AlwaysHint turns on the hint for every task, because an audience cannot click to ask for one.
-func (d *Display) AlwaysHint(on bool) {
-	if d.alwaysHints != on {
-		d.alwaysHints = on
-		if !d.isEmpty() {
-			d.FollowAtOnce()
-		}
-	}
-}
-
-func (d *Display) isHinted(turn *scenes.Turn) bool { return d.alwaysHints || d.hinted == turn }
-
-// targets returns the nodes to act on for a task. A request names no node, so its target is the client.
-func (d *Display) targets(turn *scenes.Turn) []trace.NodeID {
-	if len(turn.Nodes) > 0 {
-		return turn.Nodes
-	}
-	state := d.model.State()
-	clients := slices.DeleteFunc(state.NodesOf(trace.Client), func(n trace.NodeID) bool { return !state.EverCalls(n) })
-	named := slices.IndexFunc(clients, func(n trace.NodeID) bool {
-		return slices.Contains(turn.Command.Args, "by="+d.run.Trace.Node(n).ID)
-	})
-	return clients[max(named, 0):min(len(clients), max(named, 0)+1)]
-}
-
-// dragged reports whether the learner gives the requested command by drawing a line across the stage. That holds for
-// partitions, except in a cluster with tablet servers, where no straight line cuts off a single master.
-func (d *Display) dragged(turn *scenes.Turn) bool {
-	return divides(turn.Command) && len(d.model.State().NodesOf(trace.TabletServer)) == 0
-}
+func (p *Pane) isHinted(turn *scenes.Turn) bool { return p.stage.Hints || p.Choice.hinted == turn }
 
 // ShowsOneServer reports whether the picture has only clients besides one node.
-func (d *Display) ShowsOneServer() bool {
+func (p *Pane) ShowsOneServer() bool {
 	servers := 0
-	for _, place := range d.picture.layout.Places {
+	for _, place := range p.picture.layout.Places {
 		if place.Kind != trace.Client {
 			servers++
 		}
@@ -96,9 +57,27 @@ func (d *Display) ShowsOneServer() bool {
 // divides reports whether a command partitions the cluster as a line across the stage does.
 func divides(c engine.Command) bool { return c.Verb == fault.Split || c.Verb == fault.Isolate }
 
+// targets returns the nodes to act on for a task. A request names no node, so its target is the client.
+func targets(turn *scenes.Turn, state query.State, t *trace.Trace) []trace.NodeID {
+	if len(turn.Nodes) > 0 {
+		return turn.Nodes
+	}
+	clients := slices.DeleteFunc(state.NodesOf(trace.Client), func(n trace.NodeID) bool { return !state.EverCalls(n) })
+	named := slices.IndexFunc(clients, func(n trace.NodeID) bool {
+		return slices.Contains(turn.Command.Args, "by="+t.Node(n).ID)
+	})
+	return clients[max(named, 0):min(len(clients), max(named, 0)+1)]
+}
+
+// dragged reports whether the learner gives the requested command by drawing a line across the stage. That holds for
+// partitions, except in a cluster with tablet servers, where no straight line cuts off a single master.
+func dragged(turn *scenes.Turn, state query.State) bool {
+	return divides(turn.Command) && len(state.NodesOf(trace.TabletServer)) == 0
+}
+
 // IsTurn reports whether a command is the one that the learner is asked to give, in any of its forms.
-func (d *Display) IsTurn(text string) bool {
-	turn := d.Task()
+func (p *Pane) IsTurn(text string) bool {
+	turn := p.Task()
 	given, err := engine.ParseCommand(text)
 	if turn == nil || err != nil {
 		return false
@@ -109,9 +88,9 @@ func (d *Display) IsTurn(text string) bool {
 	}
 	if divides(want) { // Naming the nodes on either side gives the same partition.
 		var same, other int
-		servers := d.model.State().NodesOf(trace.Master, trace.Member, trace.TabletServer)
+		servers := p.model.State().NodesOf(trace.Master, trace.Member, trace.TabletServer)
 		for _, n := range servers {
-			if id := d.run.Trace.Node(n).ID; slices.Contains(given.Args, id) == slices.Contains(want.Args, id) {
+			if id := p.run.Trace.Node(n).ID; slices.Contains(given.Args, id) == slices.Contains(want.Args, id) {
 				same++
 			} else {
 				other++

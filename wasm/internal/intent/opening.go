@@ -1,80 +1,81 @@
 package intent
 
 import (
+	"encoding/json"
+	"errors"
+	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 
 	"tabletop/engine/trace"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 )
 
-// Opening names a run and everything that was done in it. Its fields have the meaning that they have in protocol.Intent.
+// Opening names a run and everything that was done in it.
 type Opening struct {
-	Scene string
-	File  string
-	Files []protocol.File
-	Logs  *int
+	Scene string          `json:"scene"`
+	File  string          `json:"file"` // the name of the file that the run was opened from
+	Files []protocol.File `json:"files"`
+	Logs  *int            `json:"logs"` // the number that Library.Receive gave the imported logs
 
-	Variant  string
-	Seed     string // empty for the scene's own
-	Settings map[string]string
+	Variant  string          `json:"variant"`
+	Seed     Word            `json:"seed"` // empty for the scene's own
+	Settings map[string]Word `json:"settings"`
 
-	Acts  []protocol.Act
-	From  string
-	Do    []string
-	Until string
+	Acts  []protocol.Act `json:"acts"`
+	From  string         `json:"from"`  // the position at which a live run left its script, such as "276@3.2s"
+	Do    []string       `json:"do"`    // the live run's actions, such as "3.2s+1 crash A"
+	Until string         `json:"until"` // the position that the live run had reached
 
-	Beside string
-	Show   string
+	Beside string `json:"beside"` // the variant to show beside the run
+	Show   string `json:"show"`   // the chosen diagram and its nodes, such as "map M1 M2"
 }
 
-// OpeningOf reads the fields of the intent "open".
-func OpeningOf(x protocol.Intent) (Opening, error) {
-	if x.Seed != nil {
-		if _, err := Seed(x.Seed); err != nil {
-			return Opening{}, err
-		}
-	}
-	settings := map[string]string{}
-	for key, value := range x.Settings {
-		settings[key] = Text(value)
-	}
-	return Opening{
-		Scene: x.Scene, File: x.File, Files: x.Files, Logs: x.Logs,
-		Variant: x.Variant, Seed: Text(x.Seed), Settings: settings,
-		Acts: x.Acts, From: x.From, Do: x.Do, Until: x.Until,
-		Beside: x.Beside, Show: x.Show,
-	}, nil
-}
-
-// Encode is the reverse of OpeningOf. The page sends the resulting intent back once it has fetched the files that a
-// link needs.
-func (o Opening) Encode() protocol.Intent {
-	x := protocol.Intent{
-		Type:  "open",
-		Scene: o.Scene, File: o.File, Files: o.Files, Logs: o.Logs,
-		Variant: o.Variant, Settings: map[string]any{},
-		Acts: o.Acts, From: o.From, Do: o.Do, Until: o.Until,
-		Beside: o.Beside, Show: o.Show,
-	}
-	if o.Seed != "" {
-		x.Seed = o.Seed
-	}
-	for key, value := range o.Settings {
-		x.Settings[key] = value
-	}
-	return x
-}
+// HasActions reports whether the user has given commands in the run, or has let it go on.
+func (o Opening) HasActions() bool { return len(o.Acts) > 0 || len(o.Do) > 0 || o.Until != "" }
 
 // Options returns the variant, seed and settings to run the scene with.
 func (o Opening) Options() (options scenes.Options, err error) {
 	options.Variant = o.Variant
 	for _, key := range slices.Sorted(maps.Keys(o.Settings)) {
-		options.Settings = append(options.Settings, trace.Setting{Key: key, Value: o.Settings[key]})
+		options.Settings = append(options.Settings, trace.Setting{Key: key, Value: string(o.Settings[key])})
 	}
-	if o.Seed != "" {
-		options.Seed, err = Seed(o.Seed)
-	}
+	options.Seed, err = o.Seed.Seed()
 	return options, err
+}
+
+// Word is text, a number, true or false, as it would be typed on the command line.
+type Word string
+
+// UnmarshalJSON keeps all digits of a number.
+func (w *Word) UnmarshalJSON(text []byte) error {
+	switch text[0] {
+	case '"', 'n':
+		return json.Unmarshal(text, (*string)(w))
+	case '{', '[':
+		return errors.New("not a word")
+	}
+	*w = Word(text)
+	return nil
+}
+
+// Seed returns the word as a seed, or 0 if it is empty. It rejects a number that JavaScript would round to another seed.
+func (w Word) Seed() (uint64, error) {
+	const largest uint64 = 1<<53 - 1
+	seed, err := strconv.ParseUint(string(w), 10, 64)
+	if w != "" && (err != nil || seed < 1 || seed > largest) {
+		return 0, fmt.Errorf("seed %s: a whole number from 1 to %d is expected", w, largest)
+	}
+	return seed, nil
+}
+
+// Words returns settings in the form of an Opening.
+func Words(settings []trace.Setting) map[string]Word {
+	all := map[string]Word{}
+	for _, set := range settings {
+		all[set.Key] = Word(set.Value)
+	}
+	return all
 }

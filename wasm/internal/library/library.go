@@ -6,12 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
+	"reflect"
 	"slices"
 	"strings"
 
 	"tabletop/engine"
-	"tabletop/engine/trace"
 	"tabletop/internal/chapter"
 	"tabletop/internal/text/spelling"
 	"tabletop/scenes"
@@ -24,10 +23,14 @@ import (
 type Library struct {
 	catalogue []entry
 	received  map[int]*runs.Capture
-	imports   int                              // how many imports have been received
-	played    map[string]*runs.Capture         // the logs that were opened last, by the id of their scene (empty for none)
-	kept      map[string]*runs.Capture         // the logs of a course's recorded lessons, by scene id
-	edits     map[runs.LessonKey]*trace.Lesson // the stops of incidents, as the user has changed them
+	imports   int                      // how many imports have been received
+	played    map[string]*runs.Capture // the logs that were opened last, by the id of their scene (empty for none)
+	kept      map[string]*runs.Capture // the logs of a course's recorded lessons, by scene id
+
+	Edits Edits
+
+	lastRun     *runs.Scripted
+	lastOptions scenes.Options
 }
 
 // entry is a scene that can be opened.
@@ -172,20 +175,16 @@ func (l *Library) CloseLogs() { l.played = nil }
 // LogsOf returns the logs of a recorded scene, or nil if they have not been read.
 func (l *Library) LogsOf(scene string) *runs.Capture { return cmp.Or(l.played[scene], l.kept[scene]) }
 
-// KeepEdits remembers an incident's stops as the user has changed them.
-func (l *Library) KeepEdits(r *runs.Imported, lesson *trace.Lesson) {
-	edits := map[runs.LessonKey]*trace.Lesson{}
-	maps.Copy(edits, l.edits)
-	edits[r.Key] = lesson
-	l.edits = edits
-}
-
-// AsEdited returns a run with the changes that the user has made to its stops.
-func (l *Library) AsEdited(r *runs.Imported) *runs.Imported {
-	if edited := l.edits[r.Key]; edited != nil && r.Original != nil {
-		return r.WithLesson(edited)
+// RunScript runs a scene to its end. It remembers the last run, because most places that are opened are in that one.
+func (l *Library) RunScript(sc *scenes.Scene, o scenes.Options) (*runs.Scripted, error) {
+	if l.lastRun == nil || l.lastRun.Scene != sc || !reflect.DeepEqual(o, l.lastOptions) {
+		run, err := runs.RunScript(sc, o)
+		if err != nil {
+			return nil, err
+		}
+		l.lastRun, l.lastOptions = run, o
 	}
-	return r
+	return l.lastRun, nil
 }
 
 // OwnTexts returns the source text of each of the user's scenes.

@@ -12,31 +12,29 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/mesh"
 	"tabletop/wasm/internal/live"
-	"tabletop/wasm/internal/protocol"
-	"tabletop/wasm/internal/session"
 )
 
 // longRun returns kudu-live after 10 simulated minutes, and a function that asks for what the page needs to paint a frame.
 func longRun(b *testing.B) (n *Navigator, paint func()) {
-	n = New(session.New())
-	n.session.Display.Arrange(draw.Point{X: 1280, Y: 390}, draw.Box(0, 390, 1280, 130))
-	require.Empty(b, n.Do(protocol.Intent{Type: "open", Scene: "kudu-live"}).Error)
-	require.Empty(b, n.Do(protocol.Intent{Type: "seek", AtUs: new(trace.Time(600e6))}).Error)
-	require.Empty(b, n.Do(protocol.Intent{Type: "play"}).Error)
+	n = New()
+	n.Arrange(draw.Point{X: 1280, Y: 390}, draw.Box(0, 390, 1280, 130), 0)
+	require.Empty(b, n.Do(script{Type: "open", Scene: "kudu-live"}).Error)
+	require.Empty(b, n.Do(script{Type: "seek", AtUs: new(trace.Time(600e6))}).Error)
+	require.Empty(b, n.Do(script{Type: "play"}).Error)
 	var list draw.List
 	revision := 0
 	triangles := mesh.New(assets.Dark())
 	paint = func() {
-		place := n.Place()
+		place := n.ShortState()
 		asked := []any{place, n.View()}
 		if place.Revision != revision {
 			revision = place.Revision
-			asked = append(asked, n.Lesson(), n.session.Menus().Requests("", ""))
+			asked = append(asked, n.Lesson(), n.Session().Menus().Requests("", ""))
 		}
 		_, err := json.Marshal(asked)
 		require.NoError(b, err)
 		list.Reset()
-		n.session.Display.Draw(&list)
+		n.Draw(&list)
 		triangles.Build(&list, 1280, 520, 1)
 	}
 	paint()
@@ -46,8 +44,8 @@ func longRun(b *testing.B) (n *Navigator, paint func()) {
 func BenchmarkLiveAction(b *testing.B) {
 	n, paint := longRun(b)
 	for b.Loop() {
-		pauseOrResume := n.session.Menus().Common("ts-2")[0]
-		require.Empty(b, n.Do(protocol.Intent{Type: "act", Text: pauseOrResume.Command, Animate: true}).Error)
+		pauseOrResume := n.Session().Menus().Common("ts-2")[0]
+		require.Empty(b, n.Do(script{Type: "act", Text: pauseOrResume.Command, Animate: true}).Error)
 		paint()
 	}
 }
@@ -55,7 +53,7 @@ func BenchmarkLiveAction(b *testing.B) {
 func BenchmarkLiveFrame(b *testing.B) {
 	n, paint := longRun(b)
 	for now := int64(1); b.Loop(); now += 16_667 {
-		n.session.Tick(now)
+		n.Tick(now)
 		paint()
 	}
 }
@@ -65,15 +63,15 @@ func BenchmarkLiveRun(b *testing.B) {
 	for b.Loop() {
 		n, paint := longRun(b)
 		for at := trace.Time(900e6); at <= live.MaxTime; at += 300e6 {
-			require.Empty(b, n.Do(protocol.Intent{Type: "seek", AtUs: &at}).Error)
+			require.Empty(b, n.Do(script{Type: "seek", AtUs: &at}).Error)
 			paint()
 		}
 		var memory runtime.MemStats
 		runtime.GC()
 		runtime.ReadMemStats(&memory)
-		require.Equal(b, live.MaxTime, n.Place().AtUs)
+		require.Equal(b, live.MaxTime, n.ShortState().AtUs)
 		b.ReportMetric(float64(memory.HeapAlloc)/1e6, "live-MB")
-		b.ReportMetric(float64(n.Place().Events), "events")
+		b.ReportMetric(float64(n.ShortState().Events), "events")
 	}
 }
 
@@ -81,18 +79,18 @@ func BenchmarkLiveRun(b *testing.B) {
 func BenchmarkDrag(b *testing.B) {
 	for _, id := range []string{"kudu-3266", "cassandra-echo-race", "soft-state", "kudu-server-dies"} {
 		b.Run(id, func(b *testing.B) {
-			n := New(session.New())
-			n.session.Display.Arrange(draw.Point{X: 1280, Y: 540}, draw.Rect{})
-			require.Empty(b, n.Do(protocol.Intent{Type: "open", Scene: id}).Error)
-			require.Empty(b, n.Do(protocol.Intent{Type: "drag"}).Error)
+			n := New()
+			n.Arrange(draw.Point{X: 1280, Y: 540}, draw.Rect{}, 0)
+			require.Empty(b, n.Do(script{Type: "open", Scene: id}).Error)
+			require.Empty(b, n.Do(script{Type: "drag"}).Error)
 			values := n.View().Race.Handle.Values
 			var list draw.List
 			for i := 0; b.Loop(); i++ {
-				require.Empty(b, n.Do(protocol.Intent{Type: "drag", Value: values[i%len(values)]}).Error)
-				_, err := json.Marshal([]any{n.Place(), n.View(), n.Lesson()})
+				require.Empty(b, n.Do(script{Type: "drag", Value: values[i%len(values)]}).Error)
+				_, err := json.Marshal([]any{n.ShortState(), n.View(), n.Lesson()})
 				require.NoError(b, err)
 				list.Reset()
-				n.session.Display.Draw(&list)
+				n.Draw(&list)
 			}
 		})
 	}

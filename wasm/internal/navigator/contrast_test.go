@@ -6,11 +6,12 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/teaching/compare"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/scenes"
-	"tabletop/wasm/internal/protocol"
 )
 
 // leaders names the main group's leaders in order, up to an event.
@@ -34,20 +35,20 @@ func TestKnobsKeepTheLessonsRolesAndTheirRacersAgreeWithTheOutcome(t *testing.T)
 			testsize.NeedsFullExcept(t, "kudu-3266")
 			t.Parallel()
 			n := learning(t, sc.ID)
-			lesson := n.session.Run()
+			lesson := n.Session().Data().Run
 			check := func(value string) {
-				run := n.session.Run()
+				run := n.Session().Data().Run
 				assert.True(t, run.Roles.Match(lesson.Roles), "%s: %v", value, run.Roles)
 				taught := leaders(lesson, trace.EventID(len(lesson.Trace.Events)-1))
 				stop := run.KnobStop() - 1
 				drawn := run.StopEvents()[stop] - run.Stops[stop].Focus().Moved
 				assert.Contains(t, taught, leaders(run, drawn), value)
-				if winner, found := n.diagram.Race.Winner(); found {
+				if winner, found := n.stage.Race.Race.Winner(); found {
 					assert.Equal(t, run.Bad, winner == 0, "%s, seed %d: %v", value, run.Seed, n.View().Race.Sentences)
 				}
 			}
 			for _, value := range sc.Knob.Values {
-				do(t, n, protocol.Intent{Type: "knob", Value: value})
+				do(t, n, script{Type: "knob", Value: value})
 				check(value)
 			}
 			// Without roles, no seed can assign them differently.
@@ -56,10 +57,10 @@ func TestKnobsKeepTheLessonsRolesAndTheirRacersAgreeWithTheOutcome(t *testing.T)
 			}
 			countAll(t, n)
 			for _, value := range sc.Knob.Values {
-				do(t, n, protocol.Intent{Type: "knob", Value: value})
+				do(t, n, script{Type: "knob", Value: value})
 				check(value)
-				if other := n.Place().Knob.Other; other != 0 {
-					do(t, n, protocol.Intent{Type: "knob", Value: value, Seed: other})
+				if other := n.ShortState().Knob.Other; other != 0 {
+					do(t, n, script{Type: "knob", Value: value, Seed: other})
 					check(value)
 				}
 			}
@@ -69,23 +70,23 @@ func TestKnobsKeepTheLessonsRolesAndTheirRacersAgreeWithTheOutcome(t *testing.T)
 
 func TestTheKnobAndTheCuresCountTheSameRuns(t *testing.T) {
 	testsize.NeedsFull(t)
-	n := learning(t, "kudu-3266&cure=clock-lease")
+	n, roles := learning(t, "kudu-3266&cure=clock-lease"), learning(t, "kudu-3266").Session().Data().Roles
 	countAll(t, n)
-	cure := n.Place().Cure
+	cure := n.ShortState().Cure
 	assert.Contains(t, cure.Price, "assumes that the leader's clock")
 	bad := slices.DeleteFunc(cure.Original.Bad[:100], func(bad bool) bool { return !bad })
-	do(t, n, protocol.Intent{Type: "knob", Value: "0s"})
-	for n.counter.Run(n.knobDemand([]string{"0s"}), func() bool { return true }) {
-		continue
+	do(t, n, script{Type: "knob", Value: "0s"})
+	for n.ShortState().Knob.Bars[0].Runs < compare.KnobRuns {
+		require.True(t, n.Count(func() bool { return true }))
 	}
-	assert.Len(t, bad, n.Place().Knob.Bars[0].Bad)
+	assert.Len(t, bad, n.ShortState().Knob.Bars[0].Bad)
 
-	for _, change := range n.scene().Changes() {
-		do(t, n, protocol.Intent{Type: "cure", Variant: change.ID})
-		assert.True(t, n.trial.cure.Original.Run.Bad, change.ID)
-		assert.True(t, n.trial.cure.Changed.Run.Roles.Match(n.trial.roles), change.ID)
-		assert.Equal(t, n.scene().Knob.WithText, n.Place().Cure.Conditions)
+	for _, change := range n.Session().Tree.Scene.Changes() {
+		do(t, n, script{Type: "cure", Variant: change.ID})
+		assert.True(t, shownCure(n).Original.Run.Bad, change.ID)
+		assert.True(t, shownCure(n).Changed.Run.Roles.Match(roles), change.ID)
+		assert.Equal(t, n.Session().Tree.Scene.Knob.WithText, n.ShortState().Cure.Conditions)
 	}
-	do(t, n, protocol.Intent{Type: "cure", Variant: "read-index", Seed: 1})
-	assert.Equal(t, "In this run B has the role that A has in the lesson.", n.Place().Cure.Conditions)
+	do(t, n, script{Type: "cure", Variant: "read-index", Seed: 1})
+	assert.Equal(t, "In this run B has the role that A has in the lesson.", n.ShortState().Cure.Conditions)
 }

@@ -11,6 +11,7 @@ import (
 	"tabletop/internal/teaching/compare"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/lesson"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -18,28 +19,28 @@ func TestTheCensusCountsWhatARunEndsAs(t *testing.T) {
 	testsize.NeedsFull(t)
 	t.Parallel()
 	n := learning(t, "kudu-3266&set=client:connected")
-	do(t, n, protocol.Intent{Type: "learn", On: false})
+	do(t, n, script{Type: "learn", On: false})
 	require.True(t, n.NextJob().Idle)
 	require.True(t, n.Count(func() bool { return false }))
-	assert.Equal(t, 1, n.Census().Done, "a slice has at least one seed")
-	assert.Contains(t, n.Census().Settings, "machine slow-build")
+	assert.Equal(t, 1, lesson.Census(n.Session(), n.Page.Counter).Done, "a slice has at least one seed")
+	assert.Contains(t, lesson.Census(n.Session(), n.Page.Counter).Settings, "machine slow-build")
 
 	countAll(t, n)
 	anomalies := 0
-	for seed := uint64(1); seed <= sweepSeeds; seed++ {
-		sample, err := n.scene().Measure(scenes.Options{Seed: seed, Settings: n.scene().Knob.With})
+	for seed := uint64(1); seed <= 1000; seed++ {
+		sample, err := n.Session().Tree.Scene.Measure(scenes.Options{Seed: seed, Settings: n.Session().Tree.Scene.Knob.With})
 		require.NoError(t, err)
-		if sample.Outcome == n.session.Run().Outcome {
+		if sample.Outcome == n.Session().Data().Run.Outcome {
 			anomalies++
 		}
 	}
-	assert.Equal(t, anomalies, n.Census().Same)
+	assert.Equal(t, anomalies, lesson.Census(n.Session(), n.Page.Counter).Same)
 
-	do(t, n, protocol.Intent{Type: "cure", Variant: "read-index"})
-	assert.Equal(t, "160 of 200 runs", n.Place().Cure.Original.Share, "a cure uses the same seeds, and only its first")
-	do(t, n, protocol.Intent{Type: "learn", On: false})
-	assert.Zero(t, n.Census().Done, "another variant has a count of its own")
-	assert.Nil(t, learning(t, "sandbox").Census())
+	do(t, n, script{Type: "cure", Variant: "read-index"})
+	assert.Equal(t, "160 of 200 runs", n.ShortState().Cure.Original.Share, "a cure uses the same seeds, and only its first")
+	do(t, n, script{Type: "learn", On: false})
+	assert.Zero(t, lesson.Census(n.Session(), n.Page.Counter).Done, "another variant has a count of its own")
+	assert.Nil(t, lesson.Census(learning(t, "sandbox").Session(), n.Page.Counter))
 }
 
 // Step picks a lesson's cures from a single run of each variant, so the full counts must agree with that.
@@ -53,21 +54,25 @@ func TestTheCuresThatStepShowsAreThoseThatTheCountsConfirm(t *testing.T) {
 			continue
 		}
 		n := learning(t, sc.ID)
-		lesson, err := n.scene().Run(scenes.Options{})
+		lesson, err := n.Session().Tree.Scene.Run(scenes.Options{})
 		require.NoError(t, err)
 		require.True(t, lesson.AsDocumented, sc.ID)
-		for _, variant := range n.candidates() {
-			do(t, n, protocol.Intent{Type: "cure", Variant: variant})
+		for _, v := range lesson.Scene.Changes() {
+			variant := v.ID
+			do(t, n, script{Type: "cure", Variant: variant})
 			countAll(t, n)
-			counted := impact.Of(n.countsOf(n.scene().DefaultVariant).Bad(), n.countsOf(variant).Bad(), compare.PairRuns)
+			bad := func(side protocol.Side) int {
+				return len(slices.DeleteFunc(side.Bad, func(bad bool) bool { return !bad }))
+			}
+			counted := impact.Of(bad(n.ShortState().Cure.Original), bad(n.ShortState().Cure.Changed), compare.PairRuns)
 			isTooRare := counted == impact.Unclear || counted == impact.NotNeeded
-			if isTooRare && slices.Contains(n.cures(), variant) {
-				counted = impactOnARareFailure(t, n.scene(), variant)
+			if isTooRare && slices.Contains(curesOf(t, n), variant) {
+				counted = impactOnARareFailure(t, n.Session().Tree.Scene, variant)
 			}
 			if counted == impact.Cures {
 				cures++
 			}
-			assert.Equal(t, counted == impact.Cures && !n.isLuck(variant), slices.Contains(n.cures(), variant),
+			assert.Equal(t, counted == impact.Cures && !v.Luck, slices.Contains(curesOf(t, n), variant),
 				"%s %s", sc.ID, variant)
 		}
 	}
@@ -97,12 +102,12 @@ func TestWorkersShareTheSeedsAndFinishInAnyOrder(t *testing.T) {
 
 	for i, job := range slices.Backward(running) {
 		var err error
-		job.Results, err = compare.Count(n.scene(), scenes.Options{Variant: job.Variant}, job.First, job.Seeds)
+		job.Results, err = compare.Count(n.Session().Tree.Scene, scenes.Options{Variant: job.Variant}, job.First, job.Seeds)
 		require.NoError(t, err)
-		do(t, n, protocol.Intent{Type: "counted", Job: job})
+		do(t, n, script{Type: "counted", Job: job})
 		assert.Nil(t, n.NextJob(running[:i]...))
 	}
 	alone := learning(t, "keeping-copies&cure=ask-majority")
 	countAll(t, alone)
-	assert.Equal(t, alone.Place().Cure, n.Place().Cure)
+	assert.Equal(t, alone.ShortState().Cure, n.ShortState().Cure)
 }

@@ -21,20 +21,20 @@ func TestEachLessonLeadsToTheNextAndTheLastToTheResults(t *testing.T) {
 	n := learning(t, "drill-kudu&seed=3")
 	chain := func(first string, most int) []string {
 		ids := []string{first}
-		for next := n.course.After(first).Next; next != nil && len(ids) < most; next = n.course.After(next.ID).Next {
+		for next := n.Page.Course.After(first).Next; next != nil && len(ids) < most; next = n.Page.Course.After(next.ID).Next {
 			ids = append(ids, next.ID)
 		}
 		return ids
 	}
 	assert.Equal(t, chapter.CorePath(), chain("keeping-copies", 100))
-	assert.True(t, n.course.After("cassandra-echo-race").EndsCourse)
-	assert.Equal(t, "failover", n.course.After("soft-state").Next.ID)
-	assert.True(t, n.course.After("keeping-copies").Announced)
+	assert.True(t, n.Page.Course.After("cassandra-echo-race").EndsCourse)
+	assert.Equal(t, "failover", n.Page.Course.After("soft-state").Next.ID)
+	assert.True(t, n.Page.Course.After("keeping-copies").Announced)
 
 	chosen := []string{"keeping-copies", "soft-state"}
-	do(t, n, protocol.Intent{Type: "course", List: chosen})
+	do(t, n, script{Type: "course", List: chosen})
 	assert.Equal(t, chosen, chain("keeping-copies", 100))
-	assert.False(t, n.course.After("keeping-copies").Announced, "its last words are about elections")
+	assert.False(t, n.Page.Course.After("keeping-copies").Announced, "its last words are about elections")
 	follow(t, n, "#scene=soft-state&screen=remember", nil)
 	assert.Equal(t, []string{"course-end"}, pressAll(t, n, "next"))
 	assert.Equal(t, protocol.Score{Got: 1, Of: 2}, n.Results(`{"done": ["soft-state", "drill"]}`).Lessons)
@@ -42,12 +42,12 @@ func TestEachLessonLeadsToTheNextAndTheLastToTheResults(t *testing.T) {
 
 func TestARetiredLessonOpensAndCountsForItsSuccessor(t *testing.T) {
 	n := learning(t, "why-replicate")
-	assert.Equal(t, "keeping-copies", n.Place().Scene)
-	assert.Contains(t, n.Address().String(), "scene=keeping-copies")
+	assert.Equal(t, "keeping-copies", n.ShortState().Scene)
+	assert.Contains(t, n.Place().String(), "scene=keeping-copies")
 	assert.Equal(t, chapter.CorePath()[1], n.View().Onward.Next.ID)
 	assert.True(t, n.View().Onward.Announced)
 	assert.Equal(t, protocol.Score{Got: 1, Of: 16}, n.Results(`{"done": ["why-replicate"]}`).Lessons)
-	assert.Equal(t, "cassandra-two-rings", learning(t, "CASSANDRA-17461").Place().Scene, "a ticket opens its first lesson")
+	assert.Equal(t, "cassandra-two-rings", learning(t, "CASSANDRA-17461").ShortState().Scene, "a ticket opens its first lesson")
 }
 
 func TestTheHeaderKnowsALessonsPlaceInTheCourse(t *testing.T) {
@@ -74,7 +74,7 @@ func TestGuessesInARetiredLessonKeepTheirGradesAndLeadToItsSuccessor(t *testing.
 			require.NoError(t, err)
 			return n.Results(string(stored))
 		}
-		want := protocol.Graded{Scene: "keeping-copies", Title: learning(t, "keeping-copies").scene().Title,
+		want := protocol.Graded{Scene: "keeping-copies", Title: learning(t, "keeping-copies").Session().Tree.Scene.Title,
 			Question: "What must B and C agree on, so that their copies stay alike?", Answer: "Which write comes last."}
 		assert.Equal(t, protocol.Score{Got: 1, Of: 1}, results(right).Guesses)
 		assert.Equal(t, []protocol.Graded{want}, results(right).Right)
@@ -145,36 +145,36 @@ func TestALearnerAndTheirTrainerSeeTheSameScore(t *testing.T) {
 
 func TestTheCourseOpensALessonWithItsVictim(t *testing.T) {
 	n := learning(t, "kudu-1353-stuck-alter")
-	assert.Equal(t, "today", n.course.After("kudu-1353-stuck-alter").Next.Opens)
+	assert.Equal(t, "today", n.Page.Course.After("kudu-1353-stuck-alter").Next.Opens)
 
 	follow(t, n, "#scene=create-through-failover&variant=today&at=6", nil)
-	assert.Contains(t, n.Place().Caption, "already exists")
+	assert.Contains(t, n.ShortState().Caption, "already exists")
 	assert.True(t, n.Lesson().Original, "so that guesses count")
 	do(t, n, next)
-	cure := n.Place().Cure
+	cure := n.ShortState().Cure
 	require.NotNil(t, cure)
 	assert.Equal(t, []string{"today", "result-cache"}, []string{cure.Original.Variant, cure.Changed.Variant})
 
-	reloaded := visit(t, desktop, n.Address().String())
+	reloaded := visit(t, desktop, n.Place().String())
 	assert.Equal(t, placeOf(n), placeOf(reloaded))
 
 	for _, released := range []string{"&cure=today", "&variant=today&cure=today&tried=today"} {
-		cure := visit(t, desktop, "#scene=create-through-failover"+released).Place().Cure
+		cure := visit(t, desktop, "#scene=create-through-failover"+released).ShortState().Cure
 		require.NotNil(t, cure, released)
 		assert.Equal(t, []string{"default", "today"}, []string{cure.Original.Variant, cure.Changed.Variant}, released)
 	}
 
-	do(t, n, protocol.Intent{Type: "course", List: []string{"kudu-1353-stuck-alter", "create-through-failover"}})
-	assert.Empty(t, n.course.After("kudu-1353-stuck-alter").Next.Opens, "a trainer's course has the default variant")
+	do(t, n, script{Type: "course", List: []string{"kudu-1353-stuck-alter", "create-through-failover"}})
+	assert.Empty(t, n.Page.Course.After("kudu-1353-stuck-alter").Next.Opens, "a trainer's course has the default variant")
 }
 
 func TestATurnIsMarkedOnlyAfterAHint(t *testing.T) {
 	n := learning(t, "kudu-422-masters&at=1")
-	assert.False(t, n.Place().Turn.Hinted)
-	do(t, n, protocol.Intent{Type: "hint"})
-	assert.True(t, n.Place().Turn.Hinted)
+	assert.False(t, n.ShortState().Turn.Hinted)
+	do(t, n, script{Type: "hint"})
+	assert.True(t, n.ShortState().Turn.Hinted)
 	do(t, n, next)
-	assert.Contains(t, n.Do(protocol.Intent{Type: "hint"}).Error, "not the learner's turn")
+	assert.Contains(t, n.Do(script{Type: "hint"}).Error, "not the learner's turn")
 
-	assert.True(t, visit(t, present, "#scene=kudu-422-masters&at=1").Place().Turn.Hinted, "a room cannot ask")
+	assert.True(t, visit(t, present, "#scene=kudu-422-masters&at=1").ShortState().Turn.Hinted, "a room cannot ask")
 }

@@ -22,7 +22,7 @@ import (
 // drawnWords returns all text on the stage.
 func drawnWords(n *Navigator) string {
 	var l draw.List
-	n.session.Display.Draw(&l)
+	n.Draw(&l)
 	var words []string
 	for _, op := range l.Ops {
 		if op.Kind == draw.TextOp {
@@ -93,8 +93,8 @@ func checkCure(t *testing.T, sc *scenes.Scene, change string) {
 	require.True(t, isKnown, "add what this cure draws to causedByChange")
 	require.Regexp(t, caused, drawnWords(n))
 
-	if c := n.trial.cure; c.isRace {
-		do(t, n, protocol.Intent{Type: "cure", Variant: change, On: true, Dragged: true})
+	if c := shownCure(n); curestory.IsRace(sc, change) {
+		do(t, n, script{Type: "cure", Variant: change, On: true, Dragged: true})
 		assert.NotRegexp(t, caused, drawnWords(n), "without the change")
 		assert.True(t, c.Original.Run.Bad)
 	} else {
@@ -105,24 +105,24 @@ func checkCure(t *testing.T, sc *scenes.Scene, change string) {
 		checkOriginalLacks(t, learning(t, lesson), caused, c)
 	}
 
-	for range n.Place().Cure.Steps - 1 {
+	for range n.ShortState().Cure.Steps - 1 {
 		do(t, n, next)
 	}
-	outcomes := n.Place().Cure
+	outcomes := n.ShortState().Cure
 	assert.Equal(t, "both", outcomes.Shown)
 	assert.NotEmpty(t, outcomes.Original.Answers)
 	assert.NotEmpty(t, outcomes.Changed.Answers)
 }
 
 // checkOriginalLacks steps through the lesson from where the cure leaves it.
-func checkOriginalLacks(t *testing.T, n *Navigator, caused string, c *cure) {
+func checkOriginalLacks(t *testing.T, n *Navigator, caused string, c curestory.Story) {
 	left := 0
 	if before := c.Stops[0] - 1; before > 0 {
 		left = c.Run.Stops[before-1].Line
 	}
-	for i, stop := range n.session.Run().Stops {
+	for i, stop := range n.Session().Data().Run.Stops {
 		if stop.Line > left {
-			do(t, n, protocol.Intent{Type: "leave", Event: &n.Lesson().Stops[i].Event})
+			do(t, n, script{Type: "leave", Event: &n.Lesson().Stops[i].Event})
 			assert.NotRegexp(t, caused, drawnWords(n), "without the change, at stop %d", i+1)
 		}
 	}
@@ -130,25 +130,25 @@ func checkOriginalLacks(t *testing.T, n *Navigator, caused string, c *cure) {
 
 func TestACureIsPlayedFromTheStopBeforeItsFirst(t *testing.T) {
 	n := learning(t, "kudu-1374&at=7")
-	do(t, n, protocol.Intent{Type: "next", Animate: true})
-	first := n.trial.cure.Stops[0]
-	state := n.Place()
+	do(t, n, script{Type: "next", Animate: true})
+	first := shownCure(n).Stops[0]
+	state := n.ShortState()
 	assert.Equal(t, []any{true, first - 1, first}, []any{state.Moving, state.Position, state.PositionInSight})
-	assert.Equal(t, n.lessonRun().Stops[first-2].Caption, n.session.Run().Stops[first-2].Caption)
+	assert.Equal(t, learning(t, "kudu-1374").Session().Data().Stops[first-2].Caption, n.Session().Data().Run.Stops[first-2].Caption)
 
-	do(t, n, protocol.Intent{Type: "next", Animate: true})
-	assert.Equal(t, []any{false, 1}, []any{n.Place().Moving, n.Place().Cure.Step}, "a press completes the step")
-	run := n.session.Run()
+	do(t, n, script{Type: "next", Animate: true})
+	assert.Equal(t, []any{false, 1}, []any{n.ShortState().Moving, n.ShortState().Cure.Step}, "a press completes the step")
+	run := n.Session().Data().Run
 
-	do(t, n, protocol.Intent{Type: "scrub", Slider: new(0.5)})
-	require.Equal(t, screen.Cure, n.Place().Screen)
+	do(t, n, script{Type: "scrub", Slider: new(0.5)})
+	require.Equal(t, screen.Cure, n.ShortState().Screen)
 	do(t, n, next)
-	assert.Equal(t, []int{first, 1}, []int{n.Place().Position, n.Place().Cure.Step}, "and one that was rewound")
+	assert.Equal(t, []int{first, 1}, []int{n.ShortState().Position, n.ShortState().Cure.Step}, "and one that was rewound")
 
 	assert.Equal(t, []string{"cure after 2", "cure after 3", "cure after outcomes", "remember"}, pressAll(t, n, "next"))
 	do(t, n, previous)
 	assert.Equal(t, "cure after outcomes", nameOf(n))
-	assert.Equal(t, run.Hash, n.session.Run().Hash)
+	assert.Equal(t, run.Hash, n.Session().Data().Run.Hash)
 }
 
 func TestTheCureThatStepOpensIsRunWhileTheLearnerReads(t *testing.T) {
@@ -157,17 +157,19 @@ func TestTheCureThatStepOpensIsRunWhileTheLearnerReads(t *testing.T) {
 	for n.LookAhead(noTime) {
 		continue
 	}
-	prepared, err := n.prepared["after"].RunScript(n.scene(), n.optionsWith("after", 0))
+	o := n.Session().Tree.Options
+	o.Variant = "after"
+	prepared, err := n.Page.Prepared["after"].RunScript(n.Session().Tree.Scene, o)
 	require.NoError(t, err)
 	do(t, n, next)
-	assert.Same(t, prepared.Run, n.session.Run())
+	assert.Same(t, prepared.Run, n.Session().Data().Run)
 	assert.False(t, n.LookAhead(noTime))
-	assert.Empty(t, n.prepared)
+	assert.Empty(t, n.Page.Prepared)
 }
 
 func TestAnOutcomesPictureFitsItsBox(t *testing.T) {
 	n := learning(t, "failover&cure=today&step=outcomes")
-	assert.False(t, n.Place().Cure.ByChance)
+	assert.False(t, n.ShortState().Cure.ByChance)
 	for _, box := range []draw.Point{{X: 590, Y: 290}, {X: 900, Y: 700}, {X: 165, Y: 230}} {
 		without, with := n.OutcomePicture(false, box, 2, assets.Light()), n.OutcomePicture(true, box, 2, assets.Light())
 		assert.InEpsilon(t, 2*box.X, without.Rect.Dx(), 0.2, box)
@@ -186,7 +188,7 @@ func TestTheOutcomesSayWhatTheClientWasTold(t *testing.T) {
 		// The handle is at a position where nothing goes wrong.
 		"kudu-3266&screen=race&handle=38ms&cure=check-quorum": `^Wrong answer[^!]+! \| Wrong answer[^!]+!$`,
 	} {
-		cure := learning(t, link+"&step=outcomes").Place().Cure
+		cure := learning(t, link+"&step=outcomes").ShortState().Cure
 		assert.Regexp(t, want, answersOf(cure.Original)+" | "+answersOf(cure.Changed), link)
 	}
 }
@@ -231,13 +233,13 @@ stop answered open t NotFound within 5s
   caption  A knows no t.
 `
 	n := newPage(t, desktop)
-	do(t, n, protocol.Intent{Type: "open", Files: []protocol.File{{Name: "own.scene", Text: text}}})
+	do(t, n, script{Type: "open", Files: []protocol.File{{Name: "own.scene", Text: text}}})
 	assert.Equal(t, []string{"stop", "cure safe", "cure safe outcomes", "remember"}, pressAll(t, n, "next"))
 	do(t, n, previous)
-	cure := n.Place().Cure
+	cure := n.ShortState().Cure
 	assert.Equal(t, "Wrong answer: there is no t! | open timed out", answersOf(cure.Original)+" | "+answersOf(cure.Changed))
 	do(t, n, previous)
-	assert.Equal(t, n.session.Run().Stops[3].Instead, n.Place().Cure.Caption, "the caption that would be false is not used")
+	assert.Equal(t, n.Session().Data().Run.Stops[3].Instead, n.ShortState().Cure.Caption, "the caption that would be false is not used")
 }
 
 func TestACureOfARaceOpensWhereTheRunFails(t *testing.T) {
@@ -246,17 +248,17 @@ func TestACureOfARaceOpensWhereTheRunFails(t *testing.T) {
 		"cassandra-echo-race&screen=race&handle=0ms": "longer-timeouts",
 	} {
 		n := learning(t, link)
-		require.False(t, n.Place().Knob.Bad, link)
-		do(t, n, next, protocol.Intent{Type: "cure", Variant: change, Dragged: true})
-		assert.True(t, n.trial.cure.Original.Run.Bad, link)
-		assert.True(t, n.session.Run().Bad, "%s does not help", change)
+		require.False(t, n.ShortState().Knob.Bad, link)
+		do(t, n, next, script{Type: "cure", Variant: change, Dragged: true})
+		assert.True(t, shownCure(n).Original.Run.Bad, link)
+		assert.True(t, n.Session().Data().Run.Bad, "%s does not help", change)
 
 		harmless := link[strings.LastIndex(link, "=")+1:]
 		do(t, n, dragTo(harmless))
-		assert.False(t, n.trial.cure.Original.Run.Bad, "the learner may still drag it there")
-		assert.Equal(t, placeOf(n), placeOf(visit(t, desktop, n.Address().String())))
-		for do(t, n, next); n.Place().Cure != nil; do(t, n, next) {
-			assert.True(t, n.trial.cure.Original.Run.Bad, nameOf(n))
+		assert.False(t, shownCure(n).Original.Run.Bad, "the learner may still drag it there")
+		assert.Equal(t, placeOf(n), placeOf(visit(t, desktop, n.Place().String())))
+		for do(t, n, next); n.ShortState().Cure != nil; do(t, n, next) {
+			assert.True(t, shownCure(n).Original.Run.Bad, nameOf(n))
 		}
 	}
 }
@@ -264,24 +266,24 @@ func TestACureOfARaceOpensWhereTheRunFails(t *testing.T) {
 func TestTheOtherOrderLeadsBackToTheFailingRun(t *testing.T) {
 	for _, seen := range []int{8, 10} {
 		n := learning(t, fmt.Sprint("kudu-3266&at=", seen))
-		failing, left := n.session.Run(), n.Place().Position
-		do(t, n, protocol.Intent{Type: "decide", Variant: "news-first", On: true})
+		failing, left := n.Session().Data().Run, n.ShortState().Position
+		do(t, n, script{Type: "decide", Variant: "news-first", On: true})
 		var stops []int
-		for ; n.Place().Screen == screen.Stop; do(t, n, next) {
-			if n.session.Run().Bad {
-				stops = append(stops, n.Place().Position)
+		for ; n.ShortState().Screen == screen.Stop; do(t, n, next) {
+			if n.Session().Data().Run.Bad {
+				stops = append(stops, n.ShortState().Position)
 			}
 		}
 		isSeen := func(stop int) bool { return stop <= left }
 		assert.Equal(t, slices.DeleteFunc(failing.Path(), isSeen), stops)
 		pressAll(t, n, "next")
-		assert.Equal(t, failing.Hash, n.Place().TraceHash)
+		assert.Equal(t, failing.Hash, n.ShortState().TraceHash)
 	}
 
 	for _, link := range []string{"kudu-3266&variant=news-first&at=8", "kudu-server-dies&variant=master-dies&at=7"} {
 		n := learning(t, link)
-		require.False(t, n.session.Run().Bad)
-		do(t, n, protocol.Intent{Type: "screen", Screen: "remember"})
-		assert.True(t, n.session.Run().Bad, "the closing card of %s", link)
+		require.False(t, n.Session().Data().Run.Bad)
+		do(t, n, script{Type: "screen", Screen: "remember"})
+		assert.True(t, n.Session().Data().Run.Bad, "the closing card of %s", link)
 	}
 }

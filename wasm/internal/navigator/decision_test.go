@@ -22,30 +22,27 @@ func TestEachWayOfADecisionIsToldToTheClosingCardAndReopens(t *testing.T) {
 		t.Run(id, func(t *testing.T) {
 			testsize.NeedsFullExcept(t, "kudu-3266")
 			t.Parallel()
-			n, reloaded := learning(t, id), newReloader(t, desktop)
-			decision, stop := n.session.Run().Decision()
-			for n.Place().Position < stop {
+			n, reloaded := learning(t, id), newPage(t, desktop)
+			decision, stop := n.Session().Data().Run.Decision()
+			for n.ShortState().Position < stop {
 				require.True(t, goOn(t, n))
 			}
-			at, ways := n.Place(), decision.Ways
+			at, ways := n.ShortState(), decision.Ways
 			require.Len(t, ways, len(goesWrong))
 			assert.Equal(t, ways[0].Variant, at.Variant, "Step alone plays the documented run")
 
 			for i, way := range ways {
-				do(t, n, protocol.Intent{Type: "leave"}, protocol.Intent{Type: "decide", Variant: way.Variant})
+				do(t, n, script{Type: "leave"}, script{Type: "decide", Variant: way.Variant})
 				assert.True(t, n.View().Decision.Open)
-				n.answers.LeftFailureAt = 0 // An address does not keep that.
-				assert.Equal(t, at.Caption, n.Place().Caption)
-				assert.Equal(t, at.AtUs, n.Place().AtUs, "the past stays as it was")
-				assert.True(t, n.session.Run().AsDocumented, way.Variant)
-				assert.Equal(t, goesWrong[i], n.session.Run().Bad, way.Variant)
-				for n.Place().Screen != screen.Remember {
+				assert.Equal(t, at.Caption, n.ShortState().Caption)
+				assert.Equal(t, at.AtUs, n.ShortState().AtUs, "the past stays as it was")
+				assert.True(t, n.Session().Data().Run.AsDocumented, way.Variant)
+				assert.Equal(t, goesWrong[i], n.Session().Data().Run.Bad, way.Variant)
+				for n.ShortState().Screen != screen.Remember {
 					require.True(t, goOn(t, n))
-					reloaded.follow(t, n.Address().String(), nil)
-					require.Equal(t, placeOf(n), placeOf(reloaded.Navigator))
-					shown := n.View()
-					shown.Replays = false // Nor does it keep how the learner came to a run.
-					require.Equal(t, shown, reloaded.View())
+					follow(t, reloaded, n.Place().String(), nil)
+					require.Equal(t, placeOf(n), placeOf(reloaded))
+					require.Equal(t, viewOf(n), viewOf(reloaded))
 				}
 				assert.Greater(t, n.View().Closing.Stop, at.Position, "the card shows what came of it")
 			}
@@ -56,19 +53,19 @@ func TestEachWayOfADecisionIsToldToTheClosingCardAndReopens(t *testing.T) {
 func TestTheOtherWayIsOneIntentAwayAndKeepsEarlierGuesses(t *testing.T) {
 	n := learning(t, "kudu-3266&stops=4-9&guess=4:1&at=9")
 	assert.False(t, n.View().Decision.Open)
-	do(t, n, protocol.Intent{Type: "decide", Variant: "news-first", On: true})
+	do(t, n, script{Type: "decide", Variant: "news-first", On: true})
 	assert.Equal(t, 8, n.State().Step)
 	assert.Equal(t, map[int]int{4: 1}, n.View().Guesses)
-	assert.Contains(t, n.Do(protocol.Intent{Type: "decide", Variant: "retry"}).Error, "no way")
-	assert.Contains(t, learning(t, "keeping-copies").Do(protocol.Intent{Type: "decide"}).Error, "nothing to decide")
+	assert.Contains(t, n.Do(script{Type: "decide", Variant: "retry"}).Error, "no way")
+	assert.Contains(t, learning(t, "keeping-copies").Do(script{Type: "decide"}).Error, "nothing to decide")
 }
 
 func TestToAScriptALessonIsAtItsEndAlsoWhereTheLastStopIsSkipped(t *testing.T) {
 	n := withCourse(t, "version 3\nlesson why-replicate\n note 1 : A note keeps the archived lesson.\n", "", "#part=1")
 	require.Contains(t, pressAll(t, n, "next"), "remember")
-	run := n.session.Run()
+	run := n.Session().Data().Run
 	require.Less(t, run.PathEnd(), len(run.Stops))
-	assert.Equal(t, []int{n.Place().Steps, run.PathEnd()}, []int{n.Place().Step, n.Place().Position})
+	assert.Equal(t, []int{n.ShortState().Steps, run.PathEnd()}, []int{n.ShortState().Step, n.ShortState().Position})
 }
 
 // clickRacer looks for a racer in the picture as the pointer would, and lets it go first as the page does.
@@ -77,14 +74,14 @@ func clickRacer(t *testing.T, n *Navigator, racer int) {
 	require.True(t, showsRacer(n, racer))
 	ways := n.View().Decision.Ways
 	way := ways[slices.IndexFunc(ways, func(w protocol.Way) bool { return w.Racer == racer })]
-	do(t, n, protocol.Intent{Type: "decide", Variant: way.Variant, On: true})
+	do(t, n, script{Type: "decide", Variant: way.Variant, On: true})
 }
 
 func showsRacer(n *Navigator, racer int) bool {
 	const pitch = 40
 	for y := float32(pitch / 2); y < 700; y += pitch {
-		for x := float32(pitch / 2); x < n.session.Display.Width(); x += 2 * pitch {
-			if n.session.Display.Hit(x, y).Racer == racer {
+		for x := float32(pitch / 2); x < n.Page.Room.Size.X; x += 2 * pitch {
+			if n.Session().Display.Hit(x, y).Racer == racer {
 				return true
 			}
 		}
@@ -95,20 +92,20 @@ func showsRacer(n *Navigator, racer int) bool {
 func TestTheHarmlessOrderIsPlayedToItsEndAndThenTheOther(t *testing.T) {
 	for _, address := range []string{"kudu-3266&at=7", "soft-state&at=4", "cassandra-echo-race&at=9"} {
 		n := learning(t, address)
-		asked := n.Place().Step
+		asked := n.ShortState().Step
 		assert.Nil(t, n.View().Race, "the lesson's own picture stays")
 		require.True(t, showsRacer(n, 1))
 		clickRacer(t, n, 2)
 		for !n.View().Decision.Invites {
-			require.Equal(t, screen.Stop, n.Place().Screen)
-			require.False(t, n.session.Run().Bad, address)
+			require.Equal(t, screen.Stop, n.ShortState().Screen)
+			require.False(t, n.Session().Data().Run.Bad, address)
 			do(t, n, next)
 		}
-		assert.Equal(t, n.session.Run().PathEnd(), n.Place().Position)
+		assert.Equal(t, n.Session().Data().Run.PathEnd(), n.ShortState().Position)
 
 		do(t, n, next)
-		assert.True(t, n.session.Run().Bad, address)
-		assert.Equal(t, asked+1, n.Place().Step)
+		assert.True(t, n.Session().Data().Run.Bad, address)
+		assert.Equal(t, asked+1, n.ShortState().Step)
 		assert.True(t, n.View().Replays)
 		assert.Contains(t, pressAll(t, n, "next"), "remember")
 	}
@@ -117,10 +114,10 @@ func TestTheHarmlessOrderIsPlayedToItsEndAndThenTheOther(t *testing.T) {
 func TestALearnerWhoHasSeenTheFailureIsNotShownItAgain(t *testing.T) {
 	n := learning(t, "kudu-3266&at=7")
 	clickRacer(t, n, 1)
-	assert.True(t, n.session.Run().Bad)
-	do(t, n, protocol.Intent{Type: "decide", Variant: "news-first", On: true})
-	for n.Place().Screen == screen.Stop {
-		assert.True(t, n.Place().Variant == "news-first" || n.State().Step > 8, "stop %d", n.State().Step)
+	assert.True(t, n.Session().Data().Run.Bad)
+	do(t, n, script{Type: "decide", Variant: "news-first", On: true})
+	for n.ShortState().Screen == screen.Stop {
+		assert.True(t, n.ShortState().Variant == "news-first" || n.State().Step > 8, "stop %d", n.State().Step)
 		assert.False(t, n.View().Decision.Invites)
 		do(t, n, next)
 	}
@@ -129,7 +126,7 @@ func TestALearnerWhoHasSeenTheFailureIsNotShownItAgain(t *testing.T) {
 // With most seeds the news comes first in both variants, so a click on the question could not be honoured.
 func TestAnOrderThatCannotBeHadIsNotOffered(t *testing.T) {
 	n := learning(t, "kudu-3266&seed=1&at=7")
-	require.False(t, n.session.Run().Bad)
+	require.False(t, n.Session().Data().Run.Bad)
 	assert.Nil(t, n.View().Decision)
 	assert.False(t, showsRacer(n, 1))
 }

@@ -1,5 +1,5 @@
-// Package navigator is the page's logic, without any browser code. It holds the screen.Screen that is shown and the
-// learner's answers, receives every intent, and hands those that concern the run to a session.Session.
+// Package navigator is the page's logic, without any browser code. It holds the current activity.Activity, gives it the
+// intents that do not concern the whole page, and opens another activity when the user goes to another place.
 //
 // # The page around the navigator
 //
@@ -9,7 +9,7 @@
 //
 // Attributes such as data-screen are only for style sheets.
 //
-//   - An intent is checked against the types of protocol.Intent, and one that fails changes nothing.
+//   - An intent is checked against its type in package intent, and one that fails changes nothing.
 //   - Counts run in a worker for each core, eight at most. A knob's runs end at their verdict. If a worker dies, the
 //     page says so and counts by itself.
 //   - Ebitengine's canvas lies behind the page, and input goes through the DOM, so that the canvas cannot trap the
@@ -24,18 +24,17 @@
 //
 // # What the page keeps in localStorage
 //
-//   - tabletop-progress has the stop reached in each lesson, in version 2; see wasm/page/course/progress.js.
+//   - tabletop-progress has the stop and the place reached in each lesson, in version 2; see wasm/page/course/progress.js.
 //   - tabletop-layout has the choice of layout, as {"version":1,"details":true}.
 //   - tabletop-finds has the last ten finds of a search, in version 1; see wasm/page/explore/kept.js.
 //
 // # From an intent to a frame
 //
-// An intent is decoded once, in the intent.go of the navigator or of the session, and from there on only typed methods
-// are called. Only the files that end in _js.go use syscall/js, so the rest is tested natively.
+// Only the files that end in _js.go use syscall/js, so the rest is tested natively.
 //
-// The button Step sends the intent "next". The navigator asks package screen where that leads; within a run it calls
-// Session.Step, and the player starts to move. runtime/frames.js then lets time pass, and has each frame drawn from
-// Display.Draw. It shows a caption and its picture in the same paint.
+// The button Step sends the intent "next". The navigator asks the activity for its Move and carries that out, so that the
+// player of the activity's session starts to move. It then has the session present the activity's Stage to the display.
+// runtime/frames.js lets time pass, and has each frame drawn. It shows a caption and its picture in the same paint.
 //
 //   - A lesson is computed to its end before it is shown, and moving in it is a lookup.
 //   - A live run is a journal of commands at exact positions. Acting in the past, undo and changing branch replay it
@@ -45,6 +44,6 @@
 //   - A live run's timeline and its sentences take what a fault cost from one account, service.Log.
 //   - Logs stay in a worker, which returns a report and a trace, and sends lines on demand.
 //
-// Intents, links and the state name a stop by the number that the page shows. A skipped stop has none, so inside the
-// navigator a stop is a position in the run's list of stops; see scenes.Run.Number.
+// Intents, links and the state name a stop by the number that the page shows. A skipped stop has none, so inside an
+// activity a stop is a position in the run's list of stops; see scenes.Run.Number.
 package navigator

@@ -9,6 +9,7 @@ import (
 
 	"tabletop/internal/testkit/testsize"
 	"tabletop/render/draw"
+	"tabletop/wasm/internal/cure"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -25,13 +26,13 @@ func moveAndWait(n *Navigator, position string) (slices int) {
 // raceShown returns the picture of a race, and the words that go with it.
 func raceShown(n *Navigator) []any {
 	var picture draw.List
-	n.session.Display.Draw(&picture)
+	n.Draw(&picture)
 	for i, op := range picture.Ops { // An operation without points may have any First.
 		if op.Count == 0 {
 			picture.Ops[i].First = 0
 		}
 	}
-	view, place := n.View(), n.Place()
+	view, place := n.View(), n.ShortState()
 	return []any{picture, view.Race, view.References, place.Knob, place.Cure}
 }
 
@@ -42,19 +43,19 @@ func TestAPositionThatWasSeenIsShownWithoutARun(t *testing.T) {
 		first, second := values[1], values[len(values)-1]
 		assert.Positive(t, moveAndWait(n, first), link)
 		assert.Positive(t, moveAndWait(n, second), link)
-		staged := n.session.Run()
+		staged := n.Session().Data().Run
 
 		assert.Equal(t, protocol.Hand{Changed: true, Recalled: true}, n.MoveHand(first), link)
-		assert.Same(t, staged, n.session.Run(), link)
+		assert.Same(t, staged, n.Session().Data().Run, link)
 		do(t, plain, dragTo(first))
 		assert.Equal(t, raceShown(plain), raceShown(n), link)
 
 		for n.FollowHand(noTime).Recalled {
-			assert.Same(t, staged, n.session.Run(), link)
+			assert.Same(t, staged, n.Session().Data().Run, link)
 		}
 		assert.Equal(t, raceShown(plain), raceShown(n), link)
-		assert.Equal(t, plain.Place().TraceHash, n.Place().TraceHash, link)
-		assert.Equal(t, plain.Address(), n.Address(), link)
+		assert.Equal(t, plain.ShortState().TraceHash, n.ShortState().TraceHash, link)
+		assert.Equal(t, plain.Place(), n.Place(), link)
 	}
 }
 
@@ -63,16 +64,15 @@ func TestTheNeighboursOfTheHandleAreReadyBeforeADrag(t *testing.T) {
 		n, plain := learning(t, link), learning(t, link)
 		handle := n.View().Race.Handle
 		require.True(t, plain.MoveHand(handle.Values[handle.Position+1]).Behind, "without looking ahead")
-		before, state, address := raceShown(n), n.Place(), n.Address()
+		before, state, address := raceShown(n), n.ShortState(), n.Place()
 		for n.LookAhead(noTime) {
 			continue
 		}
 		assert.Equal(t, before, raceShown(n), link)
-		assert.Equal(t, state, n.Place(), link)
-		assert.Equal(t, address, n.Address(), link)
-		assert.Len(t, n.hand.seen, 2*positionsAhead, link)
+		assert.Equal(t, state, n.ShortState(), link)
+		assert.Equal(t, address, n.Place(), link)
 
-		for _, by := range []int{1, -1, 0, positionsAhead} {
+		for _, by := range []int{1, -1, -cure.PositionsAhead, 0, cure.PositionsAhead} {
 			position := handle.Values[handle.Position+by]
 			assert.False(t, n.MoveHand(position).Behind, "%s at %s", link, position)
 			do(t, plain, dragTo(position))
@@ -90,12 +90,12 @@ func TestPositionsThatTheHandHasLeftBehindAreNotRun(t *testing.T) {
 	for _, value := range values[2:10] {
 		assert.Equal(t, protocol.Hand{Behind: true}, n.MoveHand(value))
 	}
-	assert.Contains(t, n.Address().String(), "handle="+values[9], "a reload finds the handle where the hand is")
-	assert.Equal(t, values[9], n.SharedAddress().Answers.Handle)
+	assert.Contains(t, n.Place().String(), "handle="+values[9], "a reload finds the handle where the hand is")
+	assert.Equal(t, values[9], n.Place().ForOthers().Lesson.Handle)
 	var shown []string
 	for hand := (protocol.Hand{Behind: true}); hand.Behind; {
 		if hand = n.FollowHand(noTime); hand.Changed {
-			shown = append(shown, n.Place().Knob.Value)
+			shown = append(shown, n.ShortState().Knob.Value)
 		}
 	}
 	assert.Equal(t, []string{values[1], values[9]}, shown)
@@ -106,18 +106,18 @@ func TestAStageOfAnotherSizeIsNotGivenAnOldPicture(t *testing.T) {
 	values := n.View().Race.Handle.Values
 	moveAndWait(n, values[1])
 	moveAndWait(n, values[2])
-	n.session.Display.Arrange(draw.Point{X: 700, Y: 500}, draw.Rect{})
+	n.Arrange(draw.Point{X: 700, Y: 500}, draw.Rect{}, 0)
 	assert.True(t, n.MoveHand(values[1]).Behind)
 }
 
 func TestAWrongPositionIsReportedAndEndsTheDrag(t *testing.T) {
 	n := learning(t, "kudu-3266&screen=race")
-	before := n.Place().TraceHash
+	before := n.ShortState().TraceHash
 	n.MoveHand("1h")
 	hand := n.FollowHand(noTime)
 	assert.Contains(t, hand.Error, "want a time from 0s to")
 	assert.False(t, hand.Behind)
-	assert.Equal(t, before, n.Place().TraceHash)
+	assert.Equal(t, before, n.ShortState().TraceHash)
 }
 
 func TestAnyIntentFindsTheRunAtWhichTheHandWasLast(t *testing.T) {
@@ -134,10 +134,10 @@ func TestAnyIntentFindsTheRunAtWhichTheHandWasLast(t *testing.T) {
 				n.LookAhead(noTime)
 			}
 		}
-		hideCurve := protocol.Intent{Type: "often"}
+		hideCurve := script{Type: "often"}
 		do(t, n, hideCurve)
 		do(t, plain, dragTo(last), hideCurve)
-		require.Equal(r, plain.Place().TraceHash, n.Place().TraceHash)
+		require.Equal(r, plain.ShortState().TraceHash, n.ShortState().TraceHash)
 		require.Equal(r, raceShown(plain), raceShown(n))
 	})
 }

@@ -3,6 +3,7 @@ package navigator
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -12,20 +13,92 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/teaching/curestory"
 	"tabletop/render/draw"
 	"tabletop/replay"
 	"tabletop/replay/formats"
 	"tabletop/replay/source"
+	"tabletop/scenes"
 	"tabletop/scenes/recorded"
-	"tabletop/wasm/internal/intent"
+	"tabletop/wasm/internal/cure"
 	"tabletop/wasm/internal/protocol"
-	"tabletop/wasm/internal/session"
 	"tabletop/wasm/internal/workerproto"
 )
 
+// script is an intent as a script writes it.
+type script struct {
+	Type     string            `json:"type"`
+	Scene    string            `json:"scene,omitzero"`
+	Variant  string            `json:"variant,omitzero"`
+	Beside   string            `json:"beside,omitzero"`
+	From     string            `json:"from,omitzero"`
+	Until    string            `json:"until,omitzero"`
+	Show     string            `json:"show,omitzero"`
+	File     string            `json:"file,omitzero"`
+	Key      string            `json:"key,omitzero"`
+	Text     string            `json:"text,omitzero"`
+	Node     string            `json:"node,omitzero"`
+	Cause    string            `json:"cause,omitzero"`
+	Change   string            `json:"change,omitzero"`
+	Screen   string            `json:"screen,omitzero"`
+	Unit     string            `json:"unit,omitzero"`
+	Seed     any               `json:"seed,omitzero"`
+	Value    any               `json:"value,omitzero"`
+	ID       any               `json:"id,omitzero"`
+	Do       []string          `json:"do,omitzero"`
+	List     []string          `json:"list,omitzero"`
+	EditsOf  []string          `json:"edits_of,omitzero"`
+	Logs     *int              `json:"logs,omitzero"`
+	Step     *int              `json:"step,omitzero"`
+	Event    *int              `json:"event,omitzero"`
+	Option   *int              `json:"option,omitzero"`
+	Slider   *float64          `json:"slider,omitzero"`
+	Speed    *float64          `json:"speed,omitzero"`
+	Factor   *float64          `json:"factor,omitzero"`
+	By       *float64          `json:"by,omitzero"`
+	Reduced  bool              `json:"reduced,omitzero"`
+	Dragged  bool              `json:"dragged,omitzero"`
+	On       bool              `json:"on,omitzero"`
+	Animate  bool              `json:"animate,omitzero"`
+	AtUs     *trace.Time       `json:"at_us,omitzero"`
+	Settings map[string]any    `json:"settings,omitzero"`
+	IDs      map[string]string `json:"ids,omitzero"`
+	Acts     []protocol.Act    `json:"acts,omitzero"`
+	Files    []protocol.File   `json:"files,omitzero"`
+	Job      *protocol.Job     `json:"job,omitzero"`
+}
+
+// Do sends an intent as text, as the page does.
+func (n *Navigator) Do(x script) protocol.Reply {
+	text, err := json.Marshal(x)
+	if err != nil {
+		panic(err)
+	}
+	return n.Ask(text)
+}
+
+// try is like Do, but returns only the error.
+func (n *Navigator) try(x script) error {
+	if reply := n.Do(x); reply.Error != "" {
+		return errors.New(reply.Error)
+	}
+	return nil
+}
+
+func (n *Navigator) isMoving() bool {
+	return n.Session().Transport.Moving() || n.Session().Display.Gliding()
+}
+
+// emptyInDetails returns a page in Details on which nothing is open.
+func emptyInDetails() *Navigator {
+	n := New()
+	n.Page.Layout.Details = true
+	return n
+}
+
 var (
-	next     = protocol.Intent{Type: "next"}
-	previous = protocol.Intent{Type: "previous"}
+	next     = script{Type: "next"}
+	previous = script{Type: "previous"}
 )
 
 // device is a way in which the page is used.
@@ -41,61 +114,26 @@ var (
 	deck    = device{layout: "embed", width: 960}
 )
 
-// do sends intents as text, as the page does.
-func do(t *testing.T, n *Navigator, intents ...protocol.Intent) {
+// do sends intents that must have no reply.
+func do(t *testing.T, n *Navigator, intents ...script) {
 	t.Helper()
 	for _, x := range intents {
-		text, err := json.Marshal(x)
-		require.NoError(t, err)
-		require.Equal(t, protocol.Reply{}, n.Ask(text), "%s", x.Type)
+		require.Equal(t, protocol.Reply{}, n.Do(x), "%s", x.Type)
 	}
 }
 
 func newPage(t *testing.T, d device) *Navigator {
-	n := New(session.New())
-	n.session.Display.Arrange(draw.Point{X: d.width, Y: 468}, draw.Rect{})
-	do(t, n, protocol.Intent{Type: "layout", Text: d.layout, On: d == deck})
+	n := New()
+	n.Arrange(draw.Point{X: d.width, Y: 468}, draw.Rect{}, 0)
+	do(t, n, script{Type: "layout", Text: d.layout, On: d == deck})
 	return n
 }
 
 // follow opens an address as the page does. If the address needs imported logs, logs is the number of their import.
 func follow(t *testing.T, n *Navigator, address string, logs *int) {
 	t.Helper()
-	link := Link(address)
-	require.Empty(t, link.Problems)
-	link.Open.Logs = logs
-	do(t, n, link.Open, protocol.Intent{Type: "address", Text: address})
-}
-
-// reloader is a page that opens many addresses of the same few runs. It simulates each run only once.
-type reloader struct {
-	*Navigator
-	opened map[string]session.Bookmark // by the JSON of the intent that opened the run
-}
-
-func newReloader(t *testing.T, d device) reloader {
-	return reloader{Navigator: newPage(t, d), opened: map[string]session.Bookmark{}}
-}
-
-// follow is like the function follow, but returns to the start of a run that it has opened before.
-func (r reloader) follow(t *testing.T, address string, logs *int) {
-	t.Helper()
-	link := Link(address)
-	require.Empty(t, link.Problems)
-	link.Open.Logs = logs
-	key, err := json.Marshal(link.Open)
-	require.NoError(t, err)
-	if run, known := r.opened[string(key)]; known {
-		require.NoError(t, r.changeRun(false, func() error {
-			r.session.Return(run)
-			return r.session.Seek(intent.Stop(0))
-		}))
-		r.noteOpened()
-	} else {
-		do(t, r.Navigator, link.Open)
-		r.opened[string(key)] = r.session.Bookmark()
-	}
-	do(t, r.Navigator, protocol.Intent{Type: "address", Text: address})
+	require.Empty(t, Link(address).Problems)
+	do(t, n, script{Type: "address", Text: address, Logs: logs})
 }
 
 func visit(t *testing.T, d device, address string) *Navigator {
@@ -115,7 +153,7 @@ func learning(t *testing.T, scene string) *Navigator {
 func inDetails(t *testing.T, scene string) *Navigator {
 	t.Helper()
 	n := learning(t, scene)
-	do(t, n, protocol.Intent{Type: "learn"})
+	do(t, n, script{Type: "learn"})
 	require.False(t, n.View().Learn)
 	return n
 }
@@ -136,7 +174,7 @@ func receive(t *testing.T, scene string, pages ...*Navigator) *int {
 	logs := workerproto.Logs{Name: "my logs", Illegal: imported.Illegal(), Incidents: imported.Report.Incidents}
 	var number int
 	for _, n := range pages {
-		number, err = n.session.Library.Receive(logs, bytes.NewReader(text.Bytes()))
+		number, err = n.Page.Library.Receive(logs, bytes.NewReader(text.Bytes()))
 		require.NoError(t, err)
 	}
 	return &number
@@ -150,7 +188,7 @@ func countAll(t *testing.T, n *Navigator) {
 
 // nameOf says which screen is shown: "knob 0s", "cure retry original", "cure retry 2", "remember".
 func nameOf(n *Navigator) string {
-	switch state := n.Place(); {
+	switch state := n.ShortState(); {
 	case state.Knob != nil:
 		return "knob " + state.Knob.Value
 	case state.Cure != nil && state.Cure.Shown == "both":
@@ -170,7 +208,7 @@ func pressAll(t *testing.T, n *Navigator, button string) (names []string) {
 	isEnabled := func() bool { return button == "next" && n.View().Step || button == "previous" && n.View().Back }
 	for isEnabled() {
 		require.Less(t, len(names), 100, "it goes on for ever: %s", names)
-		do(t, n, protocol.Intent{Type: button})
+		do(t, n, script{Type: button})
 		names = append(names, nameOf(n))
 	}
 	return slices.Compact(names)
@@ -188,9 +226,28 @@ func goOn(t *testing.T, n *Navigator) bool {
 	case view.Step:
 		do(t, n, next)
 	case view.Question != nil:
-		do(t, n, protocol.Intent{Type: "choose", Text: view.Question.Options[0].ID})
+		do(t, n, script{Type: "choose", Text: view.Question.Options[0].ID})
 	default:
 		return false
 	}
 	return true
+}
+
+// shownCure returns the runs of the cure that is shown.
+func shownCure(n *Navigator) curestory.Story { return n.current.(cure.Cure).Story }
+
+// curesOf returns the changes of the open lesson that remove its failure with its own seed, and not by luck.
+func curesOf(t *testing.T, n *Navigator) (all []string) {
+	sc := n.Session().Tree.Scene
+	isBad := func(variant string) bool {
+		result, err := sc.Result(scenes.Options{Variant: variant})
+		require.NoError(t, err)
+		return result.Bad
+	}
+	for _, v := range sc.Changes() {
+		if isBad(sc.DefaultVariant) && !v.Luck && !isBad(v.ID) {
+			all = append(all, v.ID)
+		}
+	}
+	return all
 }

@@ -1,172 +1,336 @@
 package navigator
 
 import (
+	"cmp"
+	"encoding/json"
 	"fmt"
-	"maps"
 
-	"tabletop/internal/drill"
 	"tabletop/internal/teaching/course"
-	"tabletop/internal/teaching/drag"
-	"tabletop/render/view"
-	"tabletop/scenes"
-	"tabletop/wasm/internal/address"
+	"tabletop/render/draw"
+	"tabletop/wasm/internal/activity"
+	"tabletop/wasm/internal/cover"
+	"tabletop/wasm/internal/cure"
 	"tabletop/wasm/internal/intent"
+	"tabletop/wasm/internal/library"
+	"tabletop/wasm/internal/place"
 	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
 	"tabletop/wasm/internal/screen"
 	"tabletop/wasm/internal/seedcache"
 	"tabletop/wasm/internal/session"
 	"tabletop/wasm/internal/syllabus"
+	"tabletop/wasm/internal/talk"
 )
 
-// Navigator carries out intents. An intent that fails leaves the screen and the answers as they were.
+// Navigator carries out intents. One that fails changes nothing.
 type Navigator struct {
-	session *session.Session
-	shown   screen.Screen
-	answers screen.Answers
-	solved  solvedTask
-	layout  screen.Layout // the layout that the viewer has chosen
-	trial   *trial        // nil unless a knob or a cure is shown
-	aside   *setAside
-	choice  address.Choice
-	// onlyPart says that the address selects a single part of a talk. In an embedded page, Step and Back stay in it.
-	onlyPart bool
-	// takenWays has the variant that was chosen at a lesson's decision, by the number of the lesson's part in the
-	// course.
-	takenWays map[int]string
-	sandboxes map[sandboxKey]*session.Bookmark
-	packed    course.Packed // a trainer's course; zero if there is none
-
-	course  syllabus.Course
+	Page    activity.Page
+	current activity.Activity // nil until something is opened
+	stage   activity.Stage    // what current shows
+	talk    talk.Talk
 	lessons []string // the ids of the lessons in a trainer's course
-	// listed has the variants to offer as fixes in scenes made from a search result or an incident, by the scene's
-	// text.
-	listed      map[string][]string
-	wrong       map[variantOf]bool // whether each variant goes wrong with the scene's own seed
-	winners     map[wayOf]int      // see winnerIn
-	drillTrials map[drill.Answer]*scenes.Scene
-	counter     seedcache.Counter
+	hand    cure.Hand
+	theme   string // the theme that the address has asked for
 
-	race        *drag.Race // the race of the scene whose knob was shown last
-	hand        hand
-	prepared    map[string]*preparedCure // by variant
-	diagram     *view.RaceDiagram        // the race diagram on the stage; nil for none
-	showsWaking bool                     // whether the viewer has asked for the diagram of a live run's race
-	// replayed is the failing run that is shown to a viewer who chose the harmless order of two racing events.
-	replayed *scenes.Run
+	// These are the places to which the user may return.
+	sandboxes     map[string]place.Place // where each sandbox was left, by its id
+	beforeDetails *place.Place           // the screen that the switch to Details has closed, until the user moves on
+	lastStop      *protocol.LastStop
 
 	reply       protocol.Reply // the reply to the intent that is being carried out
 	err         string         // the error of the last intent
-	keptPicture bool           // whether the last intent only added to a count, without changing the stage
+	keptPicture bool
 }
 
-// New returns a navigator in the Learn layout, for a session with nothing open.
-func New(s *session.Session) *Navigator {
-	s.SetLearn(true)
-	return &Navigator{
-		session:     s,
-		listed:      map[string][]string{},
-		wrong:       map[variantOf]bool{},
-		winners:     map[wayOf]int{},
-		drillTrials: map[drill.Answer]*scenes.Scene{},
-		counter:     seedcache.Counter{},
-		prepared:    map[string]*preparedCure{},
-		takenWays:   map[int]string{},
-		sandboxes:   map[sandboxKey]*session.Bookmark{},
+// New returns a navigator in the Learn layout, with nothing open.
+func New() *Navigator {
+	n := &Navigator{sandboxes: map[string]place.Place{}}
+	n.Page = activity.Page{Counter: seedcache.Counter{}, Prepared: runs.Prepared{}, Fixes: map[string][]string{}}
+	n.Page.Library, n.Page.Room.Size = library.New(), draw.Point{X: 860, Y: 568}
+	n.talk = talk.Talk{Layout: &n.Page.Layout, Left: map[int]place.Place{}}
+	return n
+}
+
+// Session returns the session of the current activity, or nil while nothing is open.
+func (n *Navigator) Session() *session.Session { return n.stage.Session }
+
+// Ask carries out an intent that is given as JSON.
+func (n *Navigator) Ask(source []byte) protocol.Reply {
+	r, err := intent.Decode(source)
+	if err != nil {
+		n.err = err.Error()
+		return protocol.Reply{Error: n.err}
 	}
+	if x, isCount := r.Intent.(intent.Counted); isCount { // It is not the user's action, so it must not clear their last error.
+		if err := n.Page.Counter.Add(x.Job); err != nil {
+			return protocol.Reply{Error: err.Error()}
+		}
+		n.showCounts()
+		return protocol.Reply{}
+	}
+	// Pointing at a word must not discard the pictures that are ready for a drag.
+	if _, onlyPoints := r.Intent.(intent.Point); n.hand.IsHeld() {
+		n.show(n.hand.Release(n.current), false)
+	} else if !onlyPoints {
+		n.hand.Release(n.current)
+	}
+	n.do(r)
+	n.err = n.reply.Error
+	return n.reply
 }
 
-func (n *Navigator) isOpen() bool { return n.session.Run() != nil }
+func (n *Navigator) do(r intent.Request) {
+	n.reply, n.Page.Notice, n.keptPicture = protocol.Reply{}, "", false
+	was, wasTalk, beforeDetails, restoreRun := n.Page.Shared, n.talk, n.beforeDetails, func() {}
+	if n.current != nil {
+		restoreRun = n.Session().Checkpoint()
+	}
+	next, err := n.dispatch(r)
+	if err != nil {
+		n.Page.Library, n.Page.Layout, n.talk, n.beforeDetails = was.Library, was.Layout, wasTalk, beforeDetails
+		restoreRun()
+		n.show(n.current, true)
+		n.reply = protocol.Reply{Error: err.Error()}
+		return
+	}
+	if n.beforeDetails == beforeDetails && r.Effect != intent.KeepsScreen {
+		n.beforeDetails = nil
+	}
+	isOtherRun := next != nil && next.Stage().Session != n.Session()
+	n.show(next, r.Animate)
+	n.noteLastStop(isOtherRun)
+	n.reply.Notice = n.Page.Notice
+}
 
-func (n *Navigator) scene() *scenes.Scene { return n.session.Run().Scene }
+// show makes an activity the current one, and brings its picture up to date.
+func (n *Navigator) show(a activity.Activity, animate bool) {
+	if a == nil {
+		return
+	}
+	before := n.Session()
+	n.current, n.stage = a, a.Stage()
+	if n.Session() != before {
+		n.Session().Outdate()
+	}
+	n.Session().Present(n.stage.Cues, animate)
+}
 
-// changeRun calls change, which moves the session's player or replaces its run. It then switches to the default screen
-// for the resulting run.
-func (n *Navigator) changeRun(animate bool, change func() error) error {
-	before := n.identity()
-	if err := n.session.Apply(animate, change); err != nil {
+// dispatch carries out the intents that concern the whole page, and gives any other to the current activity.
+func (n *Navigator) dispatch(r intent.Request) (activity.Activity, error) {
+	switch x := r.Intent.(type) {
+	case intent.Open:
+		return n.open(x)
+	case intent.Address:
+		return n.follow(x)
+	case intent.Learn:
+		return n.chooseLearn(r, x.On)
+	case intent.Layout:
+		return n.chooseLayout(x)
+	case intent.Motion:
+		n.Page.Room.ReducedMotion = x.Reduced
+		return n.current, nil
+	case intent.Offer:
+		return n.current, n.offer(x)
+	case intent.Course:
+		return n.current, n.chooseCourse(x)
+	case intent.KeepLogs:
+		return n.current, n.Page.Library.Keep(x.Scene, x.Logs)
+	case intent.ListChanges:
+		n.Page.Fixes[x.SceneText] = x.Variants
+		return n.current, nil
+	}
+	if n.current == nil {
+		return nil, fmt.Errorf("%s: no scene is open", r.Name)
+	}
+	switch x := r.Intent.(type) {
+	case intent.Next:
+		return n.press(1, x.Unit, r.Animate)
+	case intent.Previous:
+		return n.press(-1, x.Unit, false) // Going back does not play an animation again.
+	case intent.Part:
+		return n.enter(x.Number, place.Place{}, false)
+	case intent.Rehearse:
+		s, err := n.Session().Rehearse(x)
+		if err != nil {
+			return nil, err
+		}
+		return n.begin(s, place.Place{}), nil
+	case intent.Screen:
+		kind, err := screen.ParseKind(x.Name)
+		if err != nil {
+			return nil, err
+		}
+		if kind == screen.Front || kind == screen.Results {
+			n.keepSandbox()
+			return cover.Page(n.current, kind)
+		}
+	}
+	return n.current.Handle(r)
+}
+
+// move returns what Step (by = 1) or Back (by = -1) does. Where the activity ends, it leads to the neighbouring part of
+// the talk or slide of the deck, so that a speaker with a clicker is never stuck. It reports whether it leads to a part.
+func (n *Navigator) move(by int, unit string) (m activity.Move, crosses bool) {
+	slide := protocol.NextSlide
+	if by > 0 {
+		m = n.current.Next(unit)
+	} else {
+		m, slide = n.current.Previous(unit), protocol.PreviousSlide
+	}
+	switch ends := m.Do == nil && m.Exit == "" && !m.Waits || m.Endless; {
+	case ends && n.stage.Part.HasNeighbour(by):
+		return activity.Move{Do: func(bool) (activity.Activity, error) { return n.cross(by) }}, true
+	case ends && n.Page.Layout.Deck:
+		return activity.Move{Exit: slide}, false
+	}
+	return m, false
+}
+
+func (n *Navigator) press(by int, unit string, animate bool) (activity.Activity, error) {
+	if s := n.Session(); s.Transport.Moving() && !s.Player.Playing() {
+		// The player jumps to the stop that it was moving to. For an animated Step that is all, so that the viewer can read
+		// the stop. Back, and a step without animation, move on from there.
+		stopped, err := n.current.Handle(intent.Of(intent.Stop{}))
+		if err != nil || animate {
+			return stopped, err
+		}
+		n.current = stopped
+	}
+	m, _ := n.move(by, unit)
+	if n.reply.Exit = m.Exit; m.Do == nil {
+		return n.current, nil
+	}
+	return m.Do(animate)
+}
+
+// chooseLearn applies the viewer's choice between Learn and Details. Who only looks at Details comes back to a screen that
+// Details lacks.
+func (n *Navigator) chooseLearn(r intent.Request, learn bool) (activity.Activity, error) {
+	n.Page.Layout.Details = !learn
+	switch {
+	case learn && n.beforeDetails != nil:
+		return n.openAt(*n.beforeDetails)
+	case learn || n.current == nil:
+		return n.current, nil
+	}
+	left := n.current.Place()
+	next, err := n.current.Handle(r)
+	if err == nil && n.stage.OnlyLearn && !next.Stage().OnlyLearn {
+		n.beforeDetails = &left
+	}
+	return next, err
+}
+
+func (n *Navigator) chooseLayout(x intent.Layout) (activity.Activity, error) {
+	if x.Name != "" && x.Name != "present" && x.Name != "embed" {
+		return nil, fmt.Errorf("layout %.40q: present, embed or nothing is expected", x.Name)
+	}
+	layout := &n.Page.Layout
+	layout.Present, layout.Embed, layout.Deck = x.Name == "present", x.Name == "embed", x.Name != "" && x.InDeck
+	switch {
+	case n.stage.Screen != screen.Front || !layout.HasAudience(): // An audience gets no front page.
+		return n.current, nil
+	case len(n.talk.Parts) > 0:
+		return n.enter(1, place.Place{}, false)
+	}
+	return n.current.Handle(intent.Of(intent.Leave{}))
+}
+
+func (n *Navigator) offer(x intent.Offer) error {
+	if x.Replaces {
+		n.Page.Library.Withdraw()
+	}
+	if err := n.Page.Library.Offer(x.Files); err != nil {
 		return err
 	}
-	n.reply.Notice = n.session.Notice()
-	n.followRun(before)
+	if n.readCourse(); n.current != nil {
+		n.Session().Outdate()
+	}
 	return nil
 }
 
-// followRun shows the run's own screen, and forgets the answers that belonged to another run.
-func (n *Navigator) followRun(before runIdentity) {
-	now := n.identity()
-	if now.setup != before.setup {
-		n.answers = screen.Answers{}
-	}
-	if now.version != before.version { // Another run has other right answers, and other logs have other incidents.
-		n.answers.Guesses = nil
-		n.shown.Incident = 0
-	}
-	n.showRunAlone()
-	n.notePassedChecks()
-}
-
-// noteOpened forgets what was chosen and answered in the scene that was open before.
-func (n *Navigator) noteOpened() {
-	n.dropPreparedCures(nil)
-	n.readCourse()
-	n.choice.Part, n.choice.Stops = 0, nil
-	n.answers = screen.Answers{}
-}
-
-func (n *Navigator) open(o intent.Opening) error {
-	err := n.changeRun(false, func() error { return n.session.Open(o) })
+func (n *Navigator) chooseCourse(x intent.Course) error {
+	var packed course.Packed
+	err := json.Unmarshal([]byte(cmp.Or(x.Packed, "{}")), &packed)
 	if err == nil {
-		n.noteOpened()
+		err = n.Page.Library.UseArchived(packed.ArchivedTexts)
 	}
-	return err
-}
-
-func (n *Navigator) seek(to intent.Place, animate bool) error {
-	return n.changeRun(animate, func() error { return n.session.Seek(to) })
-}
-
-// goToStop jumps to the stop at a position.
-func (n *Navigator) goToStop(position int) error {
-	return n.changeRun(false, func() error { return n.session.SeekPosition(position) })
-}
-
-func (n *Navigator) setVariant(variant string) error {
-	return n.changeRun(false, func() error { return n.session.SetVariant(variant) })
-}
-
-// stop ends the player's current movement, and leaves the screen as it is.
-func (n *Navigator) stop(animate bool) error {
-	return n.session.Apply(animate, func() error {
-		n.session.Stop()
-		return nil
-	})
-}
-
-type runIdentity struct {
-	setup   string // the seed and the settings, as text
-	version int
-}
-
-func (n *Navigator) identity() runIdentity {
-	if !n.isOpen() {
-		return runIdentity{}
+	if err != nil {
+		return fmt.Errorf("course: %w", err)
 	}
-	o := n.session.Bookmark().Options()
-	return runIdentity{setup: fmt.Sprint(o.Seed, o.Settings), version: n.session.Status().Version}
-}
-
-// guess records the option that the learner has picked at a stop with a question.
-func (n *Navigator) guess(stop, option int) error {
-	stops := n.session.Run().Stops
-	if stop < 1 || stop > len(stops) || stops[stop-1].Question == nil {
-		return fmt.Errorf("guess: stop %d has no question", n.session.Run().Reached(stop))
-	}
-	if options := len(stops[stop-1].Question.Options); option < 0 || option >= options {
-		return fmt.Errorf("guess: there is no option %d; valid: 0 to %d", option, options-1)
-	}
-	guesses := map[int]int{}
-	maps.Copy(guesses, n.answers.Guesses)
-	guesses[stop] = option
-	n.answers.Guesses = guesses
+	n.lessons, n.talk.Packed, n.talk.Left = x.Lessons, packed, map[int]place.Place{}
+	n.readCourse()
 	return nil
 }
+
+func (n *Navigator) readCourse() { n.Page.Course = syllabus.New(n.Page.Library.Entries(), n.lessons) }
+
+// Arrange gives the stage its size, and the lanes their place on the canvas. See display.Room.
+func (n *Navigator) Arrange(size draw.Point, lanes draw.Rect, leastLabel float32) {
+	room := &n.Page.Room
+	room.Size, room.Lanes, room.LeastLabel = size, lanes, leastLabel
+	n.show(n.current, false)
+}
+
+// Tick lets time pass and reports whether the picture changed; now is the wall clock in microseconds.
+func (n *Navigator) Tick(now int64) bool { return n.current != nil && n.Session().Transport.Tick(now) }
+
+// Draw appends the stage and the lanes to a display list.
+func (n *Navigator) Draw(l *draw.List) {
+	if seen := n.hand.Recalled(n.Page.Room); seen != nil {
+		seen.Picture.Draw(l)
+	} else if n.current != nil {
+		n.Session().Display.Draw(l)
+	}
+}
+
+// MoveHand notes that the race's handle is held at a position. FollowHand then works on its run while there is time.
+func (n *Navigator) MoveHand(position string) protocol.Hand { return n.hand.Move(n.current, position) }
+
+// FollowHand shows the run of the handle's position once that is finished.
+func (n *Navigator) FollowHand(hasTime func() bool) protocol.Hand {
+	next, hand := n.hand.Follow(n.current, hasTime)
+	if hand.Changed {
+		n.show(next, false)
+		n.err = hand.Error
+	}
+	return hand
+}
+
+// LookAhead prepares what the learner's next move can show while there is time, and reports whether any was left.
+func (n *Navigator) LookAhead(hasTime func() bool) bool {
+	if n.current == nil || !n.Session().Learning() || n.Session().Transport.Moving() {
+		return false
+	}
+	prepare := n.current.Work().Prepare
+	return n.hand.LookAhead(n.current, hasTime) || prepare != nil && prepare(hasTime)
+}
+
+// NextJob returns the next range of seeds to simulate for the statistics on the screen. It returns nil if every seed
+// that is needed is done, or belongs to one of the running jobs.
+func (n *Navigator) NextJob(running ...*protocol.Job) *protocol.Job {
+	return n.Page.Counter.NextJob(n.current.Work().Counts, running)
+}
+
+// Count runs seeds of the next job while there is time, and reports whether it ran any.
+func (n *Navigator) Count(hasTime func() bool) bool {
+	ran := n.Page.Counter.Run(n.current.Work().Counts, hasTime)
+	n.showCounts()
+	return ran
+}
+
+func (n *Navigator) showCounts() {
+	if n.keptPicture = true; n.current == nil {
+		return
+	}
+	next, err := n.current.Handle(intent.Of(intent.Counted{}))
+	if err == nil && (next.Stage().Session != n.Session() || next.Stage().Race != n.stage.Race) {
+		n.keptPicture = false
+		n.hand.Forget()
+		n.show(next, false)
+	}
+}
+
+// KeptPicture reports whether the last intent or batch of counted seeds left the stage unchanged, so that the page can
+// skip repainting. Without a graphics card, painting takes a core from the workers that count seeds.
+func (n *Navigator) KeptPicture() bool { return n.keptPicture }

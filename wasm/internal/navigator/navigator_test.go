@@ -1,8 +1,6 @@
 package navigator
 
 import (
-	"fmt"
-	"math/rand/v2"
 	"strings"
 	"testing"
 
@@ -20,7 +18,7 @@ func TestTheQuestionTellsOnlyOfChangesThatWereTried(t *testing.T) {
 	t.Parallel()
 	n := learning(t, "kudu-3266&screen=changes")
 	for _, variant := range []string{"read-index", "retry"} {
-		do(t, n, protocol.Intent{Type: "cure", Variant: variant}, previous)
+		do(t, n, script{Type: "cure", Variant: variant}, previous)
 	}
 	assert.Equal(t, protocol.Change{Variant: "retry", Tried: true, Counting: true}, n.View().Changes.Offered[0])
 	countAll(t, n)
@@ -31,7 +29,7 @@ func TestTheQuestionTellsOnlyOfChangesThatWereTried(t *testing.T) {
 	}, n.View().Changes.Offered[:3])
 	assert.Equal(t, "read-index", n.View().Coming.Variant, "Step does not repeat the choice that failed")
 
-	do(t, n, protocol.Intent{Type: "set", Key: "machine", Value: "idle"}, protocol.Intent{Type: "screen", Screen: "changes"})
+	do(t, n, script{Type: "set", Key: "machine", Value: "idle"}, script{Type: "screen", Screen: "changes"})
 	assert.False(t, n.View().Changes.Offered[0].Tried, "with other settings")
 }
 
@@ -68,7 +66,7 @@ stop answered get x * within 5s
 
 func TestAWorseVariantIsNoFix(t *testing.T) {
 	n := openText(t, cutOffRead)
-	do(t, n, protocol.Intent{Type: "screen", Screen: "changes"})
+	do(t, n, script{Type: "screen", Screen: "changes"})
 	changes := n.View().Changes
 	assert.True(t, changes.Fixes)
 	assert.Equal(t, []protocol.Change{{Variant: "local-read"}}, changes.Worse)
@@ -82,55 +80,55 @@ func TestLuckIsNoCure(t *testing.T) {
 	assert.Contains(t, n.View().Changes.Offered, want)
 
 	withoutWords := strings.NewReplacer("cassandra-echo-race", "own", " : "+want.Verdict, "")
-	own := openText(t, withoutWords.Replace(n.scene().Text))
-	do(t, own, protocol.Intent{Type: "cure", Variant: "known-ring"}, protocol.Intent{Type: "screen", Screen: "changes"})
+	own := openText(t, withoutWords.Replace(n.Session().Tree.Scene.Text))
+	do(t, own, script{Type: "cure", Variant: "known-ring"}, script{Type: "screen", Screen: "changes"})
 	countAll(t, own)
 	want.Verdict = "By luck, no timeouts"
 	assert.Contains(t, own.View().Changes.Offered, want)
 
-	_, err := scenes.Parse("a.scene", []byte(strings.Replace(n.scene().Text, "luck  known-ring", "luck v3", 1)))
+	_, err := scenes.Parse("a.scene", []byte(strings.Replace(n.Session().Tree.Scene.Text, "luck  known-ring", "luck v3", 1)))
 	assert.ErrorContains(t, err, `luck: there is no variant "v3" above`)
 }
 
 func TestStepAndBackOfScriptsStayInTheRun(t *testing.T) {
 	n := learning(t, "kudu-3266&at=11")
-	do(t, n, protocol.Intent{Type: "step"})
-	assert.Equal(t, screen.Stop, n.Place().Screen)
-	assert.True(t, n.Place().AtEnd)
-	do(t, n, protocol.Intent{Type: "screen", Screen: "front"}, protocol.Intent{Type: "back"})
-	assert.Equal(t, screen.Stop, n.Place().Screen)
+	do(t, n, script{Type: "step"})
+	assert.Equal(t, screen.Stop, n.ShortState().Screen)
+	assert.True(t, n.ShortState().AtEnd)
+	do(t, n, script{Type: "screen", Screen: "front"}, script{Type: "back"})
+	assert.Equal(t, screen.Stop, n.ShortState().Screen)
 }
 
 func TestStepDuringMotionFinishesItAndStays(t *testing.T) {
 	for _, d := range []device{desktop, phone, present, deck} {
-		n, press := visit(t, d, "#scene=kudu-3266&at=1"), protocol.Intent{Type: "next", Animate: true}
+		n, press := visit(t, d, "#scene=kudu-3266&at=1"), script{Type: "next", Animate: true}
 		do(t, n, press)
-		require.True(t, n.Place().Moving)
+		require.True(t, n.ShortState().Moving)
 		do(t, n, press)
-		assert.False(t, n.Place().Moving)
-		assert.Equal(t, 2, n.Place().Step)
+		assert.False(t, n.ShortState().Moving)
+		assert.Equal(t, 2, n.ShortState().Step)
 
 		do(t, n, press, next)
-		assert.Equal(t, 4, n.Place().Step, "a script's step always goes on")
+		assert.Equal(t, 4, n.ShortState().Step, "a script's step always goes on")
 	}
 }
 
 func TestQuickPressesSkipNoScreen(t *testing.T) {
-	n, press := learning(t, "keeping-copies&at=11"), protocol.Intent{Type: "next", Animate: true}
+	n, press := learning(t, "keeping-copies&at=11"), script{Type: "next", Animate: true}
 	do(t, n, press, press)
-	assert.Equal(t, 12, n.Place().Step)
+	assert.Equal(t, 12, n.ShortState().Step)
 	do(t, n, press)
-	require.True(t, n.Place().Moving)
+	require.True(t, n.ShortState().Moving)
 	do(t, n, press)
 	assert.Equal(t, "cure ask-majority", nameOf(n), "its sentence has not been shown yet")
-	assert.False(t, n.Place().Moving)
+	assert.False(t, n.ShortState().Moving)
 }
 
 func TestScrubbingDoesNotMoveTheProgress(t *testing.T) {
 	n := learning(t, "kudu-3266&at=10")
 	before := n.View().Progress
 	for _, share := range []float64{0, 0.5} {
-		do(t, n, protocol.Intent{Type: "scrub", Slider: &share})
+		do(t, n, script{Type: "scrub", Slider: &share})
 		assert.Equal(t, before, n.View().Progress)
 	}
 	do(t, n, next)
@@ -138,17 +136,17 @@ func TestScrubbingDoesNotMoveTheProgress(t *testing.T) {
 }
 
 func TestWhoOnlyLooksAtDetailsComesBackToTheScreen(t *testing.T) {
-	details, learn := protocol.Intent{Type: "learn"}, protocol.Intent{Type: "learn", On: true}
+	details, learn := script{Type: "learn"}, script{Type: "learn", On: true}
 	for _, address := range []string{"kudu-3266&knob=10ms", "kudu-3266&cure=retry", "kudu-3266&screen=remember"} {
 		n := learning(t, address)
-		before := n.Address()
+		before := n.Place()
 		do(t, n, details)
 		assert.False(t, n.View().Learn)
-		assert.Equal(t, screen.Stop, n.Place().Screen)
+		assert.Equal(t, screen.Stop, n.ShortState().Screen)
 		do(t, n, learn)
-		assert.Equal(t, before, n.Address())
+		assert.Equal(t, before, n.Place())
 		do(t, n, details, previous, learn)
-		assert.Equal(t, screen.Stop, n.Place().Screen)
+		assert.Equal(t, screen.Stop, n.ShortState().Screen)
 	}
 }
 
@@ -159,10 +157,10 @@ func TestADeckGetsTheClickerBeyondTheStops(t *testing.T) {
 
 func TestALinkForSomebodyElseHasNoGuesses(t *testing.T) {
 	n := learning(t, "kudu-3266&guess=7:1&at=7")
-	assert.Equal(t, map[int]int{n.Place().Position: 1}, n.View().Guesses)
-	assert.Equal(t, "#scene=kudu-3266&variant=default&seed=4334&at=7", n.SharedAddress().String())
-	do(t, n, protocol.Intent{Type: "cure", Variant: "read-index"}, previous)
-	assert.Equal(t, "#scene=kudu-3266&variant=default&seed=4334&screen=changes", n.SharedAddress().String())
+	assert.Equal(t, map[int]int{n.ShortState().Position: 1}, n.View().Guesses)
+	assert.Equal(t, "#scene=kudu-3266&variant=default&seed=4334&at=7", n.Place().ForOthers().String())
+	do(t, n, script{Type: "cure", Variant: "read-index"}, previous)
+	assert.Equal(t, "#scene=kudu-3266&variant=default&seed=4334&screen=changes", n.Place().ForOthers().String())
 }
 
 func TestAnAddressThatDoesNotFitItsLessonIsTold(t *testing.T) {
@@ -177,50 +175,27 @@ func TestAnAddressThatDoesNotFitItsLessonIsTold(t *testing.T) {
 		"#scene=drill&cause=pause&node=A-B":  "left out: this cause cannot be",
 	} {
 		n := newPage(t, desktop)
-		do(t, n, Link(address).Open)
-		before := n.Address().String()
-		reply := n.Do(protocol.Intent{Type: "address", Text: address})
+		follow(t, n, "#scene="+Link(address).Scene, nil)
+		before := n.Place().String()
+		reply := n.Do(script{Type: "address", Text: address})
 		assert.Contains(t, reply.Error+reply.Notice, want)
-		assert.Equal(t, before, n.Address().String())
+		assert.Equal(t, before, n.Place().String())
 	}
 }
 
-// Whatever was done, Step and Back work, and the address leads back to what is shown.
-func TestAnySequenceOfIntentsLeavesAScreenWithAnAddress(t *testing.T) {
-	t.Parallel()
-	intents := []protocol.Intent{
-		next, next, next, next, previous, previous,
-		{Type: "learn"}, {Type: "learn", On: true}, {Type: "leave"}, {Type: "reset"}, {Type: "undo"}, {Type: "lesson"},
-		{Type: "leave", Step: new(4)}, {Type: "layout"}, {Type: "layout", Text: "present"},
-		{Type: "knob", Value: "10ms"}, {Type: "cure", Variant: "retry", On: true}, {Type: "cure", Variant: "read-index", Seed: 7},
-		{Type: "try", Variant: "retry"}, {Type: "beside", Variant: "clock-lease"}, {Type: "seed", Seed: 3},
-		{Type: "seek", Step: new(6)}, {Type: "guess", Step: new(7), Option: new(1)},
-		{Type: "act", Text: "crash C"}, {Type: "command", Text: "crash C"},
-		{Type: "choose", Text: "pause"}, {Type: "choose", Text: "A"}, {Type: "choose", Text: "restart"}, {Type: "reveal"},
-		{Type: "answer", Cause: "crash", Node: "B", Change: "restart"},
+// FuzzIntent: no intent may end the simulator, whatever it says.
+func FuzzIntent(f *testing.F) {
+	for _, seed := range []string{`null`, `{"type":"seek","at_us":5}`, `{"type":"open","seed":"7"}`,
+		`{"type":"open","files":[{"name":"a","text":"{}"}]}`, `{"type":"command","text":"pause A"}`,
+		`{"type":"address","text":"#scene=kudu-3266&task=3&fault=split A&at=4"}`} {
+		f.Add([]byte(seed))
 	}
-	for _, kind := range screen.Kinds() {
-		intents = append(intents, protocol.Intent{Type: "screen", Screen: string(kind)})
-	}
-	sequences := testsize.Seeds(testsize.Choose[uint64](2, 8), 100)
-	for seed := range sequences {
-		random, d := rand.New(rand.NewPCG(seed, 0)), []device{desktop, phone}[seed%2]
-		n := visit(t, d, []string{"#scene=kudu-3266&at=10", "#scene=drill&at=6"}[seed/2%2])
-		reloaded := newPage(t, d)
-		for range 40 {
-			x, before := intents[random.IntN(len(intents))], n.Address().String()
-			reply := n.Do(x)
-			where := fmt.Sprintf("seed %d: %s %s at %s", seed, x.Type, x.Screen, before)
-			if reply.Error != "" {
-				require.NotContains(t, []string{"next", "previous"}, x.Type, "%s: %s", where, reply.Error)
-				require.Equal(t, before, n.Address().String(), where)
-				continue
-			}
-			n.NextJob()
-			reloaded.layout = n.layout
-			follow(t, reloaded, n.Address().String(), nil)
-			require.Equal(t, nameOf(n), nameOf(reloaded), where)
-			require.Equal(t, n.View().Coming, reloaded.View().Coming, where)
+	f.Fuzz(func(t *testing.T, source []byte) {
+		n := learning(t, "kudu-3266&at=3")
+		before := n.Place().String()
+		if reply := n.Ask(source); reply.Error != "" {
+			require.Equal(t, before, n.Place().String())
 		}
-	}
+		n.View()
+	})
 }

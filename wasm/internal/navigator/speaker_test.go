@@ -20,7 +20,7 @@ import (
 // of the action bar.
 func (h *learner) click(node, words string) {
 	h.t.Helper()
-	offered := h.session.Menus().Common(node)
+	offered := h.Session().Menus().Common(node)
 	i := slices.IndexFunc(offered, func(s protocol.Shortcut) bool { return strings.HasPrefix(s.Label, words) })
 	require.GreaterOrEqual(h.t, i, 0, "%s has no %q among %v", node, words, offered)
 	h.act(0, offered[i].Command)
@@ -28,12 +28,12 @@ func (h *learner) click(node, words string) {
 
 // pass lets simulated time pass, and leaves the run playing.
 func (h *learner) pass(d trace.Time) {
-	h.send(protocol.Intent{Type: "seek", AtUs: new(h.Place().AtUs + d)})
-	h.send(protocol.Intent{Type: "play"})
+	h.send(script{Type: "seek", AtUs: new(h.ShortState().AtUs + d)})
+	h.send(script{Type: "play"})
 }
 
 func (h *learner) leader() string {
-	nodes := h.Place().Nodes
+	nodes := h.ShortState().Nodes
 	return nodes[slices.IndexFunc(nodes, func(n protocol.Node) bool { return n.Role == "leader" && !n.Stale })].ID
 }
 
@@ -62,7 +62,7 @@ func TestAPausedMasterAnswersWronglyAtAnyPace(t *testing.T) {
 				h.pass(beforeAsk)
 				h.click(master, "Ask it for table-1")
 				h.pass(100_000)
-				assert.Equal(t, check.Anomaly, h.Lesson().Outcome, h.Address().String())
+				assert.Equal(t, check.Anomaly, h.Lesson().Outcome, h.Place().String())
 			})
 		}
 	}
@@ -71,7 +71,7 @@ func TestAPausedMasterAnswersWronglyAtAnyPace(t *testing.T) {
 func TestAskingAPausedMasterIsOneMoveWithARace(t *testing.T) {
 	h := playing(t, "kudu-live")
 	h.click("M1", "Pause")
-	assert.NotContains(t, labels(h.session.Menus().Common("M1"))[0], "Ask", "it lacks no table yet")
+	assert.NotContains(t, labels(h.Session().Menus().Common("M1"))[0], "Ask", "it lacks no table yet")
 	h.click("", "Create a table")
 	before := h.Lesson().Do
 	h.click("M1", "Ask it for table-1")
@@ -79,16 +79,16 @@ func TestAskingAPausedMasterIsOneMoveWithARace(t *testing.T) {
 	require.NotNil(t, h.View().Waking)
 	assert.Equal(t, "Client: does table-1 exist?", h.View().Waking.Racers[0])
 	assert.True(t, h.race().Outcomes[0].Bad)
-	assert.Equal(t, h.Place().TraceHash, visit(t, desktop, h.Address().String()).Place().TraceHash)
+	assert.Equal(t, h.ShortState().TraceHash, visit(t, desktop, h.Place().String()).ShortState().TraceHash)
 
 	h.order(1)
 	h.watch(15)
 	assert.False(t, h.race().Outcomes[0].Bad, "the other order is harmless")
-	do(t, h.Navigator, protocol.Intent{Type: "undo"}, protocol.Intent{Type: "undo"})
+	do(t, h.Navigator, script{Type: "undo"}, script{Type: "undo"})
 	assert.Equal(t, before, h.Lesson().Do)
 
 	for _, text := range []string{"ask-master M1 nothing", "ask-master ts-1 table-1", "ask-master M1", "heal-partition M1 X"} {
-		assert.NotEmpty(t, h.Do(protocol.Intent{Type: "act", Text: text}).Error, text)
+		assert.NotEmpty(t, h.Do(script{Type: "act", Text: text}).Error, text)
 	}
 }
 
@@ -99,21 +99,21 @@ func TestASandboxAsksForNoOrderByItself(t *testing.T) {
 			"pause " + node, "write-row orders", "read-rows orders", "open-table orders masters=M1",
 		} {
 			h.act(2, command)
-			require.True(t, h.Place().Playing, command)
+			require.True(t, h.ShortState().Playing, command)
 		}
-		h.send(protocol.Intent{Type: "stop"})
+		h.send(script{Type: "stop"})
 		assert.Nil(t, h.View().Waking)
-		h.send(protocol.Intent{Type: "hold"})
+		h.send(script{Type: "hold"})
 		assert.NotNil(t, h.View().Waking)
 		assert.True(t, h.View().Step, "the question is optional")
-		h.send(protocol.Intent{Type: "play"})
+		h.send(script{Type: "play"})
 		h.click(node, "Resume")
-		assert.True(t, h.Place().Playing)
+		assert.True(t, h.ShortState().Playing)
 	}
 }
 
 func TestTheBarSwitchesTheWorkload(t *testing.T) {
-	bar := func(h *learner) []string { return labels(h.session.Menus().Requests("", "")) }
+	bar := func(h *learner) []string { return labels(h.Session().Menus().Requests("", "")) }
 	assert.Equal(t, []string{"Stop writing", "Create a table"}, bar(playing(t, "kudu-live")))
 	for _, scene := range []string{"kudu-live", "sandbox-etcd"} {
 		h := playing(t, scene)
@@ -145,10 +145,12 @@ func TestAServersMenuReachesMaintenance(t *testing.T) {
 func TestAPartitionIsHealedAsAWhole(t *testing.T) {
 	for others, commands := range [][]string{{"split M1"}, {"partition ts-1 ts-2", "split M1"}} {
 		h := playing(t, "kudu-live")
-		faults := func() []query.LinkFault { return query.LinkFaults(h.session.Trace(), h.session.Event()) }
+		faults := func() []query.LinkFault {
+			return query.LinkFaults(h.Session().Trace(), h.Session().Player.Cursor().Event())
+		}
 		h.act(1, commands...)
 		cut := faults()
-		heal := h.session.Menus().For(protocol.Target{Node: "M2", Peer: "M1"})[0]
+		heal := h.Session().Menus().For(protocol.Target{Node: "M2", Peer: "M1"})[0]
 		require.Equal(t, "Heal", heal.Label)
 		text := heal.Verb
 		for _, arg := range heal.Args {
@@ -156,7 +158,7 @@ func TestAPartitionIsHealedAsAWhole(t *testing.T) {
 		}
 		h.act(1, text)
 		assert.Len(t, faults(), others)
-		h.send(protocol.Intent{Type: "undo"})
+		h.send(script{Type: "undo"})
 		assert.Equal(t, cut, faults())
 	}
 }
@@ -178,13 +180,13 @@ func TestACutOffMasterAnswersWrongly(t *testing.T) {
 }
 
 func TestFurtherMastersContinueTheNumberingOnlyIfTheSceneSaysSo(t *testing.T) {
-	further := func(n *Navigator) []string { return []string{n.Place().Nodes[3].ID, n.Place().Nodes[4].ID} }
+	further := func(n *Navigator) []string { return []string{n.ShortState().Nodes[3].ID, n.ShortState().Nodes[4].ID} }
 	n := learning(t, "kudu-live&set=master-count:4,spare-masters:1")
 	assert.Equal(t, []string{"M4", "M5"}, further(n))
 
 	withoutDots := strings.NewReplacer("kudu-live", "own", "M3 ...", "M3", "master-count", "master-count 4",
 		"spare-masters", "spare-masters 1")
-	assert.Equal(t, []string{"A", "B"}, further(openText(t, withoutDots.Replace(n.scene().Text))))
+	assert.Equal(t, []string{"A", "B"}, further(openText(t, withoutDots.Replace(n.Session().Tree.Scene.Text))))
 }
 
 func TestOneClickSendsTwoContendingWrites(t *testing.T) {
@@ -195,8 +197,8 @@ func TestOneClickSendsTwoContendingWrites(t *testing.T) {
 		h.pass(30e6)
 		before, made := h.Lesson().Do, len(h.State().Operations)
 		h.click("", "Two writes at once")
-		assert.True(t, h.Place().Playing)
-		h.send(protocol.Intent{Type: "undo"})
+		assert.True(t, h.ShortState().Playing)
+		h.send(script{Type: "undo"})
 		assert.Equal(t, before, h.Lesson().Do)
 
 		h.click("", "Two writes at once")
@@ -209,6 +211,6 @@ func TestOneClickSendsTwoContendingWrites(t *testing.T) {
 		assert.Equal(t, verb, strings.Fields(writes[0].Op)[0])
 	}
 	h.act(0, "crash node2 node3")
-	assert.NotContains(t, labels(h.session.Menus().Requests("", "")), "Two writes at once")
-	assert.NotEmpty(t, h.Do(protocol.Intent{Type: "act", Text: "write-twice client"}).Error)
+	assert.NotContains(t, labels(h.Session().Menus().Requests("", "")), "Two writes at once")
+	assert.NotEmpty(t, h.Do(script{Type: "act", Text: "write-twice client"}).Error)
 }

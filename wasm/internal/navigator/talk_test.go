@@ -17,6 +17,9 @@ import (
 
 func withCourse(t *testing.T, text, layout, address string) *Navigator {
 	t.Helper()
+	if text == "" {
+		return visit(t, device{layout: layout, width: desktop.width}, address)
+	}
 	c, err := course.Parse("own.course", []byte(text), scenes.Outlines(), nil)
 	require.NoError(t, err)
 	var archived []string
@@ -26,8 +29,8 @@ func withCourse(t *testing.T, text, layout, address string) *Navigator {
 	packed, err := json.Marshal(course.Packed{Course: *c, ArchivedTexts: archived})
 	require.NoError(t, err)
 	n := newPage(t, desktop)
-	do(t, n, protocol.Intent{Type: "course", List: c.Lessons, Text: string(packed)},
-		protocol.Intent{Type: "layout", Text: layout})
+	do(t, n, script{Type: "course", List: c.Lessons, Text: string(packed)},
+		script{Type: "layout", Text: layout})
 	follow(t, n, address, nil)
 	return n
 }
@@ -37,11 +40,11 @@ func TestEachPlaceOfATalkHasItsAddress(t *testing.T) {
 	n := withCourse(t, talk, "", "#part=1")
 	var captions []string
 	for range 5 {
-		do(t, n, protocol.Intent{Type: "next"})
-		again := withCourse(t, talk, "", n.Address().String())
+		do(t, n, script{Type: "next"})
+		again := withCourse(t, talk, "", n.Place().String())
 		assert.Equal(t, n.View().Talk, again.View().Talk)
-		assert.Equal(t, n.Place().Caption, again.Place().Caption)
-		captions = append(captions, n.Place().Caption)
+		assert.Equal(t, n.ShortState().Caption, again.ShortState().Caption)
+		captions = append(captions, n.ShortState().Caption)
 	}
 	assert.Equal(t, "Gone.", captions[0])
 	assert.Equal(t, "Again", captions[3])
@@ -56,33 +59,33 @@ func TestAClickerWalksACourseOfTheFirstVersionOnlyInPresent(t *testing.T) {
 	n := withCourse(t, course, "present", "")
 	assert.Equal(t, []string{"stop", "remember", "live", "stop", "remember"}, pressAll(t, n, "next"))
 	pressAll(t, n, "previous")
-	assert.Equal(t, "kudu-tablets", n.Place().Scene)
+	assert.Equal(t, "kudu-tablets", n.ShortState().Scene)
 }
 
 func TestAnEmbedKeepsToItsRange(t *testing.T) {
 	for _, layout := range []string{"embed", "present"} {
 		n := learning(t, "kudu-3266&stops=5-6&theme=dark")
-		do(t, n, protocol.Intent{Type: "layout", Text: layout, On: true})
-		assert.Equal(t, protocol.PreviousSlide, n.Do(protocol.Intent{Type: "previous"}).Exit)
-		do(t, n, protocol.Intent{Type: "next"})
-		assert.Equal(t, protocol.NextSlide, n.Do(protocol.Intent{Type: "next"}).Exit)
-		assert.Contains(t, n.Address().String(), "stops=5-6&theme=dark&at=6")
+		do(t, n, script{Type: "layout", Text: layout, On: true})
+		assert.Equal(t, protocol.PreviousSlide, n.Do(script{Type: "previous"}).Exit)
+		do(t, n, script{Type: "next"})
+		assert.Equal(t, protocol.NextSlide, n.Do(script{Type: "next"}).Exit)
+		assert.Contains(t, n.Place().String(), "stops=5-6&theme=dark&at=6")
 	}
 }
 
 func TestATalkInADeckKeepsALessonsEnding(t *testing.T) {
 	n := withCourse(t, "version 2\nlesson kudu-tablets\ncard Thanks\n", "", "#part=1")
-	do(t, n, protocol.Intent{Type: "layout", Text: "embed", On: true})
-	do(t, n, protocol.Intent{Type: "seek", Step: new(n.Place().Steps)}, protocol.Intent{Type: "next"})
-	assert.EqualValues(t, "remember", n.Place().Screen)
+	do(t, n, script{Type: "layout", Text: "embed", On: true})
+	do(t, n, script{Type: "seek", Step: new(n.ShortState().Steps)}, script{Type: "next"})
+	assert.EqualValues(t, "remember", n.ShortState().Screen)
 }
 
 func TestTheNextScreenIsAnnouncedWhileACureMoves(t *testing.T) {
 	n := withCourse(t, "version 2\nlesson keeping-copies stops=12 cures=ask-majority\ncard Thanks\n", "present", "#part=1")
-	do(t, n, next, protocol.Intent{Type: "next", Animate: true}) // The cure has two screens before its outcomes.
-	require.True(t, n.Place().Moving)
+	do(t, n, next, script{Type: "next", Animate: true}) // The cure has two screens before its outcomes.
+	require.True(t, n.ShortState().Moving)
 	assert.True(t, n.View().Coming.Outcomes)
-	do(t, n, next, next)
+	do(t, n, next)
 	assert.True(t, n.View().Talk.Crosses)
 }
 
@@ -91,17 +94,17 @@ func TestATalksWordsForACureAreOnItsScreens(t *testing.T) {
 	n := withCourse(t, talk, "present", "#part=1")
 	for n.View().Step {
 		do(t, n, next)
-		assert.Equal(t, "Our fix", n.Place().Cure.Changed.Title)
+		assert.Equal(t, "Our fix", n.ShortState().Cure.Changed.Title)
 	}
 	assert.Equal(t, "cure after outcomes", nameOf(n))
-	assert.Equal(t, "It works.", n.Place().Cure.Sentence)
+	assert.Equal(t, "It works.", n.ShortState().Cure.Sentence)
 }
 
 func TestAWhatIfTellsOfAMajorityThatCannotMeet(t *testing.T) {
 	for node, isLost := range map[string]bool{"A": true, "C": false} { // C is already cut off.
 		n := learning(t, "etcd-rejoin&at=4")
-		do(t, n, protocol.Intent{Type: "act", Text: "crash " + node})
-		news, err := json.Marshal(n.Place().Live.Troubles)
+		do(t, n, script{Type: "act", Text: "crash " + node})
+		news, err := json.Marshal(n.ShortState().Live.Troubles)
 		require.NoError(t, err)
 		assert.Equal(t, isLost, strings.Contains(string(news), "no majority"), "%s", news)
 	}
@@ -111,7 +114,7 @@ func TestARoomIsAskedOnlyWhereATalkSaysSo(t *testing.T) {
 	prompts := func(text, layout string) (stops []int, turns int) {
 		n := withCourse(t, text, layout, "#part=1")
 		for range 5 {
-			view, place := n.View(), n.Place()
+			view, place := n.View(), n.ShortState()
 			if view.Prompt != nil {
 				stops = append(stops, n.State().Step)
 			}
@@ -119,7 +122,7 @@ func TestARoomIsAskedOnlyWhereATalkSaysSo(t *testing.T) {
 				turns++
 			}
 			assert.Equal(t, view.Prompt != nil && n.State().Step == 7, view.Decision != nil && view.Decision.Open)
-			do(t, n, protocol.Intent{Type: "next"})
+			do(t, n, script{Type: "next"})
 		}
 		return stops, turns
 	}
@@ -147,36 +150,36 @@ func TestATalkFollowsTheStoryOnEitherWay(t *testing.T) {
 	harmful := []string{"Refused.", "The servers have reported, and M1's soft state is rebuilt.", "Created."}
 	for way, want := range map[string][]string{"default": harmful, "ask-later": slices.Concat(harmful[1:], harmful)} {
 		n := withCourse(t, talk, "present", "#part=1")
-		do(t, n, protocol.Intent{Type: "decide", Variant: way, On: true})
+		do(t, n, script{Type: "decide", Variant: way, On: true})
 		var captions []string
-		for n.Place().Screen == "stop" {
-			captions = append(captions, n.Place().Caption)
-			assert.Equal(t, n.Place().Caption == "Created.", n.View().Talk.Note == "Done.", way)
-			do(t, n, protocol.Intent{Type: "next"})
+		for n.ShortState().Screen == "stop" {
+			captions = append(captions, n.ShortState().Caption)
+			assert.Equal(t, n.ShortState().Caption == "Created.", n.View().Talk.Note == "Done.", way)
+			do(t, n, script{Type: "next"})
 		}
 		assert.Equal(t, want, captions, "after the harmless order the room sees the harmful one")
-		do(t, n, protocol.Intent{Type: "previous"})
-		assert.Equal(t, "default", n.Place().Variant)
+		do(t, n, script{Type: "previous"})
+		assert.Equal(t, "default", n.ShortState().Variant)
 	}
 }
 
 func TestAStoredTalkShowsAndAsksASkippedStopOfAnArchivedLesson(t *testing.T) {
 	const talk = "version 3\nlesson why-replicate stops=3-4\n caption 4 : Ours.\n ask 4\n"
 	n := withCourse(t, talk, "present", "#part=1")
-	assert.Equal(t, "why-replicate", n.Place().Scene)
-	assert.Equal(t, "But two more servers keep copies. B answers: x = 1.", n.Place().Caption)
+	assert.Equal(t, "why-replicate", n.ShortState().Scene)
+	assert.Equal(t, "But two more servers keep copies. B answers: x = 1.", n.ShortState().Caption)
 	do(t, n, next)
-	stop := n.Lesson().Stops[n.Place().Position-1]
+	stop := n.Lesson().Stops[n.ShortState().Position-1]
 	assert.Equal(t, []protocol.PathStop{{Number: 3}, {Event: stop.Event}}, n.View().PathStops)
 	assert.False(t, n.View().Step)
 
-	for _, page := range []*Navigator{n, withCourse(t, talk, "present", n.Address().String())} {
-		assert.Equal(t, "Ours.", page.Place().Caption)
+	for _, page := range []*Navigator{n, withCourse(t, talk, "present", n.Place().String())} {
+		assert.Equal(t, "Ours.", page.ShortState().Caption)
 		require.NotNil(t, page.View().Prompt)
 		assert.Equal(t, "What must B and C agree on, so that their copies stay alike?", page.View().Prompt.Text)
 	}
-	assert.Contains(t, n.Do(protocol.Intent{Type: "guess", ID: "unknown", Option: new(1)}).Error, "no question")
-	do(t, n, protocol.Intent{Type: "guess", ID: stop.Question, Option: new(1)})
+	assert.Contains(t, n.Do(script{Type: "guess", ID: "unknown", Option: new(1)}).Error, "no question")
+	do(t, n, script{Type: "guess", ID: stop.Question, Option: new(1)})
 	assert.Equal(t, map[int]int{4: 1}, n.View().Guesses)
 	assert.True(t, n.View().Prompt.Choices[1].Chosen)
 }
@@ -184,7 +187,7 @@ func TestAStoredTalkShowsAndAsksASkippedStopOfAnArchivedLesson(t *testing.T) {
 func TestAPartOpensItsLessonWithItsSettings(t *testing.T) {
 	n := withCourse(t, "version 4\nlesson sandbox-etcd set=member-count:5\nlesson sandbox-etcd\n", "present", "#part=1")
 	members := func() int {
-		return len(slices.DeleteFunc(slices.Clone(n.session.Trace().Nodes()), func(x trace.Node) bool { return x.Kind == trace.Client }))
+		return len(slices.DeleteFunc(slices.Clone(n.Session().Trace().Nodes()), func(x trace.Node) bool { return x.Kind == trace.Client }))
 	}
 	assert.Equal(t, 5, members())
 	do(t, n, next)
@@ -195,49 +198,49 @@ func TestAPartOpensItsLessonWithItsSettings(t *testing.T) {
 
 func TestPageUpReturnsFromAWhatIf(t *testing.T) {
 	n := withCourse(t, "lesson kudu-3266 stops=4-8\n caption 6 : Ours.\n", "present", "#part=1&at=6")
-	do(t, n, protocol.Intent{Type: "act", Text: "crash B"}, protocol.Intent{Type: "next"}, protocol.Intent{Type: "next"})
-	require.EqualValues(t, "live", n.Place().Screen)
-	do(t, n, protocol.Intent{Type: "previous", Unit: "stop"})
-	assert.EqualValues(t, "stop", n.Place().Screen)
-	assert.Equal(t, "Ours.", n.Place().Caption)
+	do(t, n, script{Type: "act", Text: "crash B"}, script{Type: "next"}, script{Type: "next"})
+	require.EqualValues(t, "live", n.ShortState().Screen)
+	do(t, n, script{Type: "previous", Unit: "stop"})
+	assert.EqualValues(t, "stop", n.ShortState().Screen)
+	assert.Equal(t, "Ours.", n.ShortState().Caption)
 }
 
 func TestAnEmbedKeepsToItsPartOfATalk(t *testing.T) {
 	const talk = "card A\nlesson kudu-3266 stops=4-8 cures=retry\n caption 5 : Ours.\ncard B\n"
 	for address, presses := range map[string]int{"#part=2&stops=5-6": 1, "#part=2": 6, "#part=3": 0} {
 		n := withCourse(t, talk, "embed", address)
-		do(t, n, protocol.Intent{Type: "layout", Text: "embed", On: true})
-		assert.Equal(t, presses == 1, n.Place().Caption == "Ours.", address)
-		assert.Equal(t, protocol.PreviousSlide, n.Do(protocol.Intent{Type: "previous"}).Exit, address)
+		do(t, n, script{Type: "layout", Text: "embed", On: true})
+		assert.Equal(t, presses == 1, n.ShortState().Caption == "Ours.", address)
+		assert.Equal(t, protocol.PreviousSlide, n.Do(script{Type: "previous"}).Exit, address)
 		for range presses {
-			assert.Empty(t, n.Do(protocol.Intent{Type: "next"}).Exit, address)
+			assert.Empty(t, n.Do(script{Type: "next"}).Exit, address)
 		}
-		assert.Equal(t, protocol.NextSlide, n.Do(protocol.Intent{Type: "next"}).Exit, address)
+		assert.Equal(t, protocol.NextSlide, n.Do(script{Type: "next"}).Exit, address)
 	}
 }
 
 func TestASandboxOfATalkOpensPlayingAndKeepsItsRun(t *testing.T) {
 	n := withCourse(t, "version 2\nlesson kudu-live\ncard Between\nlesson kudu-live\n", "present", "#part=1")
-	assert.True(t, n.Place().Playing)
-	do(t, n, protocol.Intent{Type: "act", Text: "crash ts-1"})
-	left := n.Place().TraceHash
+	assert.True(t, n.ShortState().Playing)
+	do(t, n, script{Type: "act", Text: "crash ts-1"})
+	left := n.ShortState().TraceHash
 	do(t, n, next, next)
-	assert.Empty(t, n.Place().Live.Troubles, "another slide has a cluster of its own")
-	do(t, n, protocol.Intent{Type: "previous"}, protocol.Intent{Type: "previous"})
-	assert.Equal(t, left, n.Place().TraceHash)
-	assert.True(t, n.Place().Playing)
+	assert.Empty(t, n.ShortState().Live.Troubles, "another slide has a cluster of its own")
+	do(t, n, script{Type: "previous"}, script{Type: "previous"})
+	assert.Equal(t, left, n.ShortState().TraceHash)
+	assert.True(t, n.ShortState().Playing)
 }
 
 func TestASandboxOfATalkHasANoteAndANextSlide(t *testing.T) {
 	const talk = "version 2\nlesson kudu-live\n note : Crash ts-1.\nlesson sandbox-etcd\n note 0 : Crash the leader.\n"
 	n := withCourse(t, talk, "", "#part=1")
 	for _, note := range []string{"Crash ts-1.", "Crash the leader."} {
-		do(t, n, protocol.Intent{Type: "seek", AtUs: new(n.Place().AtUs + 5e6)})
-		do(t, n, protocol.Intent{Type: "act", Text: "crash leader"}, protocol.Intent{Type: "seek", AtUs: new(n.Place().AtUs + 5e6)})
+		do(t, n, script{Type: "seek", AtUs: new(n.ShortState().AtUs + 5e6)})
+		do(t, n, script{Type: "act", Text: "crash leader"}, script{Type: "seek", AtUs: new(n.ShortState().AtUs + 5e6)})
 		shown := n.View().Talk
 		assert.Equal(t, note, shown.Note)
 		assert.Equal(t, shown.Part == 1, shown.Crosses)
-		do(t, n, protocol.Intent{Type: "next", Unit: "stop"})
+		do(t, n, script{Type: "next", Unit: "stop"})
 	}
 }
 
@@ -246,11 +249,11 @@ func TestEtcdsSlideBeginsWithASteadyClient(t *testing.T) {
 	begun := n.Lesson().Do
 	require.Len(t, begun, 1)
 	assert.Contains(t, begun[0], "workload x steady")
-	assert.True(t, n.Place().Playing)
+	assert.True(t, n.ShortState().Playing)
 	do(t, n, next)
 	assert.Empty(t, n.Lesson().Do)
 	do(t, n, previous)
 	assert.Equal(t, begun, n.Lesson().Do)
-	do(t, n, protocol.Intent{Type: "new-cluster"})
+	do(t, n, script{Type: "new-cluster"})
 	assert.Equal(t, begun, n.Lesson().Do)
 }

@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/internal/teaching/tour"
-	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 )
 
@@ -16,11 +15,11 @@ const tourAddress = "#scene=keeping-copies&variant=tour"
 
 // wordsOnScreen returns what a learner reads at rest, with the question or the task.
 func wordsOnScreen(n *Navigator) []string {
-	position := n.session.Status().Stop
+	position := n.ShortState().Position
 	if position == 0 {
-		return []string{n.scene().Question, n.scene().Story}
+		return []string{n.Session().Tree.Scene.Question, n.Session().Tree.Scene.Story}
 	}
-	stop := n.session.Run().Stops[position-1]
+	stop := n.Session().Data().Run.Stops[position-1]
 	texts := []string{stop.Caption, stop.Note}
 	if stop.Turn != nil {
 		texts = append(texts, stop.Turn.Text)
@@ -38,11 +37,11 @@ func TestOnTheTourAWriteSurvivesACrashWithinFiveMinutes(t *testing.T) {
 	follow(t, n, tourAddress, nil)
 	var read []string
 	var motion int64
-	for n.shown.Kind == screen.Stop {
+	for n.stage.Screen == screen.Stop {
 		read = append(read, wordsOnScreen(n)...)
 		require.True(t, n.View().Step)
-		for do(t, n, protocol.Intent{Type: "next", Animate: true}); n.session.Moving(); motion += tick {
-			n.session.Tick(motion + tick)
+		for do(t, n, script{Type: "next", Animate: true}); n.isMoving(); motion += tick {
+			n.Tick(motion + tick)
 		}
 	}
 	text := strings.Join(read, " ")
@@ -52,9 +51,9 @@ func TestOnTheTourAWriteSurvivesACrashWithinFiveMinutes(t *testing.T) {
 	assert.Less(t, motion+reading, int64(fiveMinutes))
 	assert.Regexp(t, "That is a majority.*Crash the leader.*B leads term", text)
 	assert.Contains(t, text, "Her write has survived the crash")
-	assert.Equal(t, "keeping-copies", n.scene().ID)
+	assert.Equal(t, "keeping-copies", n.Session().Tree.Scene.ID)
 
-	assert.Equal(t, screen.Remember, n.shown.Kind)
+	assert.Equal(t, screen.Remember, n.stage.Screen)
 	assert.False(t, n.View().Step)
 	assert.Len(t, n.View().Tour.Lessons, len(tour.Lessons()))
 }
@@ -64,12 +63,12 @@ func TestBackRetracesTheTourAndEveryPlaceHasALink(t *testing.T) {
 	follow(t, n, tourAddress, nil)
 	var way []string
 	for n.View().Step {
-		way = append(way, n.Address().String())
+		way = append(way, n.Place().String())
 		do(t, n, next)
 	}
 	for i := len(way) - 1; i >= 0; i-- {
 		do(t, n, previous)
-		require.Equal(t, way[i], n.Address().String())
+		require.Equal(t, way[i], n.Place().String())
 		assert.Contains(t, way[i], "variant=tour")
 	}
 	assert.False(t, n.View().Back)
@@ -79,7 +78,7 @@ func TestTheToursRightAnswersAreNotAlwaysFirst(t *testing.T) {
 	n := newPage(t, desktop)
 	follow(t, n, tourAddress, nil)
 	var answers []int
-	for _, stop := range n.session.Run().Stops {
+	for _, stop := range n.Session().Data().Run.Stops {
 		if stop.Question != nil {
 			answers = append(answers, stop.Question.Answer)
 		}

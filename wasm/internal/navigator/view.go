@@ -2,156 +2,99 @@ package navigator
 
 import (
 	"cmp"
-	"maps"
-	"slices"
+	"encoding/json"
+	"image"
 
-	"tabletop/scenes"
+	"tabletop/assets"
+	"tabletop/render/draw"
+	"tabletop/wasm/internal/cure"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
+	"tabletop/wasm/internal/session"
+	"tabletop/wasm/internal/syllabus"
 )
 
 // State returns the value of window.tabletop.state().
-func (n *Navigator) State() protocol.State { return n.withScreen(n.session.State()) }
-
-// Place is State without the lists that are too long for every frame.
-func (n *Navigator) Place() protocol.State { return n.withScreen(n.session.Place()) }
-
-func (n *Navigator) withScreen(out protocol.State) protocol.State {
-	out.Screen = n.shown.Kind
-	out.Error = n.err
-	if !n.isOpen() {
-		return out
-	}
-	n.withTalkCaptions(&out)
-	if n.trial != nil {
-		out.Turn = nil
-		out.Leaving = n.trial.describeLesson()
-		out.Moving = n.session.Status().Moving
-	}
-	out.Knob, out.Cure = n.describeTrial()
-	if out.Knob == nil && out.Cure == nil && n.scene().IsDrill() {
-		out.Drill = n.describeDrill()
+func (n *Navigator) State() protocol.State {
+	out := n.ShortState()
+	if n.current != nil {
+		n.Session().AddLists(&out)
 	}
 	return out
 }
 
-// describeTrial describes the knob screen or the cure screen, if either is shown.
-func (n *Navigator) describeTrial() (*protocol.Knob, *protocol.Pair) {
-	switch s := n.recalled(); {
-	case s != nil:
-		return s.knob, s.cure
-	case n.shown.Kind == screen.Knob:
-		return n.describeKnob(), nil
-	case n.shown.Kind == screen.Cure:
-		cure := n.describeCure()
-		n.withTalkCureCaptions(cure)
-		return nil, cure
+// ShortState is State without the lists that are too long to build for every frame.
+func (n *Navigator) ShortState() protocol.State {
+	out := session.EmptyState()
+	if n.current != nil {
+		out = n.Session().ShortState()
+		n.current.State(&out)
 	}
-	return nil, nil
+	if seen := n.hand.Recalled(n.Page.Room); seen != nil {
+		out.Knob, out.Cure = seen.Knob, seen.Cure
+	}
+	out.Screen, out.Error = n.stage.Screen, n.err
+	return out
 }
 
 // View returns what the page needs besides the state to render the screen.
 func (n *Navigator) View() protocol.View {
-	o := n.outline()
-	step, back := o.Step(), o.Back()
+	s := n.Session()
+	step, _ := n.move(1, "")
+	back, _ := n.move(-1, "")
 	out := protocol.View{
-		Learn:      !o.Layout.Details,
-		Switchable: !n.needsDetails() && n.shown.Kind != screen.Results && n.shown.Kind != screen.Card,
-		Step:       step.Action != screen.Stay,
+		Learn: s.Learning(), Switchable: !s.NeedsDetails(),
+		Step: step.Do != nil || step.Exit != "",
 		// Disable Back if it would only leave for the surrounding page, which might not be a slide deck.
-		Back:       back.Action != screen.Stay && back.Action != screen.ExitToDeck,
-		Progress:   o.Progress(n.lessonPath()),
-		Path:       n.lessonPath(),
-		Decision:   n.describeDecision(),
-		Race:       n.describeRace(),
-		Replays:    n.replaysHarmfulWay(),
-		Prompt:     n.describePrompt(),
-		Unasked:    n.unaskedStops(),
-		Closing:    n.describeClosing(),
-		Tour:       n.describeTour(),
-		Guesses:    map[int]int{},
-		Incident:   cmp.Or(n.shown.Incident, o.Run.MainIncident),
-		Onward:     n.course.After(n.scene().ID),
-		Solved:     n.solved.text,
-		Trying:     o.Run.Tried,
-		Question:   n.describeQuestion(),
-		References: n.session.Display.References(),
-		Checks:     n.describeChecks(),
-		Logs:       n.session.Display.Logs(),
+		Back:   back.Do != nil || back.Exit == protocol.Logs,
+		Coming: step.Coming, Ahead: step.Ahead, LastStop: n.lastStop, Onward: n.Page.Course.After(s.Tree.Scene.ID),
+		Talk: n.stage.Part.Describe(s.Tree.Scene), Race: s.Display.DescribeRace(), References: s.Display.References(),
+		Logs: s.Display.Logs(), Progress: screen.Progress{After: []screen.Kind{}},
+		Unasked: []int{}, Guesses: map[int]int{}, Checks: []protocol.DrillCheck{},
 	}
-	out.PathStops, out.Numbered = n.describePath(out.Path)
-	if n.shown.Outcomes { // The cards cover the picture that the words refer to.
-		out.References = []protocol.Reference{}
+	n.current.View(&out)
+	if len(n.talk.Parts) == 0 {
+		out.Talk = nil
+	} else {
+		_, out.Talk.Crosses = n.move(1, "stop")
 	}
-	if s := n.recalled(); s != nil {
-		out.Race, out.References = s.race, s.references
-	}
-	// The result of the learner's own command is shown. Step and Back continue from the stop that asked for a command.
-	if attempt := n.session.Attempt(); attempt != nil {
-		o.Run.InSight = attempt.Task
-		out.Step, out.Back, out.Progress = true, true, o.Progress(n.lessonPath())
-		step = screen.Move{Action: screen.StepByStop}
-	}
-	// Step would only finish an animation. Look past that, so that the page can already say which screen comes next.
-	if step.Action == screen.FinishStep {
-		o.Run.Moving, o.Run.Stop = false, o.Run.InSight
-		step = o.Step()
-	}
-	out.Talk = n.describeTalk(step)
-	out.Returns = n.stepReturnsToLesson()
-	if n.shown.Kind == screen.Live && n.learning() {
-		out.Waking = n.session.Waking()
-	}
-	maps.Copy(out.Guesses, n.answers.Guesses)
-	if step.Action == screen.Show {
-		out.Coming = &protocol.Coming{Screen: step.To.Kind, Far: step.To.Far, Variant: step.To.Variant, Outcomes: step.To.Outcomes}
-	}
-	if n.shown.Kind == screen.Changes {
-		out.Changes = n.describeChanges()
+	if seen := n.hand.Recalled(n.Page.Room); seen != nil {
+		out.Race, out.References = seen.Race, seen.References
 	}
 	return out
 }
 
-// lessonRun returns the lesson's own run, also while a knob, a cure or a learner's own move shows another.
-func (n *Navigator) lessonRun() *scenes.Run {
-	switch {
-	case n.trial != nil:
-		return n.trial.lesson.Run()
-	case n.showsOwnRun():
-		return n.session.Bookmark().Run()
-	}
-	return n.session.Run()
-}
-
-// lessonPath returns the stops of the progress bar. A drill's stops are its checks.
-func (n *Navigator) lessonPath() []int {
-	if stops := n.chosenStops(); stops != nil {
-		return stops
-	}
-	if !n.scene().IsDrill() {
-		return n.lessonRun().Path()
-	}
-	checks := make([]int, n.scene().Steps())
-	for i := range checks {
-		checks[i] = i + 1
-	}
-	return checks
-}
-
-// describePath returns the stops at some positions of the lesson's own run, and how many of its stops have a number.
-func (n *Navigator) describePath(positions []int) (stops []protocol.PathStop, numbered int) {
-	run := n.lessonRun()
-	path, events := run.Path(), run.StopEvents()
-	if n.scene().IsDrill() {
-		path = positions
-	}
-	stops = make([]protocol.PathStop, len(positions))
-	for i, position := range positions {
-		if before, isNumbered := slices.BinarySearch(path, position); isNumbered {
-			stops[i].Number = before + 1
-		} else if position > 0 {
-			stops[i].Event = protocol.EventNumber(events[position-1])
+// Lesson describes the open run, with the captions of the talk that shows it.
+func (n *Navigator) Lesson() protocol.Lesson {
+	out, run, part := n.Session().Lesson(), n.Session().Data(), n.stage.Part
+	out.Title = cmp.Or(part.Entry().Titles[""], out.Title)
+	if run.Attempt == nil {
+		out.Question = cmp.Or(part.Caption(run.Run, 0), out.Question)
+		for i := range out.Stops {
+			out.Stops[i].Caption = cmp.Or(part.Caption(run.Run, i+1), out.Stops[i].Caption)
 		}
 	}
-	return stops, len(path)
+	return out
+}
+
+// OutcomePicture is that of the cure that is shown, or nil.
+func (n *Navigator) OutcomePicture(isChanged bool, box draw.Point, pixels float32, p assets.Palette) *image.RGBA {
+	if c, ok := n.current.(cure.Cure); ok {
+		return c.OutcomePicture(isChanged, box, pixels, p)
+	}
+	return nil
+}
+
+// Results grades what the browser has stored, given as the JSON of a result link.
+func (n *Navigator) Results(stored string) protocol.CourseResults {
+	var r syllabus.Stored
+	err := json.Unmarshal([]byte(stored), &r)
+	if err != nil { // A partly decoded guess would be graded as a different guess.
+		r = syllabus.Stored{Done: r.Done}
+	}
+	out := n.Page.Course.Results(r, n.Page.Library.Find)
+	if err != nil {
+		out.Problem = "The answers that this browser has stored are damaged, so only the lessons done are shown."
+	}
+	return out
 }

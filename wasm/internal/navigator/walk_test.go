@@ -17,16 +17,16 @@ import (
 )
 
 // place holds what must be the same however a screen was reached.
-type place struct {
+type sight struct {
 	Screen   string
 	Run      string
 	Event    int
 	Progress screen.Progress
 }
 
-func placeOf(n *Navigator) place {
-	state := n.Place()
-	return place{Screen: nameOf(n), Run: state.TraceHash, Event: state.Event, Progress: n.View().Progress}
+func placeOf(n *Navigator) sight {
+	state := n.ShortState()
+	return sight{Screen: nameOf(n), Run: state.TraceHash, Event: state.Event, Progress: n.View().Progress}
 }
 
 func TestEveryLessonIsWalkedForwardAndBackAndReopenedFromEachAddress(t *testing.T) {
@@ -47,48 +47,48 @@ func TestEveryLessonIsWalkedForwardAndBackAndReopenedFromEachAddress(t *testing.
 }
 
 func walk(t *testing.T, sc *scenes.Scene, d device) {
-	n, reloaded := newPage(t, d), newReloader(t, d)
+	n, reloaded := newPage(t, d), newPage(t, d)
 	var logs *int
 	if sc.Kind == scenes.Recorded {
-		logs = receive(t, sc.ID, n, reloaded.Navigator)
+		logs = receive(t, sc.ID, n, reloaded)
 	}
 	follow(t, n, "#scene="+sc.ID, logs)
 
-	var way []place
+	var way []sight
 	var kinds string
 	for more := true; more; more = goOn(t, n) {
 		require.Less(t, len(way), 100)
-		state := n.Place()
+		state := n.ShortState()
 		asks := func(q scenes.QuestionReport) bool { return q.Stop == state.Step }
 		if state.Screen == screen.Stop && slices.ContainsFunc(state.Questions, asks) {
-			do(t, n, protocol.Intent{Type: "guess", Step: &state.Step, Option: new(1)})
+			do(t, n, script{Type: "guess", Step: &state.Step, Option: new(1)})
 		}
 		way = append(way, placeOf(n))
 		kinds += string(state.Screen) + " "
 
-		address := n.Address().String()
-		reloaded.follow(t, address, logs)
-		require.Equal(t, placeOf(n), placeOf(reloaded.Navigator), address)
-		require.Equal(t, n.View(), reloaded.View(), address)
-		require.Equal(t, state.Drill, reloaded.Place().Drill, address)
-		require.Equal(t, address, reloaded.Address().String())
+		address := n.Place().String()
+		follow(t, reloaded, address, logs)
+		require.Equal(t, placeOf(n), placeOf(reloaded), address)
+		require.Equal(t, viewOf(n), viewOf(reloaded), address)
+		require.Equal(t, state.Drill, reloaded.ShortState().Drill, address)
+		require.Equal(t, address, reloaded.Place().String())
 	}
 	const lesson = `(stop )+((knob )*(changes )?(cure )*|changes (cure )+(knob )+)remember (course-end )?`
 	const drill = `(drill-check )+drill-cause (drill-node drill-change drill-trial )?(drill-solution )+remember (course-end )?`
 	assert.Regexp(t, "^("+lesson+"|"+drill+")$", kinds)
-	if cure := n.scene().Cure(); cure != "" {
-		assert.Equal(t, []string{cure}, n.answers.Tried)
-	} else if n.session.Status().Scripted {
-		assert.Subset(t, n.answers.Tried, n.cures())
+	if cure := n.Session().Tree.Scene.Cure(); cure != "" {
+		assert.Equal(t, []string{cure}, n.Place().Lesson.Tried)
+	} else if sc.Kind != scenes.Recorded && !sc.IsDrill() {
+		assert.Subset(t, n.Place().Lesson.Tried, curesOf(t, visit(t, d, "#scene="+sc.ID)))
 	}
 
 	whole := way[len(way)-1].Progress
 	assert.Equal(t, whole.Stops+len(whole.After), whole.At)
 	for i := len(way) - 2; i >= 0; i-- {
 		do(t, n, previous)
-		do(t, reloaded.Navigator, previous)
+		do(t, reloaded, previous)
 		require.Equal(t, way[i], placeOf(n))
-		require.Equal(t, way[i], placeOf(reloaded.Navigator))
+		require.Equal(t, way[i], placeOf(reloaded))
 
 		progress := way[i].Progress
 		assert.Contains(t, []int{0, 1}, way[i+1].Progress.At-progress.At, way[i].Screen)
@@ -123,7 +123,7 @@ func TestWhereStepLeadsInAnEnding(t *testing.T) {
 	} {
 		n := visit(t, c.device, "#scene="+c.address)
 		if c.choice != "" {
-			do(t, n, protocol.Intent{Type: "cure", Variant: c.choice})
+			do(t, n, script{Type: "cure", Variant: c.choice})
 		}
 		want := strings.TrimPrefix(c.want+", remember", ", ")
 		assert.Equal(t, want, strings.TrimSuffix(strings.Join(firstScreens(pressAll(t, n, "next")), ", "), ", course-end"), c.name)
@@ -133,27 +133,27 @@ func TestWhereStepLeadsInAnEnding(t *testing.T) {
 func TestLogsLeadFromTheirSummaryThroughAnIncidentAndBack(t *testing.T) {
 	n, reloaded := newPage(t, desktop), newPage(t, desktop)
 	logs := receive(t, "kudu-3266-recorded", n, reloaded)
-	do(t, n, protocol.Intent{Type: "open", Logs: logs})
-	assert.Equal(t, screen.Incident, n.Place().Screen)
-	assert.Contains(t, n.Do(protocol.Intent{Type: "screen", Screen: "incident", Step: new(99)}).Error, "no incident 99")
+	do(t, n, script{Type: "open", Logs: logs})
+	assert.Equal(t, screen.Incident, n.ShortState().Screen)
+	assert.Contains(t, n.Do(script{Type: "screen", Screen: "incident", Step: new(99)}).Error, "no incident 99")
 
-	do(t, n, protocol.Intent{Type: "screen", Screen: "incident", Step: new(2)}, next)
+	do(t, n, script{Type: "screen", Screen: "incident", Step: new(2)}, next)
 	stops := len(n.View().Path)
 	require.GreaterOrEqual(t, stops, 2)
 	for i := range stops {
-		require.Equal(t, fmt.Sprintf("#file=my%%20logs&screen=watch&incident=2&at=%d", i+1), n.Address().String())
-		follow(t, reloaded, n.Address().String(), logs)
+		require.Equal(t, fmt.Sprintf("#file=my%%20logs&screen=watch&incident=2&at=%d", i+1), n.Place().String())
+		follow(t, reloaded, n.Place().String(), logs)
 		assert.Equal(t, placeOf(n), placeOf(reloaded))
 		do(t, n, next)
 	}
 	assert.Equal(t, []string{"watch", "incident"}, pressAll(t, reloaded, "previous"))
-	assert.Equal(t, screen.Incident, n.Place().Screen)
+	assert.Equal(t, screen.Incident, n.ShortState().Screen)
 	assert.Equal(t, 2, n.View().Incident)
 
-	text := learning(t, "kudu-3266").scene().Text
-	do(t, n, protocol.Intent{Type: "list-changes", Text: text, List: []string{"clock-lease", "retry"}},
-		protocol.Intent{Type: "rehearse", Files: []protocol.File{{Name: "a.scene", Text: text}}, AtUs: new(trace.Time(0))},
-		protocol.Intent{Type: "cure", Variant: "clock-lease"})
+	text := learning(t, "kudu-3266").Session().Tree.Scene.Text
+	do(t, n, script{Type: "list-changes", Text: text, List: []string{"clock-lease", "retry"}},
+		script{Type: "rehearse", Files: []protocol.File{{Name: "a.scene", Text: text}}, AtUs: new(trace.Time(0))},
+		script{Type: "cure", Variant: "clock-lease"})
 	assert.Equal(t, protocol.Logs, n.Do(previous).Exit)
 	do(t, n, next, next)
 	assert.Equal(t, "cure retry", nameOf(n))

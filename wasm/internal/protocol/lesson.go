@@ -10,7 +10,7 @@ import (
 type Lesson struct {
 	Version     int      `json:"version"`
 	Revision    int      `json:"revision"`
-	Do          []string `json:"do"` // the actions of a live run, as in Intent
+	Do          []string `json:"do"` // the actions of a live run, as in a link
 	Title       string   `json:"title"`
 	Heading     string   `json:"heading"`
 	Story       string   `json:"story"` // an introduction to the lesson; empty if the scene has none

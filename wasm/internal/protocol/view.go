@@ -20,6 +20,9 @@ type View struct {
 	Step       bool            `json:"step"`       // whether the Step button does anything
 	Back       bool            `json:"back"`
 	Coming     *Coming         `json:"coming"` // nil unless Step leads to another screen
+	Ahead      Ahead           `json:"ahead"`
+	LastStop   *LastStop       `json:"last_stop"` // nil until a run with stops has been open
+	Reached    *Reached        `json:"reached"`   // nil unless the learner has begun something that the course counts
 	Progress   screen.Progress `json:"progress"`
 	Path       []int           `json:"path"`       // the positions of the stops that the progress bar shows
 	PathStops  []PathStop      `json:"path_stops"` // one for each element of Path
@@ -31,6 +34,8 @@ type View struct {
 	Guesses    map[int]int     `json:"guesses"`  // the index of the guessed option, by the position of the stop that asks
 	Incident   int             `json:"incident"` // the incident's number in the report; 0 for none
 	Onward     Onward          `json:"onward"`
+	// Editable says that the sentence that is shown belongs to a stop of an incident, which the user can edit.
+	Editable bool `json:"editable"`
 	// Trying says that the learner is playing a proposed fix's run by itself, and not beside the original run.
 	Trying bool `json:"trying"`
 	// Returns says that Step leads from the run with the learner's own moves at a task to the lesson's run.
@@ -43,6 +48,27 @@ type View struct {
 	// References are the words that refer to things in the picture, if the text that is shown has them.
 	References []Reference `json:"references"`
 	Logs       *LogsPanel  `json:"logs"` // nil unless the stage shows the picture of logs
+}
+
+// Ahead is the stop that Step leads to. It is zero if Step leads elsewhere.
+type Ahead struct {
+	Stop int `json:"stop"` // the stop's position, if it is in the run that is shown
+	// Text describes a stop of another run.
+	Text string `json:"text"`
+}
+
+// LastStop is the place to which a speaker returns after improvising.
+type LastStop struct {
+	Address string `json:"address"`
+	Step    int    `json:"step"`
+	Title   string `json:"title"`
+}
+
+// Reached is what the stored progress holds for a lesson, beside its place.
+type Reached struct {
+	Stop int `json:"stop"` // the number of the last stop reached
+	// Done is never set for a challenge or a drill, because a link may open somebody else's solution.
+	Done bool `json:"done"`
 }
 
 // LogsPanel is what the page shows around the picture of logs.
@@ -174,10 +200,12 @@ type Change struct {
 	Cures    bool   `json:"cures"` // whether the counts show that the change cures the failure
 }
 
-// Link is a parsed address. The page uses it to fetch the files that the address needs.
+// Link is what the page must know of an address to fetch the files that it needs.
 type Link struct {
-	Open     Intent   `json:"open"`
-	Placed   bool     `json:"placed"` // whether the address names a screen or a position in the run
+	Scene string `json:"scene"`
+	File  string `json:"file"`
+	// Fresh says that the address names no screen, position or action.
+	Fresh    bool     `json:"fresh"`
 	Problems []string `json:"problems"`
 }
 
@@ -187,6 +215,15 @@ type Reply struct {
 	Notice string `json:"notice,omitempty"`
 	Exit   Exit   `json:"exit,omitempty"`
 	Follow string `json:"follow,omitempty"` // an address that the page must open itself, because it needs files
+	// Unplaced has the user's texts for the stops that are gone since logs were added.
+	Unplaced []Edit `json:"unplaced,omitempty"`
+}
+
+// Edit is what a user has written for a stop of an incident.
+type Edit struct {
+	Clock   string `json:"clock"`
+	Caption string `json:"caption"` // empty unless the user has reworded it
+	Remark  string `json:"remark"`
 }
 
 // Exit names a destination of Step or Back that the Go program cannot show itself, such as a surrounding deck's next

@@ -67,7 +67,7 @@ func ImportTrace(f protocol.File) (*Imported, error) {
 		r.CaveatTexts = []string{"This file holds only the time of one incident, so its answers are not checked again."}
 	}
 	maps.Copy(r.Illegal, query.WrongAnswers(h.Lesson))
-	r.Original, r.Key = h.Lesson, LessonKey{hash: fmt.Sprintf("%x", sha256.Sum256([]byte(f.Text)))}
+	r.Original, r.Key = h.Lesson, LessonKey{Hash: fmt.Sprintf("%x", sha256.Sum256([]byte(f.Text)))}
 	return r.WithLesson(h.Lesson), nil
 }
 

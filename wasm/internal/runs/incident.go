@@ -23,7 +23,7 @@ func (r *Imported) Incident(number int) (*Imported, bool) {
 		return nil, false
 	}
 	watched := r.playing(played)
-	watched.Key = LessonKey{hash: r.Hash, cluster: r.Logs.Cluster, incident: number}
+	watched.Key = LessonKey{Hash: r.Hash, cluster: r.Logs.Cluster, incident: number}
 	return watched, true
 }
 

@@ -3,12 +3,15 @@ package runs
 import (
 	"iter"
 	"reflect"
+	"slices"
 
 	"tabletop/scenes"
 )
 
 // Pending computes some runs of a scene a little at a time, so that the page can answer the viewer in between.
 type Pending struct {
+	IsFinished bool
+
 	scene   *scenes.Scene
 	options []scenes.Options
 	done    []*Scripted // in the order of options
@@ -44,6 +47,7 @@ func (p *Pending) runAll(pause func(struct{}) bool) {
 func (p *Pending) Advance(hasTime func() bool) (finished bool) {
 	for {
 		if _, isUnderWay := p.resume(); !isUnderWay {
+			p.IsFinished = true
 			return true
 		}
 		if !hasTime() {
@@ -65,4 +69,17 @@ func (p *Pending) RunScript(sc *scenes.Scene, o scenes.Options) (*Scripted, erro
 		}
 	}
 	return RunScript(sc, o)
+}
+
+// Prepared has the runs of the cures that one press can open, by variant.
+type Prepared map[string]*Pending
+
+// GiveUpExcept frees the runs of all variants but the given ones.
+func (all Prepared) GiveUpExcept(kept ...string) {
+	for variant, p := range all {
+		if !slices.Contains(kept, variant) {
+			p.GiveUp()
+			delete(all, variant)
+		}
+	}
 }

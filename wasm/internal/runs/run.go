@@ -65,6 +65,7 @@ type Content struct {
 	Solver   trace.NodeID    // the node that took the step which met the goal
 
 	Narrator *narration.Narrator // nil unless the run is live
+	Attempt  *Attempt            // nil unless the run has a learner's own moves in place of the one that a task asks for
 
 	Summary       scenes.Report          // the report that `run --json` prints
 	Illegal       map[trace.EventID]bool // the answers that contradict an acknowledged operation

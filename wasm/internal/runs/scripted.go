@@ -10,29 +10,7 @@ import (
 )
 
 // Scripted is a scene's script, with any commands given by hand, computed to its end before it is shown.
-type Scripted struct {
-	Content
-	// Attempt is set if this run uses a learner's own command in place of the one that a task asks for.
-	Attempt *Attempt
-	// Continues is set if this run goes on with the lesson after such an attempt.
-	Continues *Continuation
-}
-
-// Continuation says which stops of a lesson are shown in the learner's own run.
-type Continuation struct {
-	From          *Scripted // the run of the attempt
-	Verdict, Last int       // as in scenes.Continuation
-}
-
-// Attempt is the result of a learner's own moves at a task, which is a stop that asks the learner to act.
-type Attempt struct {
-	Task   int // the position of the stop at which the learner made the moves
-	Turn   *scenes.Turn
-	Moves  []engine.Command
-	Solved bool
-	// Onward is the run in which the lesson goes on. It is nil if Step returns to the lesson's own run.
-	Onward *Scripted
-}
+type Scripted struct{ Content }
 
 // RunScript runs a scene to its end.
 func RunScript(sc *scenes.Scene, o scenes.Options) (*Scripted, error) {
@@ -41,26 +19,6 @@ func RunScript(sc *scenes.Scene, o scenes.Options) (*Scripted, error) {
 		return nil, err
 	}
 	return newScripted(run), nil
-}
-
-// RunAttempt runs a scene with the learner's moves in place of the command that the script gives for a task.
-// The run ends once the task's goal is reached or missed. The lesson is the run that the options give without the moves.
-func RunAttempt(lesson *scenes.Run, o scenes.Options, task *scenes.Turn, moves []engine.Command) (*Scripted, error) {
-	attempt, err := lesson.Scene.AttemptMoves(o, task, moves)
-	if err != nil {
-		return nil, err
-	}
-	r := newScripted(attempt.Run)
-	r.Attempt = &Attempt{Turn: task, Moves: moves, Solved: attempt.Solved}
-	if !attempt.Solved {
-		return r, nil
-	}
-	// If the rest of the script cannot be played after the moves, the lesson goes on in its own run.
-	if rest, err := lesson.Scene.Continue(o, lesson, task, moves); err == nil && rest != nil {
-		r.Attempt.Onward = newScripted(rest.Run)
-		r.Attempt.Onward.Continues = &Continuation{From: r, Verdict: rest.Verdict, Last: rest.Last}
-	}
-	return r, nil
 }
 
 func newScripted(run *scenes.Run) *Scripted {

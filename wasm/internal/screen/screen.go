@@ -1,8 +1,8 @@
+// Package screen names the page's screens. Package activity says how to add one.
 package screen
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 )
@@ -10,42 +10,70 @@ import (
 // Kind is a screen's name in the page's state and address.
 type Kind string
 
-// These screens show a run. The kind of run decides which of them it has.
-const (
-	Stop     Kind = "stop"     // a lesson, at or between its stops
-	Live     Kind = "live"     // a sandbox, a challenge, or a lesson that the viewer has taken over
-	Trace    Kind = "trace"    // a trace file without stops
-	Incident Kind = "incident" // the summary of some logs
-	Watch    Kind = "watch"    // the stops of an incident
-	Check    Kind = "drill-check"
-	Solution Kind = "drill-solution"
+// kinds gets every Kind as it is declared.
+var kinds []Kind
+
+func declare(name Kind) Kind {
+	kinds = append(kinds, name)
+	return name
+}
+
+// These screens show a run.
+var (
+	Stop     = declare("stop")     // a lesson, at or between its stops
+	Live     = declare("live")     // a sandbox, a challenge, or a lesson that the viewer has taken over
+	Trace    = declare("trace")    // a trace file without stops
+	Incident = declare("incident") // the summary of some logs
+	Watch    = declare("watch")    // the stops of an incident
+	Check    = declare("drill-check")
+	Solution = declare("drill-solution")
 )
 
-// The screens after a lesson's last stop, in their order.
-const (
-	Knob     Kind = "knob"     // a slider for a duration that decides the outcome, such as a delay
-	Race     Kind = "race"     // the diagram of two racing events, in a lesson without that slider
-	Changes  Kind = "changes"  // "Which change helps?"
-	Cure     Kind = "cure"     // the run with a proposed fix, and then its outcome beside the original one
-	Remember Kind = "remember" // the closing card
-
+// These screens follow a lesson's last stop.
+var (
+	Knob      = declare("knob")       // a slider for a duration that decides the outcome, such as a delay
+	Race      = declare("race")       // the diagram of two racing events, in a lesson without that slider
+	Changes   = declare("changes")    // "Which change helps?"
+	Cure      = declare("cure")       // the run with a proposed fix, and then its outcome beside the original one
+	Remember  = declare("remember")   // the closing card
+	CourseEnd = declare("course-end") // the learner's results, after the last lesson
 )
 
-// The screens between the drill's checks and its solution, in their order.
-const (
-	DrillCause  Kind = "drill-cause"
-	DrillNode   Kind = "drill-node"
-	DrillChange Kind = "drill-change"
-	DrillTrial  Kind = "drill-trial"
+// These screens come between the drill's checks and its solution.
+var (
+	DrillCause  = declare("drill-cause")
+	DrillNode   = declare("drill-node")
+	DrillChange = declare("drill-change")
+	DrillTrial  = declare("drill-trial")
 )
 
-// The screens of the course.
-const (
-	Front     Kind = "front"
-	Card      Kind = "card"       // a title card of a talk
-	Results   Kind = "results"    // the learner's results, opened from the front page
-	CourseEnd Kind = "course-end" // the same results, after the last lesson
+// These screens cover whatever is open.
+var (
+	Front   = declare("front")
+	Card    = declare("card")    // a title card of a talk
+	Results = declare("results") // the learner's results, opened from the front page
 )
+
+// Kinds returns all kinds, sorted by name.
+func Kinds() []Kind { return slices.Sorted(slices.Values(kinds)) }
+
+// ParseKind returns the kind that has a name.
+func ParseKind(name string) (Kind, error) {
+	if slices.Contains(kinds, Kind(name)) {
+		return Kind(name), nil
+	}
+	var names []string
+	for _, k := range Kinds() {
+		names = append(names, string(k))
+	}
+	return "", fmt.Errorf("unknown screen %.40q: want one of %s", name, strings.Join(names, ", "))
+}
+
+// FollowsAnswer reports whether the screen exists only once the drill's first question is answered.
+func (k Kind) FollowsAnswer() bool { return k == DrillNode || k == DrillChange || k == DrillTrial }
+
+// Missing returns the error for a screen that the open activity does not have.
+func (k Kind) Missing() error { return fmt.Errorf("there is no screen %s here", k) }
 
 // Screen is what the page shows. It does not include the position in the run, which the player holds.
 type Screen struct {
@@ -63,59 +91,40 @@ type Screen struct {
 	// screen it means the tablet copies.
 	Incident int
 
-	// Dragged says that the Knob or Cure screen shows the run for the position of the race diagram's slider, which
-	// moves one of the two racing events. Answers.Handle holds that position.
+	// Dragged says that the Knob or Cure screen shows the run for the position of the race diagram's handle, which
+	// moves one of the two racing events.
 	Dragged bool
-	// Far says that the slider is not at Answers.Handle, but at the end of its range where nothing goes wrong.
+	// Far says that the handle is not where it was dragged to, but at the end of its range where nothing goes wrong.
 	Far   bool
 	Often bool // whether the diagram also shows how often runs go wrong
 }
 
-// Answers holds the learner's answers in the open lesson. They are kept when the screen changes.
-type Answers struct {
-	Guesses map[int]int // the index of the guessed option, by the stop that asks
-	Chosen  string      // the change that was picked under "Which change helps?"
-	Tried   []string    // the changes that were shown
-	Checks  []int       // the stops of the drill's checks, in the order in which the learner made them
-	Drill   DrillAnswer
-	// LeftFailureAt is the stop at which the learner left the failing way of a decision for another one. It is 0 unless
-	// they had seen the failure by then.
-	LeftFailureAt int
-	// Handle is the value that the race diagram's slider was dragged to. It is empty at the starting position.
-	Handle string
+// Layout is how the page is used.
+type Layout struct {
+	Details bool // whether the viewer has chosen Details instead of Learn
+	Present bool // whether a speaker presents the page, perhaps with only a clicker
+	Embed   bool // whether the page is embedded in another page
+	// Deck says that the page is inside a slide deck, which changes slides when Step or Back leaves the lesson.
+	Deck bool
 }
 
-// DrillAnswer holds the learner's answers to the drill's three questions: the cause, the node at fault, and the change
-// that would help. They are filled in one at a time. If the learner answers that nothing is wrong, Node stays
-// empty and Change is set to drill.NoChange without asking.
-type DrillAnswer struct{ Cause, Node, Change string }
+// HasAudience reports whether the page is presented or embedded, and not used by a learner alone.
+func (l Layout) HasAudience() bool { return l.Present || l.Embed }
 
-// Complete reports whether all questions are answered.
-func (a DrillAnswer) Complete() bool { return a.Change != "" }
-
-// ParseKind returns the kind that has a name.
-func ParseKind(name string) (Kind, error) {
-	if _, ok := table[Kind(name)]; ok {
-		return Kind(name), nil
-	}
-	var names []string
-	for _, k := range Kinds() {
-		names = append(names, string(k))
-	}
-	return "", fmt.Errorf("unknown screen %.40q: want one of %s", name, strings.Join(names, ", "))
+// Progress is the content of a lesson's progress bar. The bar has the same parts on all of the lesson's screens,
+// whatever the learner answers.
+type Progress struct {
+	Stops int    `json:"stops"`
+	After []Kind `json:"after"` // the parts that follow the stops, each named by its first screen
+	At    int    `json:"at"`    // how many parts have been reached, counting each stop as a part
 }
 
-// Kinds returns all kinds, sorted by name.
-func Kinds() []Kind { return slices.Sorted(maps.Keys(table)) }
-
-// OfRun reports whether the screen shows the open run at the player's position.
-func (k Kind) OfRun() bool { return table[k].group == ofRun }
-
-// EndsLesson reports whether the screen is one of those after a lesson's last stop.
-func (k Kind) EndsLesson() bool { return table[k].group == ofEnding }
-
-// AsksDrill reports whether the screen comes between the drill's checks and its solution.
-func (k Kind) AsksDrill() bool { return table[k].group == ofDrill }
-
-// NeedsLearn reports whether the screen exists only in the Learn layout.
-func (k Kind) NeedsLearn() bool { return !k.OfRun() && k != Front }
+// Add appends a part to a bar that has stops, unless it has that part already.
+func (p *Progress) Add(part Kind, isShown bool) {
+	if p.Stops > 0 && !slices.Contains(p.After, part) {
+		p.After = append(p.After, part)
+	}
+	if p.Stops > 0 && isShown {
+		p.At = p.Stops + slices.Index(p.After, part) + 1
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 	"tabletop/scenes"
@@ -14,16 +15,19 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
+// SpareServers is the setting by which a sandbox gets more tablet servers.
+const SpareServers = "spare-servers"
+
 // Lesson describes the current run.
 func (s *Session) Lesson() protocol.Lesson {
 	// The linearizability check is slow in a long run. The Learn layout skips it there, because it takes wrong answers
 	// from the findings.
 	const quickToOrder = 200 // the most operations for which that check is quick
-	operations, checkable := s.run.CountOperations()
-	if checkable <= quickToOrder || !s.Display.Learning() {
-		s.checkLinearizability()
+	operations, checkable := s.Run.CountOperations()
+	if checkable <= quickToOrder || !s.Learning() {
+		s.CompleteChecks()
 	}
-	r, sc, b, d := s.run.Data(), s.tree.Scene, s.tree.Branch(), &s.Display
+	r, sc, b, d := s.Data(), s.Tree.Scene, s.Tree.Branch(), s.Display
 	s.timeline.read(r.Trace, d.Group())
 	out := protocol.Lesson{
 		Version: s.version, Revision: s.revision, File: cmp.Or(r.File, s.Library.FileOf(sc)),
@@ -49,7 +53,8 @@ func (s *Session) Lesson() protocol.Lesson {
 	out.Traits = protocol.Traits{Raft: traits.Raft, Ballots: traits.Ballots, Ring: traits.Ring, Catalog: traits.Catalog,
 		Disks: traits.Disks, Clocks: traits.Clocks}
 	out.AddsNodes = sc.Sandbox && s.Menus().AddsNodes()
-	out.AddsServers = out.AddsNodes && s.addsServers()
+	hasSpareServers := slices.ContainsFunc(sc.Settings, func(set engine.Setting) bool { return set.Key == SpareServers })
+	out.AddsServers = out.AddsNodes && hasSpareServers && s.Menus().WorksWithRows()
 	if o := r.Trace.Header.Origin; o.Known {
 		out.BeginsUs, out.Date = strconv.FormatInt(o.At, 10), runs.DateOf(o, 0)
 	}
@@ -62,9 +67,9 @@ func (s *Session) Lesson() protocol.Lesson {
 		variant := protocol.Variant{ID: v.ID, Title: v.Title, Text: v.Text, Outcome: fmt.Sprint(v.Outcome)}
 		out.Variants = append(out.Variants, variant)
 	}
-	if _, scripted := s.run.(*runs.Scripted); scripted && !sc.Sandbox {
+	if _, scripted := s.Run.(*runs.Scripted); scripted && !sc.Sandbox {
 		hasOwnOptions := r.Variant.ID == sc.DefaultVariant && r.Seed == sc.Seed && len(r.Changed()) == 0
-		out.Original = hasOwnOptions && b.Parent < 0 && s.Attempt() == nil
+		out.Original = hasOwnOptions && b.Parent < 0 && r.Attempt == nil
 	}
 	values := map[string]string{}
 	for _, set := range r.Settings {
@@ -78,7 +83,7 @@ func (s *Session) Lesson() protocol.Lesson {
 	}
 	events, questions := r.StopEvents(), r.QuestionIDs()
 	for i, stop := range r.Stops {
-		subject := s.run.Subject(i)
+		subject := s.Run.Subject(i)
 		out.Stops = append(out.Stops, protocol.Stop{Name: stop.Name, Question: questions[i],
 			Subject: protocol.EventNumber(subject), Event: protocol.EventNumber(events[i]),
 			AtUs:    r.Trace.TimeOf(events[i]),
@@ -89,7 +94,7 @@ func (s *Session) Lesson() protocol.Lesson {
 	for i, position := range r.Path() {
 		out.Stops[position-1].Number = i + 1
 	}
-	s.run.DescribeLesson(&out)
+	s.Run.DescribeLesson(&out)
 	return out
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"strconv"
 	"strings"
 
 	"tabletop/engine"
@@ -22,56 +23,64 @@ import (
 // plain HTML.
 const firstScene = "kudu-3266"
 
-// Open opens a scene, logs or files. If any part of that fails, the session stays as it was.
-func (s *Session) Open(x intent.Opening) (err error) {
-	before := *s
-	defer func() {
-		if err != nil {
-			*s = before
-		}
-	}()
-	s.compared = ""
-	if len(x.Files) > 0 {
-		return s.openFiles(x)
+// Open opens a scene, logs or files in a new session. An opening that names none of them means those of the session
+// current, which may be nil.
+func Open(shared *Shared, x intent.Opening, current *Session) (s *Session, err error) {
+	s = newSession(shared)
+	var logs *runs.Imported
+	if current != nil {
+		s.Tree.Scene = current.Tree.Scene
+		logs, _ = current.Run.(*runs.Imported)
 	}
-	if r, ok := s.run.(*runs.Imported); ok && x.File == r.File && x.Logs == nil {
-		return nil
-	}
-	if x.Logs != nil {
-		err = s.openLogs(x)
-	} else {
-		err = s.openLink(x)
+	switch {
+	case len(x.Files) > 0:
+		err = opener{s, x}.openFiles()
+	case x.Logs != nil:
+		err = opener{s, x}.openLogs()
+	case logs != nil && x.File == logs.File:
+		err = s.openCluster(logs.Whole(), nil)
+	default:
+		err = opener{s, x}.openLink(current == nil || logs != nil)
 	}
 	if err != nil {
-		return err
+		return nil, err
 	}
-	if err := s.Display.ChooseDiagram(x.Show); err != nil || x.Beside == "" {
-		return err
+	if current != nil && current.Tree.Scene.ID == s.Tree.Scene.ID && current.Data().File == s.Data().File {
+		s.Display.Choice.Selected = s.Trace().Lookup(current.Display.SelectedID())
 	}
-	return s.compare(x.Beside)
+	if err = s.Display.Look(intent.Show{Diagram: x.Show}); err == nil && x.Beside != "" {
+		err = s.Compare(x.Beside)
+	}
+	return s, err
 }
 
-// openLink opens the scene that x names, and repeats the user's commands. If x names none, it reopens the open scene,
+// opener gives a new session its first run.
+type opener struct {
+	*Session
+	x intent.Opening
+}
+
+// openLink opens the scene that the opening names, and repeats the user's commands. If it names none, it reopens the open scene,
 // or else firstScene.
-func (s *Session) openLink(x intent.Opening) (err error) {
-	sc := s.tree.Scene
-	switch _, imported := s.run.(*runs.Imported); {
-	case x.File != "":
-		sc, err = s.Library.FindInFile(x.Scene, x.File)
-	case x.Scene != "" || imported || !s.isOpen():
-		sc, err = s.Library.Find(cmp.Or(x.Scene, firstScene))
+func (s opener) openLink(lacksScene bool) (err error) {
+	sc := s.Tree.Scene
+	switch {
+	case s.x.File != "":
+		sc, err = s.Library.FindInFile(s.x.Scene, s.x.File)
+	case s.x.Scene != "" || lacksScene:
+		sc, err = s.Library.Find(cmp.Or(s.x.Scene, firstScene))
 	}
 	if err != nil {
 		return err
 	}
-	o, err := x.Options()
+	o, err := s.x.Options()
 	if err != nil {
 		return err
 	}
 	if err := s.openScene(sc, o); err != nil {
 		return err
 	}
-	return s.followLink(x)
+	return s.followLink()
 }
 
 // openScene runs a scene and goes to its start, or in a sandbox to the end of its script. On an error the session stays
@@ -88,7 +97,7 @@ func (s *Session) openScene(sc *scenes.Scene, o scenes.Options) error {
 	if o.Variant == sc.Opens {
 		sc = sc.AsTaught()
 	}
-	script, err := runs.RunScript(sc, o)
+	script, err := s.Library.RunScript(sc, o)
 	if err != nil {
 		return err
 	}
@@ -98,17 +107,17 @@ func (s *Session) openScene(sc *scenes.Scene, o scenes.Options) error {
 	}
 	s.start(script, o)
 	if sc.Sandbox {
-		s.tree.Branch().Source = runs.NewSandbox(script)
-		s.enter(0)
-		s.player.SetUnit(player.UnitStop)
-		s.player.SeekTime(s.Trace().End())
+		s.Tree.Branch().Source = runs.NewSandbox(script)
+		s.Enter(0)
+		s.Player.SetUnit(player.UnitStop)
+		s.Player.SeekTime(s.Trace().End())
 	}
 	return nil
 }
 
 // openFiles opens the user's scene and trace files, and shows the last one.
-func (s *Session) openFiles(x intent.Opening) error {
-	for _, f := range x.Files {
+func (s opener) openFiles() error {
+	for _, f := range s.x.Files {
 		f.Name = cmp.Or(f.Name, library.Unnamed)
 		if isTrace(f.Text) || postmortem.Is(f.Text) {
 			r, err := runs.ImportTrace(f)
@@ -116,14 +125,14 @@ func (s *Session) openFiles(x intent.Opening) error {
 				return err
 			}
 			s.Library.CloseLogs()
-			s.showImported(r)
+			s.ShowImported(r)
 			continue
 		}
 		sc, err := s.Library.Add(f)
 		if err != nil {
 			return err
 		}
-		o, err := x.Options()
+		o, err := s.x.Options()
 		if err != nil {
 			return err
 		}
@@ -131,23 +140,23 @@ func (s *Session) openFiles(x intent.Opening) error {
 			return fmt.Errorf("%s: %w", f.Name, err)
 		}
 	}
-	return s.followLink(x)
+	return s.followLink()
 }
 
 // openLogs shows logs that the worker has imported, or plays a recorded scene on them.
-func (s *Session) openLogs(x intent.Opening) error {
-	c, err := s.Library.OpenLogs(*x.Logs, x.Scene)
+func (s opener) openLogs() error {
+	c, err := s.Library.OpenLogs(*s.x.Logs, s.x.Scene)
 	if err != nil {
 		return err
 	}
-	if x.Scene == "" {
+	if s.x.Scene == "" {
 		return s.openCluster(runs.ImportCluster(c, 0))
 	}
-	sc, err := s.Library.Find(x.Scene)
+	sc, err := s.Library.Find(s.x.Scene)
 	if err != nil {
 		return err
 	}
-	o, err := x.Options()
+	o, err := s.x.Options()
 	if err != nil {
 		return err
 	}
@@ -158,49 +167,47 @@ func (s *Session) openLogs(x intent.Opening) error {
 // failed.
 func (s *Session) openCluster(r *runs.Imported, err error) error {
 	if err == nil {
-		s.showImported(r)
+		s.ShowImported(r)
 		if !r.CarriesStops() {
-			s.player.SeekTime(r.OpeningTime())
+			s.Player.SeekTime(r.OpeningTime())
 		}
 	}
 	return err
 }
 
-var errRehearsal = errors.New("rehearse: logs must be open, and one scene file and at_us are expected")
-
-// rehearse opens a scene that simulates an incident of the open logs. The scene's start corresponds to the time begins
-// in the logs. The map ids gives each node's id in the logs. If beside is true, the logs are shown next to the scene.
-func (s *Session) rehearse(scene intent.Opening, begins trace.Time, ids map[string]string, beside bool) error {
-	logs := s.run.Data()
-	if r, ok := s.run.(*runs.Imported); ok {
+// Rehearse opens a scene that simulates an incident of the session's logs, in a new session.
+func (s *Session) Rehearse(x intent.Rehearse) (*Session, error) {
+	logs := s.Data()
+	if r, ok := s.Run.(*runs.Imported); ok {
 		logs = r.Whole().Data()
 	}
-	if s.rehearsal.MadeScene(s.tree.Scene) { // The new scene replaces an earlier rehearsal of the same logs.
+	if s.IsRehearsal() { // The new scene replaces an earlier rehearsal of the same logs.
 		logs = s.rehearsal.Logs
 	}
-	if !logs.FromLogs {
-		return errRehearsal
+	if !logs.FromLogs || len(x.Files) != 1 {
+		return nil, errors.New("rehearse: logs must be open, and one scene file and at_us are expected")
 	}
-	if err := s.Open(scene); err != nil {
-		return err
+	simulated, err := Open(s.Shared, intent.Opening{Files: x.Files, Variant: x.Variant}, nil)
+	if err != nil {
+		return nil, err
 	}
-	s.rehearsal = runs.NewRehearsal(logs, s.run.Data().Run, begins, ids)
-	if beside {
-		s.compared = runs.TheRecording
+	s.rehearsal = runs.NewRehearsal(logs, simulated.Data().Run, x.Begins, x.IDs)
+	if x.Beside {
+		err = simulated.Compare(runs.TheRecording)
 	}
-	return nil
+	return simulated, err
 }
 
 // followLink repeats the commands and actions that a link holds.
-func (s *Session) followLink(x intent.Opening) error {
-	if err := s.redoCommands(x.Acts); err != nil || len(x.Do) == 0 && x.Until == "" {
+func (s opener) followLink() error {
+	if err := s.redoCommands(s.x.Acts); err != nil || len(s.x.Do) == 0 && s.x.Until == "" {
 		return err
 	}
-	sim, err := s.run.Simulation()
+	sim, err := s.Run.Simulation()
 	if err != nil {
 		return err
 	}
-	from, actions, present, err := live.ParseLink(x.From, x.Do, x.Until)
+	from, actions, present, err := live.ParseLink(s.x.From, s.x.Do, s.x.Until)
 	if err != nil {
 		return err
 	}
@@ -212,7 +219,7 @@ func (s *Session) followLink(x intent.Opening) error {
 			return err
 		}
 	}
-	s.redoActions(sim.Script(), from, actions, present)
+	s.RedoActions(sim.Script(), from, actions, present)
 	return nil
 }
 
@@ -221,55 +228,51 @@ const mostActs = 100
 
 // redoCommands repeats the user's commands from a link, each after the event whose number it carries. Each gets its own
 // branch, as it did when it was first given.
-func (s *Session) redoCommands(acts []protocol.Act) error {
+func (s opener) redoCommands(acts []protocol.Act) error {
 	if len(acts) > mostActs {
 		return fmt.Errorf("acts: %d commands: at most %d are expected", len(acts), mostActs)
 	}
 	for _, a := range acts {
-		var err error
-		switch r := s.run.(type) {
-		case *runs.Imported:
+		if r, isImported := s.Run.(*runs.Imported); isImported {
 			return r.Refusal
-		case *runs.Live:
-			if err = s.Seek(intent.Event(a.After)); err == nil {
-				err = s.act(a.Text, false)
-			}
-		default:
-			err = s.redoInScript(a)
 		}
-		if err != nil {
+		if err := s.redoCommand(a); err != nil {
 			return fmt.Errorf("acts: %w", err)
 		}
 	}
 	return nil
 }
 
-func (s *Session) redoInScript(a protocol.Act) error {
-	if events := len(s.Trace().Events); a.After < 0 || a.After > events {
-		return fmt.Errorf("%d:%s: there is no event %d; valid: 0 (the start) to %d", a.After, a.Text, a.After, events)
-	}
-	if protocol.EventID(a.After) < s.tree.Branch().From {
-		return fmt.Errorf("%d:%s: the commands must be in the order of their events", a.After, a.Text)
-	}
+func (s opener) redoCommand(a protocol.Act) error {
 	c, err := engine.ParseCommand(a.Text)
-	if err != nil {
+	switch events := len(s.Trace().Events); {
+	case err != nil:
 		return err
+	case s.Data().Growing():
+		if err := s.Transport.Seek(intent.Event(a.After)); err != nil {
+			return err
+		}
+		return s.ActAt(s.Cursor(), c)
+	case a.After < 0 || a.After > events:
+		return fmt.Errorf("%d:%s: there is no event %d; valid: 0 (the start) to %d", a.After, a.Text, a.After, events)
+	case protocol.EventID(a.After) < s.Tree.Branch().From:
+		return fmt.Errorf("%d:%s: the commands must be in the order of their events", a.After, a.Text)
 	}
 	return s.fork(engine.Act{After: protocol.EventID(a.After), Command: c})
 }
 
-// redoActions rebuilds a live run: it follows the script up to the cursor from, repeats the user's actions, and then
+// RedoActions rebuilds a live run: it follows the script up to the cursor from, repeats the user's actions, and then
 // runs on until the engine is at present.
-func (s *Session) redoActions(script *runs.Scripted, from live.Cursor, actions []scenes.Action, present engine.Position) {
-	n, running := s.tree.AddActions(script, from, actions)
+func (s *Session) RedoActions(script *runs.Scripted, from live.Cursor, actions []scenes.Action, present engine.Position) {
+	n, running := s.Tree.AddActions(script, from, actions)
 	if len(running.Refused) > 0 {
-		s.notice = fmt.Sprintf("%s could not be repeated in this run. %s",
+		s.Notice = fmt.Sprintf("%s could not be repeated in this run. %s",
 			trace.Counted(len(running.Refused), "action"), running.Refused[0])
 	}
-	if b, ok := s.tree.Branches[n].Source.(*runs.LiveBranch); ok {
+	if b, ok := s.Tree.Branches[n].Source.(*runs.LiveBranch); ok {
 		running.Reach(present)
 		s.enterWith(n, runs.NewLive(b, running))
-		s.player.SeekTime(s.Trace().End())
+		s.Player.SeekTime(s.Trace().End())
 	}
 }
 
@@ -279,26 +282,39 @@ func isTrace(text string) bool {
 	return strings.HasPrefix(strings.TrimLeft(text, "\ufeff \t\r\n"), "{")
 }
 
-// showImported starts an imported run. A run that has its own stops opens at the first one, with the user's edits
+// ShowImported starts an imported run. A run that has its own stops opens at the first one, with the user's edits
 // applied.
-func (s *Session) showImported(r *runs.Imported) {
-	r = s.Library.AsEdited(r)
+func (s *Session) ShowImported(r *runs.Imported) {
+	r = s.Library.Edits.Apply(r)
 	s.start(r, scenes.Options{})
 	if r.CarriesStops() {
-		s.player.SetUnit(player.UnitStop)
-		s.player.SeekEvent(r.StopEvents()[r.Path()[0]-1])
+		s.Player.SetUnit(player.UnitStop)
+		s.Player.SeekEvent(r.StopEvents()[r.Path()[0]-1])
 	}
 }
 
-// offer adds the server's scene files. With replace, they replace all files that were offered before.
-func (s *Session) offer(files []protocol.File, replace bool) error {
-	if replace {
-		s.Library.Withdraw()
+// Opening returns what is needed to open the shown run again, including the user's commands.
+func (s *Session) Opening() intent.Opening {
+	r := s.Data()
+	x := intent.Opening{Show: s.Display.Choice.Diagram(), File: cmp.Or(r.File, s.Library.FileOf(r.Scene))}
+	if _, imported := s.Run.(*runs.Imported); imported {
+		if len(r.Scene.Variants) > 1 { // The variants of logs are their clusters.
+			x.Variant = r.Variant.ID
+		}
+		return x
 	}
-	if err := s.Library.Offer(files); err != nil {
-		return err
+	x.Scene = r.Scene.ID
+	x.Variant = r.Variant.ID
+	x.Beside = s.compared
+	if r.Scene.Kind != scenes.Recorded {
+		x.Seed = intent.Word(strconv.FormatUint(r.Seed, 10))
 	}
-	s.version++
-	s.revision++
-	return nil
+	x.Settings = intent.Words(r.Changed())
+	x.Acts = s.Tree.Branch().DescribeActs()
+	if r, ok := s.Run.(*runs.Live); ok {
+		x.From = r.LeftScriptAt()
+		x.Do = live.FormatActions(r.OwnActions())
+		x.Until = r.End.String()
+	}
+	return x
 }

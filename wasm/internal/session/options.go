@@ -5,114 +5,108 @@ import (
 	"fmt"
 	"slices"
 
+	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/render/player"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/runs"
 )
 
-func (s *Session) set(key, value string) error {
-	o := s.tree.Options
+// Set runs the scene with another value of a setting.
+func (s *Session) Set(key, value string) error {
+	o := s.Tree.Options
 	o.Settings = slices.DeleteFunc(slices.Clone(o.Settings), func(have trace.Setting) bool { return have.Key == key })
 	o.Settings = append(o.Settings, trace.Setting{Key: key, Value: value})
 	return s.rerun(o)
 }
 
-func (s *Session) setSeed(seed uint64) error {
-	o := s.tree.Options
-	o.Seed = seed
-	return s.rerun(o)
-}
-
 // SetVariant runs another variant of the scene, or shows another cluster of the logs.
 func (s *Session) SetVariant(variant string) error {
-	if r, ok := s.run.(*runs.Imported); ok {
+	if r, ok := s.Run.(*runs.Imported); ok {
 		return s.openCluster(r.OtherCluster(variant))
 	}
 	if variant == s.compared { // The shown run and the compared run swap places.
-		s.compared = s.run.Data().Variant.ID
+		s.compared = s.Data().Variant.ID
 	}
-	o := s.tree.Options
+	o := s.Tree.Options
 	o.Variant = variant
 	return s.rerun(o)
 }
 
 // rerun runs the open scene with other options and stays at the same stop.
 func (s *Session) rerun(o scenes.Options) error {
-	if r, ok := s.run.(*runs.Imported); ok {
+	if r, ok := s.Run.(*runs.Imported); ok {
 		return r.Refusal
 	}
-	was, stop := *s, s.player.StopReached()
-	if err := s.openScene(s.tree.Scene, o); err != nil {
+	was, stop := *s, s.Player.StopReached()
+	if err := s.openScene(s.Tree.Scene, o); err != nil {
 		return err
 	}
-	if r, ok := was.run.(*runs.Live); ok {
-		if sandbox, ok := s.run.(*runs.Live); ok { // In a sandbox, repeat the user's actions under the new options.
-			s.redoActions(sandbox.Script(), r.From(), r.OwnActions(), r.End)
+	if r, ok := was.Run.(*runs.Live); ok {
+		if sandbox, ok := s.Run.(*runs.Live); ok { // In a sandbox, repeat the user's actions under the new options.
+			s.RedoActions(sandbox.Script(), r.From(), r.OwnActions(), r.End)
 		} else {
 			stop = len(r.Branch.LessonStops())
 		}
 	}
-	s.keepForUndo(was.Bookmark())
-	if len(was.tree.Branches) > len(s.tree.Branches) && s.notice == "" {
-		s.notice = "This is a new run. Undo (U) brings back the one before, with your actions and branches."
+	s.history = append(slices.Clip(s.history), replaced{tree: was.Tree, by: s.Tree.Current})
+	if len(was.Tree.Branches) > len(s.Tree.Branches) && s.Notice == "" {
+		s.Notice = "This is a new run. Undo (U) brings back the one before, with your actions and branches."
 	}
-	s.resume(was.player, stop)
+	s.resume(was.Player, stop)
 	return nil
 }
 
 // resume puts the new run's player where the previous player, before, was: at the given stop in a lesson, or at the
 // same time in a live run.
 func (s *Session) resume(before *player.Player, stop int) {
-	s.player.Adopt(before)
-	if s.run.Data().Growing() {
-		s.player.SeekTime(before.At())
+	s.Player.Adopt(before)
+	if s.Data().Growing() {
+		s.Player.SeekTime(before.At())
 	} else {
-		s.player.SeekStop(stop)
+		s.Player.SeekStop(stop)
 	}
 }
 
-// compare shows another variant beside the run. An empty variant ends the comparison.
-func (s *Session) compare(variant string) error {
-	isRecording := variant == runs.TheRecording && s.rehearsal.MadeScene(s.tree.Scene)
+// Compare shows another variant beside the run. An empty variant ends the comparison.
+func (s *Session) Compare(variant string) error {
+	isRecording := variant == runs.TheRecording && s.IsRehearsal()
 	if variant != "" && !isRecording {
-		if _, err := s.run.Simulation(); err != nil && s.tree.Scene.IsDrill() {
+		if _, err := s.Run.Simulation(); err != nil && s.Tree.Scene.IsDrill() {
 			return errors.New("beside: a drill has no run beside it before its fault is revealed")
 		} else if err != nil {
 			return errors.New("beside: this is a recording: only simulated runs can be compared")
 		}
-		if _, err := s.tree.Scene.Variant(variant); err != nil {
+		if _, err := s.Tree.Scene.Variant(variant); err != nil {
 			return err
 		}
-		if variant == s.run.Data().Variant.ID {
+		if variant == s.Data().Variant.ID {
 			return fmt.Errorf("beside: %s is already shown", variant)
 		}
 	}
-	before := *s
-	s.compared = variant
-	s.Display.ResetZoom()
-	s.show()
-	err := s.runComparison()
+	beside, err := s.runBeside(variant)
 	if err != nil {
-		*s = before
+		return err
 	}
-	return err
+	s.compared = variant
+	s.show(beside)
+	return s.Display.Look(intent.Zoom{})
 }
 
-// runComparison computes the run to show beside the current one, unless it is already shown.
-func (s *Session) runComparison() error {
+// runBeside computes the run of a variant to show beside the current one. It returns nil for no variant.
+func (s *Session) runBeside(variant string) (*runs.Content, error) {
 	switch {
-	case s.compared == "" || s.Display.Compares():
-	case s.run.Data().Growing():
-		return errors.New("a live run cannot be compared")
-	case s.compared == runs.TheRecording && s.rehearsal.MadeScene(s.tree.Scene):
-		s.Display.CompareWithRecording(s.rehearsal.Recording)
-	default:
-		other, err := s.tree.RunVariant(s.compared, s.Trace())
-		if err != nil {
-			return err
-		}
-		s.Display.CompareWithVariant(other)
+	case variant == "":
+		return nil, nil
+	case s.Data().Growing():
+		return nil, errors.New("a live run cannot be compared")
+	case variant == runs.TheRecording && s.IsRehearsal():
+		return s.rehearsal.Recording, nil
 	}
-	return nil
+	other, err := s.Tree.RunVariant(variant, s.Trace())
+	if err != nil {
+		return nil, err
+	}
+	return &runs.Content{Run: other, Illegal: check.Illegal(other.Trace, other.Findings)}, nil
 }

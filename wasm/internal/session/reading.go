@@ -25,20 +25,20 @@ type readSentence struct {
 }
 
 // givesTimeToRead reports whether the rule applies. A viewer who has raised the speed does not want to wait.
-func (s *Session) givesTimeToRead() bool {
-	return s.run.Data().Narrator != nil && s.Display.Learning() && s.player.Playing() && s.player.Speed() <= 1
+func (tr *Transport) givesTimeToRead() bool {
+	return tr.Data().Narrator != nil && tr.Learning() && tr.Player.Playing() && tr.Player.Speed() <= 1
 }
 
 // waitsForReader reports whether the clock is stopped for a sentence.
-func (s *Session) waitsForReader(now int64) bool {
-	if !s.givesTimeToRead() {
-		s.reading = reading{}
+func (tr *Transport) waitsForReader(now int64) bool {
+	if !tr.givesTimeToRead() {
+		tr.reading = reading{}
 		return false
 	}
-	if narrator, here := s.run.Data().Narrator, s.player.Cursor().Event(); !s.reading.hasBegun {
-		s.reading.turnTo(narrator.PlayedNewsAt(here, nil), narrator.Edition(here), now)
+	if narrator, here := tr.Data().Narrator, tr.Player.Cursor().Event(); !tr.reading.hasBegun {
+		tr.reading.turnTo(narrator.PlayedNewsAt(here, nil), narrator.Edition(here), now)
 	}
-	return now < s.reading.heldUntil
+	return now < tr.reading.heldUntil
 }
 
 // turnTo begins the time of each new sentence.
@@ -59,24 +59,24 @@ func (r *reading) turnTo(news *protocol.News, edition int, now int64) {
 
 // mayGoOnTo reports whether the picture can go on to an event without taking a sentence away too early. If not, it stops
 // the clock until that sentence has been read.
-func (s *Session) mayGoOnTo(event trace.EventID, now int64) bool {
-	narrator := s.run.Data().Narrator
-	if !s.givesTimeToRead() || narrator.Edition(event) == s.reading.edition {
+func (tr *Transport) mayGoOnTo(event trace.EventID, now int64) bool {
+	narrator := tr.Data().Narrator
+	if !tr.givesTimeToRead() || narrator.Edition(event) == tr.reading.edition {
 		return true
 	}
-	if ahead := s.Trace().TimeOf(event) + narration.Lookahead; s.Trace().End() < ahead && !s.inChallenge() {
-		s.grow(func(r *runs.Live) bool { return r.RunToTime(ahead) })
-		narrator = s.run.Data().Narrator
+	if ahead := tr.Trace().TimeOf(event) + narration.Lookahead; tr.Trace().End() < ahead && !tr.InChallenge() {
+		tr.Grow(func(r *runs.Live) bool { return r.RunToTime(ahead) })
+		narrator = tr.Data().Narrator
 	}
 	news := narrator.PlayedNewsAt(event, nil)
-	for _, sentence := range s.reading.sentences {
+	for _, sentence := range tr.reading.sentences {
 		if !narration.Keeps(news, sentence.text) {
-			s.reading.heldUntil = max(s.reading.heldUntil, sentence.readBy)
+			tr.reading.heldUntil = max(tr.reading.heldUntil, sentence.readBy)
 		}
 	}
-	if now < s.reading.heldUntil {
+	if now < tr.reading.heldUntil {
 		return false
 	}
-	s.reading.turnTo(news, narrator.Edition(event), now)
+	tr.reading.turnTo(news, narrator.Edition(event), now)
 	return true
 }

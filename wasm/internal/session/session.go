@@ -1,10 +1,5 @@
-// Package session holds what the stage shows, without any browser code: a scene, its branches, and a position in one of
-// them.
-//
-// A Session opens what its library holds, keeps the branches in a runs.Tree, moves a player through the current run,
-// and has a display draw it. Package navigator decides which screen the page shows.
-//
-// The methods that change a session are called inside Apply. Only intent.go knows the page's intents.
+// Package session holds an activity's runs, without any browser code: a scene, its branches, and a player's position in
+// one of them. It hands that to a display as a stage, and carries out the intents that every kind of run takes.
 package session
 
 import (
@@ -17,248 +12,246 @@ import (
 	"tabletop/wasm/internal/display"
 	"tabletop/wasm/internal/library"
 	"tabletop/wasm/internal/live"
-	"tabletop/wasm/internal/motion"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
+	"tabletop/wasm/internal/screen"
 )
 
-// Session carries out intents and builds the page's state. A failed intent is undone by restoring an earlier copy of
-// this struct. An intent must therefore replace fields, and not modify data that the copy shares.
-type Session struct {
+// Shared is what all sessions of a page have in common.
+type Shared struct {
 	Library library.Library
-	Display display.Display
+	Room    display.Room
+	Layout  screen.Layout
+	Notice  string // a message for the user about a side effect of the last intent
 
-	tree    runs.Tree
-	earlier []Bookmark // one entry for each change of variant, seed or setting, for Undo
-	run     runs.Run   // the run of the tree's current branch
-	player  *player.Player
-
-	compared  string          // the variant to be shown beside the run, empty for none
 	rehearsal *runs.Rehearsal // the most recent rehearsal; nil for none
-	timeline  timeline
-	pacing    pacing
-	reading   reading
-	motion    motion.Queue
-	readCache readCommandCache
-	offers    []engine.Offer // the commands that the system supports; cached when a menu first needs them
-
-	version  int // increases whenever the page's copy of the Lesson becomes out of date
-	revision int // increases with version, and also when a live run grows
-	err      string
-	notice   string // a message for the user about a side effect of the last intent
+	revisions int             // the last number that any session has taken as its revision
 }
 
-// New returns a session with nothing open.
-func New() *Session {
-	return &Session{Library: library.New(), Display: display.New()}
+// Session is a tree of runs, and a position in one of them.
+type Session struct {
+	*Shared
+	Tree      runs.Tree
+	Run       runs.Run // the run of the tree's current branch, or a learner's own
+	Player    *player.Player
+	Transport *Transport
+	Display   *display.Display
+
+	history  []replaced    // for Undo
+	compared string        // the variant to be shown beside the run, empty for none
+	beside   *runs.Content // the run of that variant; nil until it is computed
+	cues     display.Cues
+	task     *scenes.Turn // the task that was presented last
+	timeline timeline
+	offers   []engine.Offer // the commands that the system supports; cached when a menu first needs them
+
+	version     int // increases whenever the page's copy of the Lesson becomes out of date
+	revision    int // increases with version, and also when a live run grows
+	wasLearning bool
 }
 
-func (s *Session) isOpen() bool { return s.run != nil }
+func newSession(shared *Shared) *Session {
+	s := &Session{Shared: shared, Display: display.New()}
+	s.Transport = &Transport{Session: s}
+	return s
+}
 
-// Apply makes a change, and then brings the comparison, the checks and the display up to date with it.
-// With animate, nodes glide to their new places.
-func (s *Session) Apply(animate bool, change func() error) error {
-	s.notice = ""
-	if err := change(); err != nil || !s.isOpen() {
-		return err
+// New returns a session at the start of a run that was made with the options o.
+func New(shared *Shared, run runs.Source, o scenes.Options, cues display.Cues) *Session {
+	s := newSession(shared)
+	s.cues = cues
+	s.start(run, o)
+	return s
+}
+
+// With returns a session that shows another run in place of the current branch, which stays as it is.
+func (s *Session) With(run runs.Run) *Session {
+	other := newSession(s.Shared)
+	other.Tree, other.history, other.Run, other.cues = s.Tree, s.history, run, s.cues
+	other.Player = player.New(other.playable())
+	other.Player.Adopt(s.Player)
+	other.show(nil)
+	return other
+}
+
+// Data returns the run that is shown.
+func (s *Session) Data() *runs.Content { return s.Run.Data() }
+
+// Trace returns the trace that is shown.
+func (s *Session) Trace() *trace.Trace { return s.Data().Trace }
+
+// InChallenge reports whether the scene is a challenge.
+func (s *Session) InChallenge() bool { return s.Tree.Scene.Challenge != nil }
+
+// IsRehearsal reports whether the scene simulates an incident from logs.
+func (s *Session) IsRehearsal() bool { return s.rehearsal.MadeScene(s.Tree.Scene) }
+
+// Compares reports whether a second run is shown beside the current one.
+func (s *Session) Compares() bool { return s.compared != "" }
+
+// NeedsDetails reports whether the run cannot be shown in Learn.
+func (s *Session) NeedsDetails() bool {
+	r, isImported := s.Run.(*runs.Imported)
+	return isImported && r.Screen() == screen.Trace || s.Compares() || s.IsRehearsal()
+}
+
+// Learning reports whether the Learn layout is in effect. The viewer's choice decides, unless the screen or the run has
+// only one layout.
+func (s *Session) Learning() bool {
+	return s.cues.OnlyLearn && !s.Compares() || !s.NeedsDetails() && !s.Layout.Details
+}
+
+// Present brings the comparison, the checks and the display up to date after an intent. With animate, nodes glide to
+// their new places.
+func (s *Session) Present(cues display.Cues, animate bool) {
+	s.cues = cues
+	if s.beside == nil {
+		var err error
+		if s.beside, err = s.runBeside(s.compared); err != nil {
+			s.Notice, s.compared = fmt.Sprintf("the comparison ends here: with %s, %v", s.compared, err), ""
+		}
 	}
-	if err := s.runComparison(); err != nil {
-		s.notice = fmt.Sprintf("the comparison ends here: with %s, %v", s.compared, err)
-		s.compared = ""
-	}
-	s.player.Accompany(s.Display.Pace())
-	s.Display.AskOrderAt(s.askedNode())
 	s.review()
-	if !s.Display.Learning() {
-		s.endMotion()
+	if !s.Learning() {
+		s.Transport.endMotion()
 	}
-	s.Display.ShowMotion(s.motion.Frame())
-	if animate {
-		s.Display.Follow()
-	} else {
-		s.Display.FollowAtOnce()
+	if s.wasLearning && !s.Learning() && s.Data().Growing() { // Only Details keeps the lanes of a live run up to date.
+		s.revise()
 	}
-	return nil
+	leavesTask := s.task != nil && s.wasLearning && (s.Display.Task() != s.task || s.Transport.Moving())
+	if leavesTask { // The learner selected a node only to act on it.
+		s.Display.Choice.Selected = 0
+	}
+	if s.draw(); !animate {
+		s.Display.Settle()
+	}
+	s.task, s.wasLearning = s.Display.Task(), s.Learning()
 }
 
-// cursor returns the player's position.
-func (s *Session) cursor() live.Cursor {
-	event, at := s.player.Position()
+func (s *Session) draw() {
+	s.Display.Show(display.Stage{
+		Room: s.Room, Cues: s.cues, Run: s.Data(), Player: s.Player, Beside: s.beside,
+		Version: s.version, Revision: s.revision, Learn: s.Learning(), Motion: s.Transport.Frame(),
+	})
+}
+
+func (s *Session) revise() {
+	s.revisions++
+	s.revision = s.revisions
+}
+
+// Outdate marks the page's copy of the Lesson as out of date.
+func (s *Session) Outdate() {
+	s.revise()
+	s.version = s.revision
+}
+
+// Cursor returns the player's position.
+func (s *Session) Cursor() live.Cursor {
+	event, at := s.Player.Position()
 	return live.Cursor{Events: protocol.EventNumber(event), At: at}
 }
 
 // start makes a run the main branch of a new tree, and goes to its start.
 func (s *Session) start(main runs.Source, o scenes.Options) {
-	s.run = main.Open()
-	s.tree, s.earlier = runs.NewTree(s.run.Data().Scene, o, main), nil
-	s.player = player.New(s.playable())
-	s.pacing, s.motion, s.reading = pacing{}, motion.Queue{}, reading{}
-	s.Display.Reset(s.run.Data(), s.player)
-	s.show()
+	s.Run = main.Open()
+	s.Tree = runs.NewTree(s.Data().Scene, o, main)
+	s.Player, *s.Transport = player.New(s.playable()), Transport{Session: s}
+	s.show(nil)
 }
 
-// enter switches to a branch at the same instant.
-func (s *Session) enter(n int) {
-	s.pacing = pacing{}
-	if r, isLive := s.run.(*runs.Live); isLive {
-		if earlier, isKept := r.Rewind(s.tree.Branches[n].Source); isKept {
+// Enter switches to a branch at the same instant.
+func (s *Session) Enter(n int) {
+	if r, isLive := s.Run.(*runs.Live); isLive {
+		if earlier, isKept := r.Rewind(s.Tree.Branches[n].Source); isKept {
 			s.enterWith(n, earlier)
 			return
 		}
 	}
-	s.enterWith(n, s.tree.Branches[n].Source.Open())
+	s.enterWith(n, s.Tree.Branches[n].Source.Open())
 }
 
-// enterWith is like enter, but takes the branch's run from the caller, so that a live run need not be replayed.
+// enterWith is like Enter, but takes the branch's run from the caller, so that a live run need not be replayed.
 func (s *Session) enterWith(n int, r runs.Run) {
-	s.tree.Current, s.run, s.motion, s.reading = n, r, motion.Queue{}, reading{}
-	s.player.Switch(s.playable())
-	s.show()
+	s.Tree.Current, s.Run, *s.Transport = n, r, Transport{Session: s}
+	s.Player.Switch(s.playable())
+	s.show(nil)
 }
 
-// show hands a new run to the display, and marks the page's copy of the Lesson as out of date.
-func (s *Session) show() {
-	s.version++
-	s.revision++
-	s.offers = nil
-	s.Display.Show(s.run.Data(), s.player)
+// show hands a new run to the display, with the run to show beside it if that is known.
+func (s *Session) show(beside *runs.Content) {
+	s.offers, s.beside = nil, beside
+	s.Outdate()
+	s.draw()
 	// Show the warnings of a user's own scene, because its author may never run it on the command line.
-	switch r := s.run.Data(); {
+	switch r := s.Data(); {
 	case len(r.UnknownCells) > 0 && r.Scene.Chapter == "":
-		s.notice = "The scene, " + r.UnknownCells[0].String()
+		s.Notice = "The scene, " + r.UnknownCells[0].String()
 	case len(r.Warnings) > 0 && r.Scene.Chapter == "":
-		s.notice = "The scene, " + r.Warnings[0].String()
+		s.Notice = "The scene, " + r.Warnings[0].String()
 	}
 }
 
 // playable returns the run in the form that the player needs.
 func (s *Session) playable() player.Branch {
-	r := s.run.Data()
-	b := player.Branch{Name: s.tree.Branch().Name, Trace: r.Trace, Stops: r.StopEvents(), Findings: r.FindingEvents}
+	r := s.Data()
+	b := player.Branch{Name: s.Tree.Branch().Name, Trace: r.Trace, Stops: r.StopEvents(), Findings: r.FindingEvents}
 	if r.Growing() {
-		b.Extend = s.extend
+		b.Extend = s.Transport.extend
 	}
 	return b
 }
 
-// Tick lets time pass and reports whether the picture changed; now is the wall clock in microseconds.
-func (s *Session) Tick(now int64) bool {
-	if !s.isOpen() {
-		return false
-	}
-	before, glided := s.player.Cursor().Event(), s.Display.Glide(now)
-	const eventsPerFrame = 3000 // They take about 30 ms in a browser.
-	waitsForEngine := !s.replay(eventsPerFrame) && s.player.Playing()
-	if waitsForEngine || !s.advance(now) {
-		return glided
-	}
-	solved := s.run.Data().Solved
-	justSolved := solved > 0 && before < solved && solved <= s.player.Cursor().Event()
-	if justSolved && s.player.Playing() {
-		s.Stop()
-		s.player.SeekEvent(solved)
-	}
-	if r, ok := s.run.(*runs.Live); ok && r.CheckIsDue(now, s.player.Playing()) {
-		s.review()
-	}
-	s.Display.ShowMotion(s.motion.Frame())
-	s.Display.Follow()
-	return true
-}
-
-// extend runs a live run's engine on to a time. It stops early at an event where the player will halt or go into slow
-// motion. The user is likely to act there, and an action at the engine's current position needs no replay.
-func (s *Session) extend(to trace.Time) {
-	s.grow(func(r *runs.Live) bool {
-		seen, unsolved := protocol.EventID(len(r.Engine.Events())), r.Engine.Solved == nil
-		r.Engine.Until(engine.Position{At: to}, func() (slows bool) {
-			if s.player.Paced() {
-				r.Narrator.CatchUp()
-				slows = r.Narrator.SlowsAfter(seen)
-			}
-			return slows || unsolved && r.Engine.Solved != nil
-		})
-		return true
-	})
-}
-
-// grow calls advance on a live run, and shows the new events if advance returns true. It does nothing for other runs.
+// Grow calls advance on a live run, and shows the new events if advance returns true. It does nothing for other runs.
 // The checks and the lanes are updated later, by review.
-func (s *Session) grow(advance func(*runs.Live) bool) bool {
-	s.finishReplay()
-	r, ok := s.run.(*runs.Live)
+func (s *Session) Grow(advance func(*runs.Live) bool) bool {
+	s.FinishReplay()
+	r, ok := s.Run.(*runs.Live)
 	if !ok || !advance(r) {
 		return false
 	}
 	r.Snapshot()
-	s.player.Grow(s.playable())
-	s.Display.Grow()
+	s.Player.Grow(s.playable())
 	if err := r.Engine.Stopped(); err != nil {
-		s.notice = err.Error()
+		s.Notice = err.Error()
 	}
 	return true
 }
 
-// replay has the engine of a rewound run repeat about so many events. It reports whether the run can grow now.
-func (s *Session) replay(events int) bool {
-	r, isLive := s.run.(*runs.Live)
+// Replay has the engine of a rewound run repeat about so many events. It reports whether the run can grow now.
+func (s *Session) Replay(events int) bool {
+	r, isLive := s.Run.(*runs.Live)
 	if !isLive || !r.IsRewound() {
 		return true
 	}
 	if !r.Replay(events) {
 		return false
 	}
-	s.player.Grow(s.playable())
-	s.Display.Grow()
-	s.Display.ShowChecks()
-	s.Display.Follow()
-	s.revision++
+	s.Player.Grow(s.playable())
+	s.revise()
+	s.draw()
 	return true
 }
 
-// finishReplay gives a rewound run its engine, however long that takes.
-func (s *Session) finishReplay() { s.replay(live.MaxEvents + 1) }
+// FinishReplay gives a rewound run its engine, however long that takes.
+func (s *Session) FinishReplay() { s.Replay(live.MaxEvents + 1) }
 
 // review brings the checks, the lanes and the timeline up to date with a run that has grown.
 func (s *Session) review() {
-	if r, ok := s.run.(*runs.Live); ok && r.Unchecked {
+	if r, ok := s.Run.(*runs.Live); ok && r.Unchecked {
 		r.Check()
-		s.player.Grow(s.playable())
-		s.revision++
-		s.Display.ShowChecks()
+		s.Player.Grow(s.playable())
+		s.revise()
 	}
 }
 
-// checkLinearizability completes the verdict on a live run. Other runs have it from the start.
-func (s *Session) checkLinearizability() {
-	if r, ok := s.run.(*runs.Live); ok {
+// CompleteChecks completes the verdict on a live run. Other runs have it from the start.
+func (s *Session) CompleteChecks() {
+	if r, ok := s.Run.(*runs.Live); ok {
+		s.review()
 		r.CheckLinearizability()
 	}
 }
 
-// SetLearn switches between Learn and Details. Only Details keeps the lanes of a live run up to date.
-func (s *Session) SetLearn(on bool) {
-	wasLearning := s.Display.Learning()
-	s.Display.SetLearn(on)
-	if wasLearning && !on && s.run.Data().Growing() {
-		s.Display.ShowChecks()
-		s.revision++
-	}
-}
-
-// Moving reports whether the picture changes by itself.
-func (s *Session) Moving() bool {
-	if !s.isOpen() {
-		return false
-	}
-	return s.playerMoves() || s.Display.Gliding()
-}
-
-// playerMoves reports whether the player is moving. The rest after a leg of a live run counts as moving.
-func (s *Session) playerMoves() bool { return s.player.Moving() || s.motion.Busy() }
-
-// Notice returns the message for the user about a side effect of the last intent, if there is one.
-func (s *Session) Notice() string { return s.notice }
-
-// Trace returns the trace that is shown.
-func (s *Session) Trace() *trace.Trace { return s.run.Data().Trace }
+// ActionsSoFar returns the run's actions up to the player's position.
+func (s *Session) ActionsSoFar() []scenes.Action { return s.Cursor().Before(s.Data().Journal) }

@@ -55,7 +55,7 @@ export class Actions {
   command(text) {
     if (learning() && this.simulator.query("isTurn", text)) return !!this.act({ type: "solve" });
     const isLearner = learning() && currentLayout() !== "present"; // A speaker's commands are not graded.
-    const before = this.simulator.query("place");
+    const before = this.simulator.query("shortState");
     if ((isLearner || before.attempt) && this.simulator.query("isAttempt", text)) {
       return !!this.act({ type: "attempt", text, on: true });
     }
@@ -64,7 +64,7 @@ export class Actions {
     if (!scripted && !before.live) {
       if (learning()) this.act({ type: "play", on: true });
       this.sayTakenOver(text, learning() && !!before.turn);
-      this.toast.undoes = this.simulator.query("place").branch;
+      this.toast.undoes = this.simulator.query("shortState").branch;
     } else if (before.live && this.wentBack(before)) {
       this.toast.say("You acted in the past. What came after is kept in the branch before.", undefined);
     }
@@ -135,7 +135,7 @@ export class Actions {
       if (learning()) this.toast.say("This is a recording: it shows what happened, and takes no commands.", undefined);
       return;
     }
-    if ((!target.node || target.peer) && this.simulator.query("place").drill) {
+    if ((!target.node || target.peer) && this.simulator.query("shortState").drill) {
       return this.toast.say("The drill takes no commands. Click a node or a message to inspect it.", undefined);
     }
     const stage = element("stage").getBoundingClientRect();

@@ -104,7 +104,7 @@ export class Drafts {
     const page = new DOMParser().parseFromString(await fetchText("index.html"), "text/html");
     for (const part of page.querySelectorAll("#lesson-list, #front-heading")) element(part.id).replaceWith(part);
     const { talk } = this.simulator.query("view");
-    const { simulator, front, toast } = this, state = simulator.query("place");
+    const { simulator, front, toast } = this, state = simulator.query("shortState");
     const was = state.file || state.screen === "front" ? undefined : before.find((file) => file.text && file.id === state.scene);
     const now = was &&
       (this.files.find((file) => file.text && file.id === was.id) ?? this.files.find((file) => file.name === was.name));
@@ -132,12 +132,13 @@ export class Drafts {
    */
   reopen(was, now, state) {
     const { simulator } = this;
-    const link = simulator.query("link", location.hash).open;
-    const plain = { type: "open", scene: now.id, seed: state.seed_text === was.seed ? now.seed : state.seed_text };
+    const seed = state.seed_text === was.seed ? now.seed : state.seed_text;
+    const plain = new URLSearchParams({ scene: now.id, seed }), fields = new URLSearchParams(location.hash.slice(1));
+    const chosen = new URLSearchParams([...fields].filter(([name]) => name === "variant" || name === "set"));
     try {
-      simulator.call({ ...plain, variant: link.variant, settings: link.settings });
+      simulator.call({ type: "address", text: `#${plain}&${chosen}` });
     } catch {
-      simulator.call(plain); // The variant or a setting no longer exists.
+      simulator.call({ type: "address", text: `#${plain}` }); // The variant or a setting no longer exists.
     }
     const opened = simulator.state();
     if (!opened.live) simulator.call({ type: "seek", step: Math.min(state.step, opened.steps) });
@@ -153,7 +154,7 @@ export class Drafts {
     const { simulator } = this, title = outline[part - 1], now = simulator.query("view").talk?.outline ?? [];
     const moved = now[part - 1] === title ? part : now.indexOf(title) + 1;
     simulator.call({ type: "part", step: moved || Math.min(part, now.length) });
-    const hasStop = simulator.query("place").screen === "stop" &&
+    const hasStop = simulator.query("shortState").screen === "stop" &&
       simulator.query("view").path_stops.some((stop) => stop.number === state.step);
     if (hasStop) simulator.call({ type: "seek", step: state.step });
   }

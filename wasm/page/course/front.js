@@ -3,7 +3,7 @@
 
 import { element } from "../lib/controls.js";
 import { currentLayout } from "../lib/look.js";
-import { showInList } from "./list.js";
+import { editions, showInList } from "./list.js";
 import { Progress } from "./progress.js";
 import { Results } from "./results.js";
 import { tourID, tourLink } from "./tour.js";
@@ -14,27 +14,23 @@ import { tourID, tourLink } from "./tour.js";
 const idOf = (card) => card.dataset.scene ?? "";
 
 export class Front {
-  progress = new Progress();
+  progress = new Progress(editions);
   results = new Results();
   page = element("front");
   /** @type {boolean | undefined} Whether the front page was showing at the last render. */
   covers;
   /** @type {Set<string>} The scene and seed of each drill whose solution was shown. Later answers to it do not count. */
   revealed = new Set();
-  /**
-   * The learner's guesses by lesson. The Continue link carries them, so that a guess is not lost if the learner leaves
-   * before seeing the answer.
-   * @type {Map<string, View["guesses"]>}
-   */
-  guesses = new Map();
+  /** @type {(View["reached"] & {id: string, isOwnFile: boolean}) | undefined} How far the learner is in what is shown. */
+  record;
   noted = "";
+  unsolved = ""; // The challenge that the last render showed unsolved.
   cameFrom = ""; // The scene whose header has just led here. The page then opens at its place in the list.
 
   constructor() {
     element("forget").addEventListener("click", () => {
       this.progress.clear();
       this.results.clear();
-      this.guesses.clear();
       this.showProgress();
     });
     element("home").addEventListener("click", () => {
@@ -99,24 +95,14 @@ export class Front {
     return this.progress.lessons.get(idOf(card)) ?? { done: false, stop: 0 };
   }
 
-  /**
-   * Returns the link to where the learner left a lesson.
-   * @param {HTMLAnchorElement} card
-   */
-  linkToContinue(card) {
-    const { stop } = this.reached(card);
-    const guesses = Object.entries(this.guesses.get(idOf(card)) ?? {}).map((pair) => pair.join(":")).join(",");
-    return [card.hash, guesses && `guess=${guesses}`, stop && `at=${stop}`].filter(Boolean).join("&");
-  }
-
   showProgress() {
     element("start-at-kudu").hidden = !this.cards('a[data-course][data-scene="kudu-tablets"]').length;
     const all = this.cards("a.card[data-scene]"), course = this.course();
     const reached = (/** @type {HTMLElement} */ card) => this.reached(card);
     for (const card of all) {
-      const { done, stop } = reached(card);
+      const { done, stop, place } = reached(card);
       card.classList.toggle("done", done);
-      card.querySelector("b")?.replaceChildren(done ? " ✓ Done" : stop ? " Begun" : "");
+      card.querySelector("b")?.replaceChildren(done ? " ✓ Done" : stop || place ? " Begun" : "");
     }
     const begun = all.some((card) => this.progress.lessons.has(idOf(card)));
     // A learner may skip the challenges, so only lessons are counted, as in a lesson's header.
@@ -140,10 +126,10 @@ export class Front {
       start.href = "#part=1";
       start.textContent = "Start";
     } else if (offersTour) {
-      start.href = toured?.stop ? `${tourLink}&at=${toured.stop}` : tourLink;
+      start.href = this.progress.linkTo(tourID, tourLink);
       start.textContent = toured?.stop ? "Continue: Raft in five minutes" : "Raft in five minutes";
     } else if (next) {
-      start.href = this.linkToContinue(next);
+      start.href = this.progress.linkTo(idOf(next), next.hash);
       start.textContent = begun ? `Continue: ${next.querySelector("h3")?.textContent}` : "Start the course";
     } else if (course.length) {
       start.href = "#results";
@@ -162,7 +148,7 @@ export class Front {
   }
 
   /**
-   * Shows the front page if it is the current screen. On other screens, records the learner's progress.
+   * Shows the front page if it is the current screen. On other screens, records a solved challenge.
    * @param {State} state
    * @param {Lesson} lesson
    * @param {View} view
@@ -170,22 +156,27 @@ export class Front {
   render(state, lesson, view) {
     this.cover(state.screen === "front");
     if (state.drill?.revealed) this.revealed.add(`${state.scene} ${state.seed}`);
-    const covered = ["front", "results", "card"].includes(state.screen);
-    const isDetour = state.leaving || state.attempt || (state.live && !state.challenge);
-    const hasProgress = !lesson.trace && !state.drill && !isDetour;
-    if (covered || !hasProgress || currentLayout() === "embed") return;
-    const guesses = Object.entries(view.guesses).map(([position, option]) => [lesson.stops[Number(position) - 1]?.number, option])
-      .filter(([number]) => number);
-    const id = view.tour ? tourID : state.scene;
-    if (lesson.original && !view.tour) this.guesses.set(state.scene, Object.fromEntries(guesses));
-    const stop = state.challenge ? 0 : state.step;
-    const done = state.challenge ? state.challenge.solved : state.position >= (view.path.at(-1) ?? 0);
-    const noted = `${id} ${stop} ${done}`;
+    const counts = currentLayout() !== "embed", { challenge, scene } = state;
+    this.record = counts && view.reached && !challenge?.solved
+      ? { ...view.reached, id: view.tour ? tourID : scene, isOwnFile: !!state.file } : undefined;
     // Record a challenge as solved only if this page showed it unsolved just before. A link may open somebody else's
     // solution.
-    const own = !state.challenge || this.noted === `${state.scene} 0 false`;
-    if (noted !== this.noted && own && (stop || done)) this.progress.note(id, { stop, done });
-    if (noted !== this.noted && own && state.challenge?.solved) this.results.solved(state, lesson);
-    this.noted = noted;
+    if (counts && challenge?.solved && this.unsolved === scene) {
+      this.progress.note(scene, { stop: 0, done: true });
+      this.results.solved(state, lesson);
+    }
+    this.unsolved = challenge && !challenge.solved ? scene : "";
+  }
+
+  /**
+   * Stores the learner's progress in what is shown. The page keeps no files, so a place in one could not be opened again.
+   * @param {string} place the page's address
+   */
+  keep(place) {
+    const isNew = this.noted !== place;
+    this.noted = place;
+    if (!this.record || !isNew) return;
+    const { id, stop, done, isOwnFile } = this.record;
+    this.progress.note(id, { stop, done, place: isOwnFile ? undefined : place });
   }
 }

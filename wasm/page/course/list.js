@@ -17,6 +17,14 @@ export const entryOf = (id) => element("lesson-list").querySelector(`[data-scene
  */
 export const otherName = (name) => element("lesson-list").querySelector(`[data-name="${CSS.escape(name)}" i]`);
 
+/** What the list says of the course's earlier editions. */
+export const editions = {
+  currentID: (/** @type {string} */ id) => otherName(id)?.dataset.successor ?? id,
+  earlierStops: (/** @type {string} */ id) => entryOf(id)?.dataset.earlierStops?.split(" ").map(Number),
+  earlierCourses: () => [...element("lesson-list").querySelectorAll("[data-earlier-course]")]
+    .map((list) => (list.getAttribute("data-earlier-course") ?? "").trim().split(" ")),
+};
+
 /**
  * Returns the URL of the folder of a scene's article, if the site has one.
  * @param {string} id

@@ -1,30 +1,27 @@
 // A learner's progress, kept in localStorage. If storage is blocked, broken or written by a later release, progress
 // lasts only for this visit.
 
-import { element } from "../lib/controls.js";
-import { entryOf, otherName } from "./list.js";
-
 const key = "tabletop-progress";
 const version = 2;
 
 /**
- * @typedef {{stop: number, done: boolean}} Reached
+ * @typedef {{stop: number, done: boolean, place?: string}} Reached `place` is the address at which the lesson was left.
  * @typedef {{version: number, last: string, lessons: Record<string, Reached>}} Stored
+ * @typedef {typeof import("./list.js").editions} Editions
  */
 
 /**
- * Converts version 1, whose stops have other numbers, and which can name retired lessons. The site has written the tables
- * into the list of lessons. A retired lesson that was done stays in the result, because it tells which edition of the
- * course the learner took.
+ * Converts version 1, whose stops have other numbers, and which can name retired lessons. A retired lesson that was done
+ * stays in the result, because it tells which edition of the course the learner took.
  * @param {Partial<Stored>} stored
+ * @param {Editions} editions
  * @returns {Stored}
  */
-function fromVersion1({ lessons, last = "" }) {
-  const currentID = (/** @type {string} */ id) => otherName(id)?.dataset.successor ?? id;
+function fromVersion1({ lessons, last = "" }, { currentID, earlierStops }) {
   /** @type {Map<string, Reached>} */
   const converted = new Map();
   for (const [id, reached] of Object.entries(lessons ?? {})) {
-    const numbers = entryOf(id)?.dataset.earlierStops?.split(" ").map(Number);
+    const numbers = earlierStops(id);
     const stop = numbers ? numbers[Math.min(reached?.stop, numbers.length) - 1] ?? 0 : reached?.stop;
     converted.set(id, { stop, done: reached?.done });
   }
@@ -41,7 +38,9 @@ export class Progress {
   lessons = new Map();
   last = "";
 
-  constructor() {
+  /** @param {Editions} editions */
+  constructor(editions) {
+    this.editions = editions;
     this.merge();
   }
 
@@ -51,12 +50,13 @@ export class Progress {
     try {
       /** @type {Partial<Stored> | null} */
       const read = JSON.parse(localStorage.getItem(key) ?? "null");
-      const stored = read?.version === 1 ? fromVersion1(read) : read;
+      const stored = read?.version === 1 ? fromVersion1(read, this.editions) : read;
       if (Number(stored?.version) > version) return false;
       if (stored?.version !== version) return true;
       for (const [id, reached] of Object.entries(stored.lessons ?? {})) {
         const stop = Number.isInteger(reached?.stop) ? Math.max(0, reached.stop) : 0;
-        this.lessons.set(id, { stop, done: reached?.done === true || !!this.lessons.get(id)?.done });
+        const place = String(reached?.place).startsWith("#scene=") ? reached.place : undefined;
+        this.lessons.set(id, { stop, done: reached?.done === true || !!this.lessons.get(id)?.done, place });
       }
       if (typeof stored.last === "string") this.last = stored.last;
     } catch {
@@ -69,17 +69,26 @@ export class Progress {
    * @param {string} id
    * @param {Reached} reached
    */
-  note(id, { stop, done }) {
+  note(id, { stop, done, place }) {
     const writable = this.merge();
-    this.lessons.set(id, { stop, done: done || !!this.lessons.get(id)?.done });
+    this.lessons.set(id, { stop, done: done || !!this.lessons.get(id)?.done, place });
     this.last = id;
     if (writable) this.write();
   }
 
+  /**
+   * Returns the link to where the learner left a lesson.
+   * @param {string} id
+   * @param {string} start the link to the lesson's beginning
+   */
+  linkTo(id, start) {
+    const { place, stop } = this.lessons.get(id) ?? {};
+    return place ?? (stop ? `${start}&at=${stop}` : start);
+  }
+
   /** Reports whether the learner has done every lesson of the course of an earlier release. */
   finishedEarlierCourse() {
-    const courses = /** @type {HTMLElement[]} */ ([...element("lesson-list").querySelectorAll("[data-earlier-course]")]);
-    return courses.some((list) => list.dataset.earlierCourse?.trim().split(" ").every((id) => this.lessons.get(id)?.done));
+    return this.editions.earlierCourses().some((course) => course.every((id) => this.lessons.get(id)?.done));
   }
 
   clear() {

@@ -69,7 +69,7 @@ export class SearchDialog {
 
   /** Opens the dialog for the current sandbox. */
   open() {
-    const { lesson } = this.simulator, { scene, variant } = this.simulator.query("place");
+    const { lesson } = this.simulator, { scene, variant } = this.simulator.query("shortState");
     const settings = Object.fromEntries(lesson.settings.filter((s) => s.value !== s.default).map((s) => [s.key, s.value]));
     this.act({ type: "stop" });
     return this.show({ scene, text: this.simulator.query("sceneSource"), variant, settings });

@@ -7,7 +7,7 @@ import { keepFind, keptNames, readFinds } from "./kept.js";
 import { currentLesson } from "../open/taught.js";
 
 /** @import { Loader } from "../open/loader.js" */
-/** @import { Cure, Intent, SearchResult, State, Variant } from "../protocol.js" */
+/** @import { Cure, Link, SearchResult, State, Variant } from "../protocol.js" */
 /** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Share } from "../shell/share.js" */
 /** @import { Toast } from "../shell/toast.js" */
@@ -46,7 +46,7 @@ export class Finds {
     const find = { name: `search-${Math.max(0, ...numbers) + 1}.scene`, id: "", asked, result };
     this.add(find);
     await this.loader.openFiles([new File([result.scene], find.name)]);
-    const { scene, file } = this.simulator.query("place");
+    const { scene, file } = this.simulator.query("shortState");
     if (file !== find.name) return; // Opening failed, and the loader has shown the error.
     find.id = scene;
     if (!keepFind(find)) {
@@ -59,9 +59,9 @@ export class Finds {
    * If a link names a find (a lesson that a search produced), loads it into the simulator. Throws if the find is no
    * longer available. Even a find from this visit is loaded again, because finds may share an id and the simulator
    * keeps only the last.
-   * @param {Partial<Intent>} link
+   * @param {Link} link
    */
-  recall({ scene, file = "" }) {
+  recall({ scene, file }) {
     const opened = this.loader.texts.get(file);
     // Do nothing if the link does not name a search's result, or names a user's own file that only has such a name.
     if (!scene || !findName.test(file) || (opened && opened.text !== this.all.get(file)?.result.scene)) return;

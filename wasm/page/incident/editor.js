@@ -3,7 +3,7 @@
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 
-/** @import { Editing, Lesson, State } from "../protocol.js" */
+/** @import { Edit, Editing, Lesson, State, View } from "../protocol.js" */
 /** @import { Rehearsal } from "../rehearse/rehearsal.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Share } from "../shell/share.js" */
@@ -24,9 +24,6 @@ function fits(field, most) {
 
 export class StopEditor {
   dialog = /** @type {HTMLDialogElement} */ (element("editor"));
-  /** @type {Set<string>} the incidents whose stops were changed since they were saved */
-  unsaved = new Set();
-  shown = "";
 
   /**
    * @param {object} needs
@@ -44,35 +41,37 @@ export class StopEditor {
     this.toast = toast;
     element("edit-stop").addEventListener("click", () => this.edit());
     element("save-stops").addEventListener("click", () => this.offerSaving());
-    addEventListener("beforeunload", (event) => this.unsaved.size > 0 && event.preventDefault());
+    addEventListener("beforeunload", (event) => !simulator.stopped && simulator.query("unsavedEdits") && event.preventDefault());
   }
 
   /**
    * @param {State} state
    * @param {Lesson} lesson
+   * @param {View} view
    */
-  render(state, lesson) {
+  render(state, lesson, view) {
     const editable = !!lesson.editing && !["front", "results", "card"].includes(state.screen);
     element("edit-stop").hidden = element("save-stops").hidden = !editable;
-    this.shown = `${state.trace_hash} ${lesson.cluster} ${lesson.editing?.title}`;
+    element("edit-stop").ariaDisabled = String(!view.editable);
   }
 
   edit() {
-    if (this.simulator.query("place").moving) this.act({ type: "stop" });
+    if (this.simulator.query("shortState").moving) this.act({ type: "stop" });
+    if (!this.simulator.query("view").editable) {
+      return this.toast.say("This sentence describes the cursor's time, and is not saved. Step to a stop to edit that.", undefined);
+    }
     const { stops, editing } = this.simulator.lesson;
-    const { position, steps } = this.simulator.query("place");
+    const { position, steps } = this.simulator.query("shortState");
     if (!editing) return;
-    const stop = stops[Math.max(1, position) - 1];
+    const stop = stops[position - 1];
     const caption = el("textarea", { rows: 2 }, stop.caption);
     const remark = el("textarea", { rows: 4 }, stop.remark ?? "");
 
-    /** @param {string} type */
+    /** @param {"edit-stop" | "drop-stop" | "restore-stops"} type */
     const change = (type) => {
       const fitting = () => fits(caption, editing.longest_caption) && fits(remark, editing.longest_remark);
       if (type === "edit-stop" && !fitting()) return;
-      if (!this.act({ type, text: caption.value, value: remark.value })) return;
-      this.unsaved.add(this.shown);
-      this.dialog.close();
+      if (this.act({ type, text: caption.value, value: remark.value })) this.dialog.close();
     };
     const restore = `Bring back ${editing.dropped === 1 ? "the dropped stop" : `${editing.dropped} dropped stops`}`;
     this.open(stop.number ? `Stop ${stop.number} of ${steps}` : "This stop",
@@ -84,6 +83,17 @@ export class StopEditor {
           editing.dropped > 0 && button(restore, () => change("restore-stops"))),
         button("Keep", () => change("edit-stop"), { class: "small-btn main" })));
     caption.focus();
+  }
+
+  /** @param {Edit[]} edits what the user has written for stops that the logs no longer have */
+  offerCopies(edits) {
+    const text = edits.map(({ clock, caption, remark }) => [clock, caption, remark].filter(Boolean).join("\n")).join("\n\n");
+    const field = el("textarea", { rows: 8, readonly: true }, text);
+    const copy = () => navigator.clipboard.writeText(text).then(() => this.dialog.close(), () => field.select());
+    this.open("Copy your edits",
+      el("label", {}, `The story has changed, and no longer has ${edits.length === 1 ? "a stop" : `${edits.length} stops`} ` +
+        "that you edited. This is what you wrote. Your other edits are kept.", field),
+      el("div", { class: "foot" }, button("Copy", copy, { class: "small-btn main" })));
   }
 
   offerSaving() {
@@ -111,12 +121,10 @@ export class StopEditor {
    * @param {boolean} withTrace whether the file can be opened again, so that it keeps the edits
    */
   save({ title }, withTrace) {
-    const saved = this.shown;
     const write = /** @type {Writer} */ (/** @type {unknown} */ (this.simulator.go.postMortem));
     write((bytes, error) => {
       this.dialog.close();
       if (error) return this.toast.alert(error);
-      if (withTrace) this.unsaved.delete(saved);
       const name = title.toLowerCase().replace(/\W+/g, "-") || "incident";
       this.share.save(new Blob([bytes], { type: "text/html" }), `${name}${withTrace ? "" : "-without-trace"}.html`);
     }, JSON.stringify(this.rehearsal.results()), withTrace);

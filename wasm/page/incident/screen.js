@@ -128,7 +128,7 @@ export class IncidentScreen {
       const own = n.cluster === lesson.cluster;
       const choose = () => {
         if (!own) this.goTo.cluster(lesson.variants[n.cluster].id);
-        this.act({ type: "screen", screen: "incident", step: n.number });
+        this.act({ type: "summary", step: n.number });
       };
       const where = own ? when(lesson, since(lesson, n.from)).slice(0, -4) : lesson.variants[n.cluster].text;
       return el("li", {}, el("button", { type: "button", onclick: choose }, el("time", {}, where), n.text));

@@ -4,6 +4,7 @@ import { articleOf } from "../course/list.js";
 import { element } from "../lib/controls.js";
 import { el } from "../lib/dom.js";
 import { currentTheme } from "../lib/look.js";
+import { probe } from "../runtime/program.js";
 
 /** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Toast } from "../shell/toast.js" */
@@ -13,7 +14,7 @@ import { currentTheme } from "../lib/look.js";
  * @param {Simulator} simulator
  */
 export function articleOfRun(simulator) {
-  const { scene, file } = simulator.query("place");
+  const { scene, file } = simulator.query("shortState");
   return simulator.lesson.original && !file ? articleOf(scene) : undefined;
 }
 
@@ -38,7 +39,7 @@ export async function openArticle(simulator, toast) {
   body.append(el("p", {}, "Opening the lesson…"));
 
   const address = articleOfRun(simulator);
-  const answer = address && await fetch(address, { method: "HEAD" }).catch(() => undefined);
+  const answer = address && await probe(address).catch(() => undefined);
   if (tab.closed) return;
   if (answer && answer.ok) tab.location.replace(address);
   else body.innerHTML = simulator.query("handout"); // The simulator has escaped all of the scene's text.

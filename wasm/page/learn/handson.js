@@ -74,7 +74,7 @@ export class HandsOn {
    * In a lesson it returns undefined, which means the event that the caption describes.
    */
   subject() {
-    const state = this.simulator.query("place");
+    const state = this.simulator.query("shortState");
     if (!state.live) return undefined;
     const { news, latest } = state;
     return ([news?.main, news?.aside].find((s) => s?.wrong) ?? lastStep(state) ?? news?.main ?? latest)?.event;
@@ -87,7 +87,7 @@ export class HandsOn {
    */
   aim(client, server) {
     const takes = server && this.simulator.query("requests", client, server)?.length;
-    if (!this.simulator.query("place").live) {
+    if (!this.simulator.query("shortState").live) {
       this.toast.say("In a lesson the script sends the requests. To send your own, click the client.", undefined);
       return;
     }
@@ -160,7 +160,7 @@ export class HandsOn {
     const requests = this.requestsAt(state).map((request) => this.requestButton(request));
     if (!state.challenge) {
       const repairs = repairsOf(state).map(({ repair, commands, text }) =>
-        button(repair, () => this.act({ type: "repair", list: commands }), { class: "big repair", title: text }));
+        button(repair, () => this.act({ type: "repair", list: commands ?? [] }), { class: "big repair", title: text }));
       const back = !state.live?.sandbox && button("Back to the lesson", () => this.act({ type: "lesson" }), { class: "big" });
       const usual = this.requestsAt(state).filter(isUsual).map((request) => this.requestButton(request));
       // The presenter's window copies all of these buttons, while the page shows only the first few.
@@ -199,7 +199,7 @@ export class HandsOn {
     const item = (name, run, key) => ({ name, key, run, on: true });
     const inSandbox = !!state.live?.sandbox;
     return [
-      ...repairsOf(state).map(({ repair, commands }) => item(repair, () => this.act({ type: "repair", list: commands }))),
+      ...repairsOf(state).map(({ repair, commands }) => item(repair, () => this.act({ type: "repair", list: commands ?? [] }))),
       ...this.requestsAt(state).map(({ label }) => item(label, () => this.request(label))),
       inSandbox && lesson.adds_servers && item("Add a server", () => this.act({ type: "add-server" })),
       inSandbox && lesson.adds_nodes && !lesson.adds_servers && item("Add a node", () => this.act({ type: "add-node" })),
@@ -215,7 +215,7 @@ export class HandsOn {
    */
   async switchTo(id) {
     await this.openScene(id);
-    const { scene, undoable } = this.simulator.query("place");
+    const { scene, undoable } = this.simulator.query("shortState");
     if (scene !== id || undoable) return;
     const start = this.simulator.query("requests", "", "")?.find((request) => request.verb === "workload");
     if (start) this.actions.command(start.command);

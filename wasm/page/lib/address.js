@@ -2,9 +2,9 @@
 // those after 200. So a drag writes only once, at its end, and a refused change is retried.
 
 import { entryOf, otherName } from "../course/list.js";
+import { mended } from "./mend.js";
 
 const retryMs = 1000;
-const ownAnchors = ["#course", "#results", "#log", "#text"];
 
 /** @type {{url: URL, push: boolean} | undefined} */
 let pending;
@@ -34,24 +34,6 @@ export function redirect(hash) {
 }
 
 /**
- * Returns a link's hash without what it has picked up in a mail or a chat: escaped separators, capital letters in the
- * names of fields, and the punctuation of the sentence around it. An id alone is taken as that of a scene.
- * @param {string} hash
- */
-function mended(hash) {
-  const unescaped = hash.includes("=") ? hash : hash.replace(/%3D/gi, "=").replace(/%26/g, "&");
-  const isBareID = /^#[\w-]+$/.test(hash) && !ownAnchors.includes(hash);
-  const named = isBareID ? `#scene=${hash.slice(1)}` : unescaped;
-  const link = named.replace(/&(amp;)+/g, "&").replace(/[#&][a-z]+=/gi, (name) => name.toLowerCase());
-  const endsInKnownID = /[#&]scene=[^&]*$/.test(link) && entryOf(new URLSearchParams(link.slice(1)).get("scene") ?? "");
-  if (endsInKnownID) return link;
-  // A command, a condition or a file's name can end in punctuation of its own, but not in a bracket that it did not open.
-  const freeText = link.match(/[#&](?:acts|do|until|show|file)=([^&]*)$/)?.[1];
-  if (freeText === undefined) return link.replace(/([.,;:!?)\]>'"*]|%22|%3E)+$/i, "");
-  return /\(|%28/.test(freeText) ? link : link.replace(/\)[.,;:!?]*$/, "");
-}
-
-/**
  * Returns the link to the lesson that a ticket's name or a retired id opens, and any other link unchanged. The rest of
  * such a link was meant for another run, so it is dropped.
  * @param {string} hash
@@ -78,7 +60,7 @@ function mendAddress() {
   const url = new URL(location.href);
   const usesQuery = !url.hash && url.search.startsWith("?scene=");
   if (usesQuery) [url.hash, url.search] = [url.search.slice(1), ""];
-  const hash = withCurrentLesson(mended(url.hash));
+  const hash = withCurrentLesson(mended(url.hash, entryOf));
   if (hash !== location.hash) write({ url: new URL(hash, url), push: false });
 }
 

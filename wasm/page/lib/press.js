@@ -11,6 +11,8 @@ let press;
 /** @type {Map<Element, () => void>} The changes that wait for the end of the press. */
 const postponed = new Map();
 let timer = 0;
+/** @type {Element | null} The control that the last click went to. */
+let clicked = null;
 
 /**
  * Changes the children of an element. If one of them is being pressed, the change waits for the click.
@@ -55,10 +57,24 @@ function deliver(event) {
   if (!control.matches(":disabled")) control.dispatchEvent(new MouseEvent("click", event));
 }
 
+/**
+ * Ignores the second click of a double click if the first has put another control under the pointer. A control that was
+ * only drawn anew counts as the same.
+ * @param {MouseEvent} event
+ */
+function ignoreStray(event) {
+  const first = clicked;
+  const control = (clicked = /** @type {Element} */ (event.target).closest?.("button, a[href]") ?? null);
+  if (event.detail < 2 || !control || control === first || control.textContent === first?.textContent) return;
+  event.stopImmediatePropagation();
+  event.preventDefault();
+}
+
 /** @param {Document} page */
 export function watchPresses(page) {
   page.addEventListener("pointerdown", begin, true);
   page.addEventListener("click", deliver, true);
+  page.addEventListener("click", ignoreStray, true);
   page.addEventListener("pointerup", () => (timer = setTimeout(end, clickDelayMs)), true);
   // A context menu and the list of a <select> swallow the release.
   for (const type of ["pointercancel", "contextmenu", "change"]) page.addEventListener(type, end, true);

@@ -36,7 +36,7 @@ export class Timeline {
     });
     track.addEventListener("pointermove", (event) => track.hasPointerCapture(event.pointerId) && this.drag(event));
     track.addEventListener("keydown", (event) => this.key(event));
-    element("skip").addEventListener("click", () => upcoming(act, simulator.query("place"))?.run());
+    element("skip").addEventListener("click", () => upcoming(act, simulator.query("shortState"))?.run());
   }
 
   /** @param {PointerEvent} event */
@@ -47,7 +47,7 @@ export class Timeline {
 
   /** @param {KeyboardEvent} event */
   key(event) {
-    const { at_us, live } = this.simulator.query("place");
+    const { at_us, live } = this.simulator.query("shortState");
     const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
     if (!live || hasModifier) return;
     const stride = event.shiftKey ? 10 * secondUs : secondUs;

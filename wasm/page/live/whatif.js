@@ -32,7 +32,7 @@ export class WhatIf {
   offer() {
     const items = this.simulator.query("changes").map(({ key, value, label }) => (
       { name: label, title: `${key}=${value}`, on: true, run: () => this.act({ type: "what-if", key, value }) }));
-    const { live, version } = this.simulator.query("place");
+    const { live, version } = this.simulator.query("shortState");
     if (live?.what_if) {
       items.push({ name: "End the comparison", title: "", on: true, run: () => this.act({ type: "what-if" }) });
     }

@@ -42,6 +42,7 @@ export class AddressBar {
     const namesFront = state.screen === "front" && this.front.wanted();
     const leavesPage = ["#course", "#results"].includes(location.hash) && hash !== location.hash;
     if (hash !== this.hash && !namesFront) writeAddress(hash, this.leaves || leavesPage);
+    this.front.keep(hash);
     this.hash = hash;
     this.leaves = false;
   }

@@ -6,7 +6,7 @@ import { el } from "../lib/dom.js";
 import { currentLayout, lowWindow } from "../lib/look.js";
 
 /** @import { Front } from "../course/front.js" */
-/** @import { Intent } from "../protocol.js" */
+/** @import { Intent, Link } from "../protocol.js" */
 /** @import { Archive } from "../runtime/archive.js" */
 /** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Toast } from "../shell/toast.js" */
@@ -30,7 +30,7 @@ export class Links {
    * @param {() => void} needs.refresh
    * @param {() => void} needs.askForFiles
    * @param {() => void} needs.onFresh is called when a link has opened a scene without naming a position in it
-   * @param {(link: Partial<Intent>) => void} needs.recall loads the search result that a link names, or throws
+   * @param {(link: Link) => void} needs.recall loads the search result that a link names, or throws
    */
   constructor({ simulator, archive, loader, addressBar, front, toast, refresh, askForFiles, onFresh, recall }) {
     this.simulator = simulator;
@@ -69,54 +69,38 @@ export class Links {
   async restore(earlierProblems) {
     const { simulator, loader } = this;
     simulator.readCatalogue();
-    const hash = this.front.wanted() ? "#course" : location.hash.replace(/^#course$/, "");
-    /** @type {{open: Partial<Intent>, placed: boolean, problems: string[]}} */
-    const { open, placed, problems } = simulator.query("link", hash);
-    problems.unshift(...earlierProblems);
-    const tooNarrow = open.beside && (innerWidth <= 700 || lowWindow());
-    if (tooNarrow) delete open.beside;
-    const kept = !open.scene && open.file && loader.texts.get(open.file);
-    if (kept) open.files = [kept];
+    const wanted = this.front.wanted() ? "#course" : location.hash.replace(/^#course$/, "");
+    const hash = innerWidth <= 700 || lowWindow() ? wanted.replace(/(?<=[#&])beside=[^&]*/, "") : wanted;
+    const link = simulator.query("link", hash), { scene, file } = link, problems = [...earlierProblems, ...link.problems];
+    const kept = !scene && loader.texts.get(file);
+    /** @type {Intent & {type: "address"}} */
+    const open = { type: "address", text: hash, files: kept ? [kept] : undefined };
     try {
-      if (this.viewed.length && !simulator.lesson && (open.file || !open.scene)) {
-        Object.assign(open, await loader.intentFor(this.viewed));
-      }
-      open.logs = await loader.logsOf(open);
+      if (this.viewed.length && !simulator.lesson && (file || !scene)) Object.assign(open, await loader.intentFor(this.viewed));
+      if (open.logs && scene) open.text = ""; // The scene was made from these logs, and is gone.
+      open.logs ??= await loader.logsOf(link);
     } catch (error) {
       if (simulator.lesson && /** @type {Failure} */ (error).cancelled) return;
       problems.push(messageOf(error));
     }
-    const lost = !open.files && !this.recalled(open, problems), tries = lost ? [] : [open];
-    // The find is gone, so open the sandbox, where the user can search again.
-    if (lost && !simulator.lesson) tries.push({ scene: "kudu-live" });
-    const hasCommands = open.acts || open.do || open.until;
-    if (!lost && (hasCommands || open.beside || open.show)) {
-      tries.push({ ...open, show: undefined, acts: undefined, do: undefined, until: undefined, beside: undefined });
-    }
-    if (!simulator.lesson) tries.push({}); // Fall back to the default scene, so that the page is not empty.
-    const done = tries.find((x) => {
+    const lost = !open.files && !this.recalled(link, problems);
+    const opens = (/** @type {Intent} */ intent) => {
       try {
-        const { notice } = simulator.call({ type: "open", ...x });
+        const { notice } = simulator.call(intent);
         if (notice) problems.push(notice);
         return true;
       } catch (error) {
         if (!problems.includes(messageOf(error))) problems.push(messageOf(error));
         return false;
       }
-    });
-    if (done && (done.scene ?? "") === (open.scene ?? "") && done.file === open.file) {
-      try {
-        const { notice } = simulator.call({ type: "address", text: hash });
-        if (notice) problems.push(notice);
-      } catch (error) {
-        problems.push(messageOf(error));
-      }
-    }
+    };
+    const isOpen = !lost && opens(open);
+    // The page must not stay empty. If a find is gone, it opens the sandbox, where the user can search again.
+    const fellBack = !isOpen && !simulator.lesson && opens({ type: "open", scene: lost ? "kudu-live" : "" }) && !lost && !!scene;
     // The default scene could be taken for the one that was asked for, so the front page covers it.
-    const fellBack = open.scene && done && !done.scene && !done.files;
     if (fellBack && !currentLayout()) simulator.call({ type: "screen", screen: "front" });
-    if (tooNarrow) this.toast.say("This window has room for one run only. Setup has the other variants.", undefined);
-    if (done === open && !placed && !hasCommands) this.onFresh();
+    if (hash !== wanted) this.toast.say("This window has room for one run only. Setup has the other variants.", undefined);
+    if (isOpen && link.fresh) this.onFresh();
     simulator.readCatalogue();
     simulator.problem = problems.join(" · ");
     if (simulator.problem) this.toast.alert(fellBack ? this.withLinks(simulator.problem) : simulator.problem);
@@ -136,7 +120,7 @@ export class Links {
 
   /**
    * Loads the find that a link names, if any. Returns false if that find is no longer available.
-   * @param {Partial<Intent>} link
+   * @param {Link} link
    * @param {string[]} problems the list to which an error is added
    */
   recalled(link, problems) {

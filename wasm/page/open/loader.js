@@ -65,15 +65,15 @@ export class Loader {
       const all = [...list];
       if (!all.length) return;
       if (await anyLog(all)) {
-        const left = this.ownLogs;
+        const left = this.ownLogs, leftHash = this.shownHash;
         const files = all.map((f) => ({ name: f.webkitRelativePath || f.name, blob: f }));
         if (left && together) {
-          await this.join(left.files, files);
+          await this.join(left.files, files, leftHash);
           return;
         }
         await this.show({ type: "open", logs: await this.readLogs(files) });
         if (left) {
-          this.toast.say(`Put aside: ${left.name}.`, { name: "Read both together", run: () => this.join(left.files, files) });
+          this.toast.say(`Put aside: ${left.name}.`, { name: "Read both together", run: () => this.join(left.files, files, leftHash) });
         }
         return;
       }
@@ -99,14 +99,17 @@ export class Loader {
   }
 
   /**
-   * Reads two sets of log files together. A file whose name is already taken gets the prefix "more/".
+   * Reads two sets of log files together. A file whose name is already taken gets the prefix "more/". The edited stops
+   * of both sets are kept.
    * @param {LogFile[]} some
    * @param {LogFile[]} more
+   * @param {string} someHash the trace hash of the first set
    */
-  join(some, more) {
+  join(some, more, someHash) {
+    const edits_of = [someHash, this.shownHash];
     const taken = new Set(some.map((f) => f.name));
     const files = [...some, ...more.map((f) => (taken.has(f.name) ? { ...f, name: `more/${f.name}` } : f))];
-    return this.attempt(async () => this.show({ type: "open", logs: await this.readLogs(files) }));
+    return this.attempt(async () => this.show({ type: "open", logs: await this.readLogs(files), edits_of }));
   }
 
   /**
@@ -114,12 +117,12 @@ export class Loader {
    * @param {boolean} on whether to correct the clocks
    */
   async correctClocks(on) {
-    const { simulator } = this, { scene, variant, at_us } = simulator.state();
+    const { simulator } = this, { scene, variant, at_us, trace_hash } = simulator.state();
     const { request, name, files } = this.archive.last;
     return this.attempt(async () => {
       const logs = await this.reading(name,
         (progress) => this.archive.read({ request: { ...request, raw_clocks: !on }, name, files }, progress));
-      await this.show({ type: "open", scene: scene || undefined, variant: scene ? variant : undefined, logs }, () => {
+      await this.show({ type: "open", scene, variant: scene && variant, logs, edits_of: [trace_hash] }, () => {
         if (!scene) simulator.call({ type: "variant", variant });
         simulator.call({ type: "seek", at_us: Math.min(at_us, simulator.query("lesson").end_us) });
       });
@@ -144,7 +147,7 @@ export class Loader {
 
   /**
    * Opens something large without blocking the page.
-   * @param {Partial<Intent>} intent
+   * @param {Intent} intent
    * @param {() => void} [arrive] runs after the intent, before the page is rendered
    */
   async show(intent, arrive = () => {}) {
@@ -171,6 +174,10 @@ export class Loader {
     element("stage").setAttribute("aria-busy", String(this.opening > 0));
   }
 
+  get shownHash() {
+    return this.simulator.query("shortState").trace_hash;
+  }
+
   /** @returns {LogRequest | undefined} the request that read the shown logs, if they are the user's own files */
   get ownLogs() {
     const { recorded, trace } = this.simulator.lesson;
@@ -180,28 +187,27 @@ export class Loader {
   /**
    * Reads files, and returns the fields of the intent that opens them.
    * @param {File[]} files
-   * @returns {Promise<Partial<Intent>>}
+   * @returns {Promise<{logs: number} | {files: TextFile[]}>}
    */
   async intentFor(files) {
     if (await anyLog(files)) {
-      return { scene: undefined, logs: await this.readLogs(files.map((blob) => ({ name: blob.name, blob }))) };
+      return { logs: await this.readLogs(files.map((blob) => ({ name: blob.name, blob }))) };
     }
     return { files: await this.readTexts(files) };
   }
 
   /**
-   * If an intent opens a recorded scene or an example, has the worker read its logs. Returns the number that identifies
-   * them.
-   * @param {Partial<Intent>} intent
-   * @returns {Promise<number | null | undefined>}
+   * If a link or an intent opens a recorded scene or an example, has the worker read its logs. Returns the number that
+   * identifies them.
+   * @param {{scene?: string, file?: string}} opening
+   * @returns {Promise<number | undefined>}
    */
-  async logsOf({ type, scene, file, logs }) {
-    if (logs || (type && type !== "open")) return logs;
+  async logsOf({ scene, file }) {
     const entry = this.simulator.catalogue.find((s) => s.id === scene);
     if (entry?.kind === "recorded" && !this.archive.kept.has(scene)) return this.builtIn(entry.title, entry.id, entry.id);
     const example = exampleNamed(file);
     const isShown = this.simulator.lesson?.recorded && this.simulator.lesson.file === file;
-    return example && !scene && !isShown ? this.builtIn(example.title, example.logs, example.name) : logs;
+    return example && !scene && !isShown ? this.builtIn(example.title, example.logs, example.name) : undefined;
   }
 
   /**

@@ -12,7 +12,7 @@ import { anyLog } from "./loader.js";
  * Returns the intent for a script's argument. If the intent opens logs, they are read first.
  * @param {Pick<Loader, "readLogs" | "logsOf">} loader
  * @param {Given} given
- * @returns {Promise<Partial<Intent> | null>}
+ * @returns {Promise<Intent | null>}
  */
 export async function scriptedIntent(loader, given) {
   const whole = (/** @type {GivenFile} */ f) => typeof f?.name === "string" && fileBytes(f) !== undefined;
@@ -21,13 +21,12 @@ export async function scriptedIntent(loader, given) {
     if (await anyLog(files.map((f) => f.blob))) return { type: "open", logs: await loader.readLogs(files) };
   }
   const intent = plain(given);
-  const logs = intent?.type === "open" ? await loader.logsOf(intent) : undefined;
-  return logs ? { ...intent, logs } : intent;
+  return intent?.type === "open" && !intent.logs ? { ...intent, logs: await loader.logsOf(intent) } : intent;
 }
 
 /**
  * @param {Given} given
- * @returns {Partial<Intent> | null}
+ * @returns {Intent | null}
  */
 function plain(given) {
   try {

@@ -1,6 +1,6 @@
 // Links an incident, or a stop of a trace, to the lesson about the same failure.
 
-import { otherName } from "../course/list.js";
+import { editions } from "../course/list.js";
 import { el } from "../lib/dom.js";
 
 /** @import { CatalogueEntry } from "../protocol.js" */
@@ -22,6 +22,6 @@ export function lessonLink(stop, catalogue, attributes = { id: "taught" }) {
  * @param {string | undefined} id
  */
 export function currentLesson(catalogue, id) {
-  const current = otherName(id ?? "")?.dataset.successor ?? id;
+  const current = editions.currentID(id ?? "");
   return catalogue.find((entry) => entry.id === current);
 }

@@ -72,7 +72,7 @@ export class Presenter {
     if (!this.openAnew()) {
       return this.toast.say("The browser has blocked the presenter window. Allow pop-ups for this page.", undefined);
     }
-    if (this.simulator.query("place").screen === "front") {
+    if (this.simulator.query("shortState").screen === "front") {
       this.act(this.simulator.query("view").talk ? { type: "part", step: 1 } : { type: "leave" });
     }
   }
@@ -187,7 +187,7 @@ export class Presenter {
     const caption = state.live ? liveWords(state, lesson, 0).caption : (!state.event && lesson.question) || state.caption;
     const aside = [state.news?.outlook, state.news?.aside?.text].filter(Boolean).join(" ");
     const shown = JSON.stringify([state.version, state.position, state.moving, caption, aside, screenNotes, view.coming,
-      view.talk, view.prompt]);
+      view.ahead, view.last_stop, view.talk, view.prompt]);
     if (shown === this.shown) return;
     this.shown = shown;
     const improvised = !!state.live || state.branch !== "main";
@@ -203,7 +203,7 @@ export class Presenter {
       !!view.prompt && this.prompt(view.prompt, state, lesson),
       !!view.talk?.card && cardBody(view.talk.card), own, ...notes, leftOut);
 
-    const ahead = improvised || screenNotes ? 0 : nextStop(state, lesson, view);
+    const ahead = improvised ? 0 : view.ahead.stop;
     fill(this.next, ...(improvised && !screenNotes ? this.improvising(view) : this.coming(ahead, state, lesson, view)));
     this.renderOutline(state, lesson, view);
     this.remote.box.hidden = !!screenNotes;
@@ -248,8 +248,7 @@ export class Presenter {
   }
 
   /** @param {View} view */
-  improvising({ talk }) {
-    const { place } = this.lastStop;
+  improvising({ talk, last_stop: place }) {
     const renewal = this.lastStop.renewsCluster() && "Backspace starts a new cluster.";
     if (talk?.crosses) return [el("small", {}, "Next"), el("h2", {}, talk.outline[talk.part]), renewal && el("p", {}, renewal)];
     if (renewal) return [el("small", {}, "Improvising"), el("h2", {}, renewal)];
@@ -269,7 +268,8 @@ export class Presenter {
       const missed = !stop.occurred && el("p", {}, "This does not happen in this run.");
       return [label, this.nextPicture, el("h2", {}, stop.caption), missed];
     }
-    if (talk?.crosses) return [label, el("h2", {}, talk.outline[talk.part])];
+    const title = talk?.crosses ? talk.outline[talk.part] : view.ahead.text;
+    if (title) return [label, el("h2", {}, title)];
     const screen = view.coming && announce({ ...this.services(), state, lesson, view }, view.coming);
     const onward = !talk && next && control(`Next: ${next.title}`, () => (location.hash = sceneLink(next.id)));
     return screen ? [label, el("h2", {}, screen.title), ...screen.notes.flatMap(paragraphs), onward]
@@ -300,17 +300,6 @@ export class Presenter {
     fill(this.outline, parts ? el("ul", {}, ...parts) : stops);
     [...this.outline.querySelectorAll("[aria-current=true]")].at(-1)?.scrollIntoView({ block: "nearest" });
   }
-}
-
-/**
- * Returns the stop that Step leads to, or 0 if there is none.
- * @param {State} state
- * @param {Lesson} lesson
- * @param {View} view
- */
-function nextStop(state, lesson, view) {
-  const onPath = view.learn && (!lesson.stops[state.position - 1] || view.path.includes(state.position));
-  return onPath ? view.path.find((n) => n > state.position) ?? 0 : state.position + 1;
 }
 
 /**

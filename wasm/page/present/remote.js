@@ -65,7 +65,7 @@ export class Remote {
   /** @param {string} node */
   choose(node) {
     this.node = node;
-    this.render(this.simulator.query("place"));
+    this.render(this.simulator.query("shortState"));
   }
 
   /** @param {State} state */

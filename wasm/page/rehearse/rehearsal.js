@@ -106,7 +106,7 @@ export class Rehearsal {
       this.toast.say("Choosing a run", undefined);
       const { text, begins_us, ids } = await trial.watched().finally(() => this.toast.hide());
       if (this.simulator.lesson.version !== version) return; // Something else was opened meanwhile.
-      if (!this.simulator.query("place").rehearsal) this.logs = location.hash;
+      if (!this.simulator.query("shortState").rehearsal) this.logs = location.hash;
       this.addressBar.leaves = true;
       this.opened = { trial, text };
       this.simulator.call({ type: "list-changes", text, list: this.cures() });

@@ -66,7 +66,7 @@ export class Sweep {
 
   /** @param {string} text */
   form(text) {
-    const { rehearsal } = this, { lesson } = this.simulator, live = !!this.simulator.query("place").live;
+    const { rehearsal } = this, { lesson } = this.simulator, live = !!this.simulator.query("shortState").live;
     // A live run's commands name its nodes, so their number must not change.
     const settings = lesson.settings.filter((s) => !live || !/count$|^spare-|^tablet-servers$/.test(s.key));
     this.text = text;
@@ -101,7 +101,7 @@ export class Sweep {
       throw new Error("Choose at least one variant, and a value of each setting.");
     }
     if (variants.length * across.length * down.length > mostCells) throw new Error(`A sweep has at most ${mostCells} cells.`);
-    const live = !!this.simulator.query("place").live; // A live run's scene text already includes its settings.
+    const live = !!this.simulator.query("shortState").live; // A live run's scene text already includes its settings.
     const changed = Object.fromEntries(lesson.settings.filter((s) => !live && s.value !== s.default)
       .map((s) => [s.key, s.value]));
     const named = (/** @type {object} */ set) => Object.entries(set).flat().join(" ");
@@ -152,7 +152,7 @@ export class Sweep {
    * @param {number} seed
    */
   show({ variant, settings }, seed) {
-    const { live, beside } = this.simulator.query("place");
+    const { live, beside } = this.simulator.query("shortState");
     this.dialog.close();
     const scene = live ? { files: [{ name: "swept.scene", text: this.text }] }
       : { beside: this.rehearsal.beside(beside?.variant) };

@@ -23,7 +23,7 @@ export async function fetchProgram(address, version, priority) {
   const kept = await cache?.match(packed).catch(() => undefined);
   if (kept) return { response: kept, keep };
   // After a deployment the server has the new program under the same name, but no longer the folder of this script.
-  const ownScript = fetch(import.meta.url, { method: "HEAD", cache: "no-store" }).catch(() => undefined);
+  const ownScript = probe(import.meta.url).catch(() => undefined);
   const [response, script] = await Promise.all([fetch(packed, { priority }), ownScript]);
   if (script?.status === 404) return { response: script, keep };
   if (!response.ok) return { response: await fetch(address), keep };
@@ -31,6 +31,17 @@ export async function fetchProgram(address, version, priority) {
   const copy = response.clone();
   // If storing fails, only the offline copy is lost.
   return { response, keep: () => cache.put(packed, copy).catch(() => {}) };
+}
+
+/**
+ * Asks the server whether it has a file, without loading that. Some hosts answer every HEAD request with 404, so it asks
+ * for one byte. The query keeps the service worker from answering.
+ * @param {string} address
+ */
+export async function probe(address) {
+  const response = await fetch(`${address}?probe`, { headers: { Range: "bytes=0-0" }, cache: "no-store" });
+  response.body?.cancel().catch(() => {});
+  return response;
 }
 
 /**

@@ -66,7 +66,7 @@ export class Renderer {
 
   /** Updates the page one part at a time. It stops early if a later refresh has begun. */
   *steps() {
-    const { simulator } = this, turn = ++this.turn, state = simulator.query("place");
+    const { simulator } = this, turn = ++this.turn, state = simulator.query("shortState");
     const view = simulator.query("view");
     if (simulator.updateLesson(state)) {
       this.onNewLesson();

@@ -9,11 +9,11 @@
  *   `nodes.has` reports whether a word such as t4 is a name, rather than short for a Raft term.
  */
 /**
- * @typedef {(intent: Partial<Intent>) => Reply | undefined} Dispatch The type of `act`. On an error, `act` shows it
+ * @typedef {(intent: Intent) => Reply | undefined} Dispatch The type of `act`. On an error, `act` shows it
  *   and returns undefined.
  */
 /**
- * @typedef {{state: State, place: State, lesson: Lesson, catalogue: CatalogueEntry[], hit: Target, split: string,
+ * @typedef {{state: State, shortState: State, lesson: Lesson, catalogue: CatalogueEntry[], hit: Target, split: string,
  *   complete: Completion, menu: Action[],
  *   messages: Message[], inspection: Inspection | null, scrubbed: number | null, diagrams: DiagramChoice[],
  *   diagramText: string[], legend: LegendEntry[], glossary: Term[],
@@ -21,7 +21,7 @@
  *   census: Census | null, nextJob: Job | null, isTurn: boolean, isAttempt: boolean,
  *   handout: string, guideWorks: boolean, roomBeside: [number, number], common: Shortcut[],
  *   requests: Shortcut[] | null, view: View, results: CourseResults, link: Link,
- *   address: string, sharedAddress: string, stopAddress: string, timelineTime: number, timelineText: string[],
+ *   address: string, sharedAddress: string, unsavedEdits: boolean, timelineTime: number, timelineText: string[],
  *   changes: import("../protocol.js").SettingChange[], countChange: boolean,
  *   moveHand: Hand, followHand: Hand, lookAhead: boolean}} Answers
  */
@@ -38,7 +38,7 @@ export class Simulator {
   /**
    * @param {object} needs
    * @param {Go} needs.go
-   * @param {(intent: Partial<Intent>, reply: Reply) => void} needs.onIntent is called for each intent that was carried out
+   * @param {(intent: Intent, reply: Reply) => void} needs.onIntent is called for each intent that was carried out
    */
   constructor({ go, onIntent }) {
     this.go = go;
@@ -47,7 +47,7 @@ export class Simulator {
 
   /**
    * Carries out an intent, or throws an error that says why it was refused.
-   * @param {Partial<Intent> | null} intent
+   * @param {Intent | null} intent
    * @returns {Reply}
    */
   call(intent) {
@@ -79,7 +79,7 @@ export class Simulator {
 
   /**
    * Adds scene files to the catalogue and returns what is wrong with them.
-   * @param {Intent["files"]} files
+   * @param {import("../protocol.js").File[]} files
    */
   offer(files) {
     const problems = [];

@@ -1,5 +1,5 @@
-// How each screen is rendered in the Learn layout. Which one is shown, and where Step and Back lead, is decided in
-// wasm/internal/screen.
+// How each screen is rendered in the Learn layout. Which one is shown, and where Step and Back lead, is decided by
+// the activities in wasm/internal.
 
 import { changes } from "./changes.js";
 import { drillQuestion, drillSolution, drillTrial } from "./drill.js";

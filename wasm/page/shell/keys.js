@@ -53,18 +53,18 @@ import { handToDeck, inDeck, tellDeck } from "../present/deck.js";
 function table(needs, help, blank) {
   const { simulator, act, toast, tabs, actions, inspect, diagram, sweep, share } = needs;
   const { opener, presenter, lastStop, markLines } = needs;
-  const send = (/** @type {Partial<Intent>} */ x) => () => act(x);
+  const send = (/** @type {Intent} */ x) => () => act(x);
   const toggle = () => {
-    const { playing, leaving } = simulator.query("place");
+    const { playing, leaving } = simulator.query("shortState");
     // A race or a cure shows another run than the lesson's, which the lesson's later captions would not describe.
     if (playing || !leaving || !learning()) act({ type: playing ? "stop" : "play" });
   };
   /** @type {(kind: string, by: number) => void} */
   const next = (kind, by) => jump({ simulator, act, toast, markLines }, kind, by);
   const escape = () =>
-    (inDeck() && !simulator.query("place").selected ? handToDeck("toggleOverview") : act({ type: "select", node: "" }));
+    (inDeck() && !simulator.query("shortState").selected ? handToDeck("toggleOverview") : act({ type: "select", node: "" }));
   const skip = () => {
-    const next = upcoming(act, simulator.query("place"));
+    const next = upcoming(act, simulator.query("shortState"));
     if (next) next.run();
     else toast.say("No long timer is running.");
   };
@@ -206,7 +206,7 @@ export class Keys {
       const { decision } = this.simulator.query("view");
       const way = decision?.open && decision.ways[Number(name) - 1];
       if (way) return this.act({ type: "decide", variant: way.variant, on: true });
-      const node = this.simulator.query("place").nodes[Number(name) - 1];
+      const node = this.simulator.query("shortState").nodes[Number(name) - 1];
       if (!node) return;
       this.act({ type: "select", node: node.id });
       element("stage").focus({ preventScroll: true }); // With the stage focused, Enter opens the node's menu.
@@ -253,7 +253,7 @@ export class Keys {
 
   /** Returns the rows that the help lists on the current screen. */
   listedRows() {
-    const isLive = !!this.simulator.query("place").live, isTalk = this.inPresentation || currentLayout() === "present";
+    const isLive = !!this.simulator.query("shortState").live, isTalk = this.inPresentation || currentLayout() === "present";
     const inLearn = [...keysOfLearn, ...(isLive ? keysOfLiveRun : []), ...(isTalk ? keysOfTalk : [])];
     const listed = this.only ?? (learning() ? inLearn : undefined);
     return this.rows.filter((row) => this.has(row) && (!listed || listed.includes(row[0][0])));
@@ -312,7 +312,7 @@ function pressable(target) {
  * @param {number} by
  */
 function shift({ simulator, act }, by) {
-  const { live, at_us } = simulator.query("place");
+  const { live, at_us } = simulator.query("shortState");
   act({ type: "seek", at_us: Math.max(0, Math.min(live ? Infinity : simulator.lesson.end_us, at_us + by)) });
 }
 
@@ -322,7 +322,7 @@ function shift({ simulator, act }, by) {
  * @param {number} by
  */
 function jump({ simulator, act, toast, markLines }, kind, by) {
-  const { at_us } = simulator.query("place");
+  const { at_us } = simulator.query("shortState");
   /** @type {{at_us: number, refs?: string[]}[]} */
   const targets = kind === "finding" ? simulator.lesson.findings : simulator.lesson.marks.filter((m) => m.kind === kind);
   const times = targets.map((m) => Math.max(0, Math.min(m.at_us, simulator.lesson.end_us))).sort((a, b) => a - b);
@@ -337,7 +337,7 @@ function jump({ simulator, act, toast, markLines }, kind, by) {
  * @param {string[]} verbs
  */
 function fault({ simulator, toast, actions }, [stop, start]) {
-  const state = simulator.query("place");
+  const state = simulator.query("shortState");
   const node = state.nodes.find((n) => n.id === state.selected);
   if (!node) return toast.say("Select a node first: click it, or press its number.");
   const verb = stop === "pause" ? (node.process === "paused" ? start : stop) : (node.process === "crashed" ? start : stop);

@@ -19,7 +19,7 @@ export class Menu {
     this.from = document.activeElement;
     this.box.hidden = false;
     this.shown = undefined;
-    this.render(this.simulator.query("place"));
+    this.render(this.simulator.query("shortState"));
     const [left, top] = place(this.box.getBoundingClientRect());
     const zoom = this.box.currentCSSZoom ?? 1; // a room sees it larger
     this.box.style.left = `${Math.max(8, left) / zoom}px`;

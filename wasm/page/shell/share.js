@@ -71,7 +71,7 @@ export class Share {
   }
 
   scene() {
-    if (this.simulator.query("place").rehearsal) return this.saveRehearsal(); // what is shown has the names of the logs
+    if (this.simulator.query("shortState").rehearsal) return this.saveRehearsal(); // what is shown has the names of the logs
     this.save(new Blob([this.simulator.query("sceneFile")]), `${this.name()}.scene`);
   }
 

@@ -32,7 +32,7 @@ export class Legend {
     this.simulator = simulator;
     /** @type {HTMLDetailsElement} */
     this.box = el("details",
-      { class: "marks", ontoggle: () => this.render(this.simulator.query("place"), this.simulator.lesson) },
+      { class: "marks", ontoggle: () => this.render(this.simulator.query("shortState"), this.simulator.lesson) },
       el("summary", {}, legendTitle), this.list);
   }
 

@@ -23,7 +23,7 @@ export class NodeButtons {
     this.actions = actions;
     this.scale = scale;
     element("stage").addEventListener("keyup", (event) => {
-      const hasNoNode = event.key === "Enter" && !simulator.query("place").selected;
+      const hasNoNode = event.key === "Enter" && !simulator.query("shortState").selected;
       if (hasNoNode) this.box.querySelector("button")?.focus();
     });
   }
@@ -58,7 +58,7 @@ export class NodeButtons {
    * @param {string} id
    */
   placeOf(id) {
-    const node = this.simulator.query("place").nodes.find((n) => n.id === id);
+    const node = this.simulator.query("shortState").nodes.find((n) => n.id === id);
     const { left, top } = element("stage").getBoundingClientRect();
     return { x: left + (node?.x ?? 0) * this.scale(), y: top + (node?.y ?? 0) * this.scale() };
   }

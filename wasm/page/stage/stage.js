@@ -123,7 +123,7 @@ export class Stage {
     if (text) return this.explain(text);
     if (message) return this.inspect(message);
     if (!node && this.closesMenu) return; // The selected node's diagram stays, because the menu has covered it.
-    if (!node && learning() && !this.simulator.query("place").selected) {
+    if (!node && learning() && !this.simulator.query("shortState").selected) {
       this.toast.say("Nothing is there. Click a node, a link or a message.", undefined);
     }
     this.act({ type: "select", node: peer ? "" : node, on: Boolean(shelf) });
@@ -137,13 +137,13 @@ export class Stage {
    */
   explain(text) {
     const picture = (/** @type {State} */ s) => [s.version, s.event, s.diagram, s.show, s.selected].join();
-    const now = picture(this.simulator.query("place"));
+    const now = picture(this.simulator.query("shortState"));
     this.toast.sayWhile((/** @type {State} */ state) => picture(state) === now, text);
   }
 
   /** Opens the menu of the selected node from the keyboard. */
   openSelected() {
-    const state = this.simulator.query("place");
+    const state = this.simulator.query("shortState");
     const node = state.nodes.find((n) => n.id === state.selected);
     const box = this.box.getBoundingClientRect();
     if (node) this.actions.open({ node: node.id }, { x: box.left + node.x * this.scale, y: box.top + node.y * this.scale });

@@ -35,7 +35,7 @@ export function watchDrags({ simulator, toast, actions, aim }, stage, scale) {
     const [first, last] = [start, end].map((at) => simulator.query("hit", ...at)).map(({ node, peer }) => (!peer && node) || "");
     const command = simulator.query("split", ...start, ...end);
     if (simulator.finished) toast.say("This is a recording: its network cannot be cut.", undefined);
-    else if (learning() && simulator.query("place").nodes.some((n) => n.id === first && n.kind === "client")) aim(first, last);
+    else if (learning() && simulator.query("shortState").nodes.some((n) => n.id === first && n.kind === "client")) aim(first, last);
     else if (command) actions.command(command);
     else toast.say("To partition the cluster, drag a line with servers on both sides, or through one master.", undefined);
   };

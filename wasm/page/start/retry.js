@@ -1,6 +1,7 @@
 // The button that tries again after the simulator has failed to start.
 
 import { element } from "../lib/controls.js";
+import { probe } from "../runtime/program.js";
 
 export function offerRetry() {
   // Screen readers hide what is inside an image, and the button may be inside the stage.
@@ -14,7 +15,7 @@ export function offerRetry() {
 async function retry() {
   element("loading").textContent = "Trying again…";
   try {
-    await fetch("main.wasm", { method: "HEAD", cache: "no-store" });
+    await probe("main.wasm");
     location.reload();
   } catch {
     element("loading").textContent = "The simulator did not start: the server still cannot be reached.";

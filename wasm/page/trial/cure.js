@@ -209,7 +209,7 @@ export class CurePanel {
 /**
  * Returns the intent that shows the open cure with the same runs.
  * @param {State} state
- * @returns {Parameters<Dispatch>[0]}
+ * @returns {import("../protocol.js").Intent & {type: "cure"}}
  */
 export function sameCure({ cure, seed }) {
   return { type: "cure", variant: cure?.changed.variant, seed: cure?.chosen ? seed : undefined, dragged: cure?.dragged };

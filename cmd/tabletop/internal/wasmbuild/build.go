@@ -31,7 +31,9 @@ func buildFlags() []string {
 		"os/...", "path/...", "reflect", "regexp/...", "syscall", "syscall/js", "text/...", "unique", "weak",
 		// These run once for each press of a key, or less often.
 		"tabletop/wasm/internal/navigator", "tabletop/wasm/internal/screen", "tabletop/wasm/internal/syllabus",
-		"tabletop/wasm/internal/menu", "tabletop/wasm/internal/address", "tabletop/wasm/internal/library",
+		"tabletop/wasm/internal/activity", "tabletop/wasm/internal/lesson", "tabletop/wasm/internal/cure", "tabletop/wasm/internal/drill",
+		"tabletop/wasm/internal/incident", "tabletop/wasm/internal/cover", "tabletop/wasm/internal/talk", "tabletop/wasm/internal/output",
+		"tabletop/wasm/internal/menu", "tabletop/wasm/internal/place", "tabletop/wasm/internal/library",
 		"tabletop/wasm/internal/intent", "tabletop/internal/teaching/class", "tabletop/internal/drill", "tabletop/internal/teaching/course",
 		"tabletop/internal/text/proofread", "tabletop/scenes/internal/scriptwriter", "tabletop/internal/export/postmortem",
 		"tabletop/render/view/internal/statetext", "tabletop/internal/export/lessonpage", "tabletop/internal/teaching/curestory",

@@ -1,0 +1,111 @@
+// Package cover has the screens that belong to no run: the front page, the learner's results, and a talk's title card.
+// They cover another activity, so that window.tabletop works at any address.
+package cover
+
+import (
+	"tabletop/wasm/internal/activity"
+	"tabletop/wasm/internal/intent"
+	"tabletop/wasm/internal/place"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/screen"
+	"tabletop/wasm/internal/talk"
+)
+
+// Cover is such a screen.
+type Cover struct {
+	under activity.Activity
+	kind  screen.Kind
+	card  talk.Part // set only for a title card
+}
+
+// Page covers an activity with the front page or the results.
+func Page(under activity.Activity, kind screen.Kind) (activity.Activity, error) {
+	if kind == screen.Front && under.Stage().Session.Layout.HasAudience() {
+		return nil, kind.Missing()
+	}
+	return Cover{kind: kind}.over(under)
+}
+
+// Card covers an activity with a part of a talk that is a title card.
+func Card(under activity.Activity, part talk.Part) (activity.Activity, error) {
+	return Cover{kind: screen.Card, card: part}.over(under)
+}
+
+func (c Cover) over(a activity.Activity) (_ activity.Activity, err error) {
+	if c.under, err = a.Handle(intent.Of(intent.Leave{})); err != nil {
+		return nil, err
+	}
+	s := c.under.Stage().Session
+	s.Transport.Stop()
+	s.Notice = "" // It would speak of a run that nobody sees.
+	return c, nil
+}
+
+// Next lets scripts step the run below the front page, which has no Step button.
+func (c Cover) Next(unit string) (m activity.Move) {
+	if c.kind == screen.Front {
+		m = c.under.Next(unit)
+	}
+	return activity.Move{Do: m.Do, Waits: m.Do == nil && c.kind != screen.Card}
+}
+
+func (c Cover) Previous(string) activity.Move {
+	if c.kind == screen.Results && !c.Stage().Session.Layout.HasAudience() {
+		return activity.Move{Do: func(bool) (activity.Activity, error) { return Page(c.under, screen.Front) }}
+	}
+	return activity.Move{Waits: c.kind != screen.Card}
+}
+
+// Handle gives an intent to the activity below. That comes into view, unless the intent works on any screen.
+func (c Cover) Handle(r intent.Request) (_ activity.Activity, err error) {
+	c.under, err = c.under.Handle(r)
+	stays := r.Effect == intent.KeepsScreen
+	switch r.Intent.(type) {
+	case intent.Learn:
+		stays = c.kind != screen.Results
+	case intent.Select:
+		stays = c.kind != screen.Front
+	}
+	if stays {
+		return c, err
+	}
+	return c.under, err
+}
+
+func (c Cover) Place() place.Place {
+	if c.kind == screen.Card {
+		return place.Place{Choice: c.card.Choice}
+	}
+	return place.Place{Screen: screen.Screen{Kind: c.kind}}
+}
+
+func (c Cover) Stage() activity.Stage {
+	stage := c.under.Stage()
+	stage.Screen, stage.OnlyLearn, stage.RacersAt, stage.Scripted = c.kind, c.kind != screen.Front, 0, false
+	if c.kind == screen.Card {
+		stage.Part = c.card
+	}
+	return stage
+}
+
+func (c Cover) State(out *protocol.State) {
+	if c.under.State(out); c.kind == screen.Card {
+		out.Caption, out.Turn = c.card.Entry().Card, nil
+	}
+}
+
+func (c Cover) View(out *protocol.View) {
+	c.under.View(out)
+	out.Progress, out.Reached, out.Decision, out.Prompt, out.Waking = screen.Progress{After: []screen.Kind{}}, nil, nil, nil, nil
+	out.Switchable, out.Talk.Note = out.Switchable && c.kind == screen.Front, ""
+	if c.kind != screen.Card {
+		return
+	}
+	entry := c.card.Entry()
+	out.Talk.Subtitle, out.Talk.Note = entry.Captions[""], entry.Notes[""]
+	if card, has := c.card.Talk.Cards[entry.Line]; has {
+		out.Talk.Card = &card
+	}
+}
+
+func (c Cover) Work() activity.Work { return activity.Work{} }

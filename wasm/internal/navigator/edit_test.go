@@ -1,0 +1,163 @@
+package navigator
+
+import (
+	"encoding/base64"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/internal/export/postmortem"
+	"tabletop/replay/report"
+	"tabletop/wasm/internal/output"
+	"tabletop/wasm/internal/protocol"
+)
+
+const staleLeaderIncident = 2
+
+func watching(t *testing.T) *Navigator {
+	t.Helper()
+	s := emptyInDetails()
+	require.NoError(t, s.try(script{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
+	require.NoError(t, watch(s, staleLeaderIncident))
+	return s
+}
+
+// wordsOf returns the stops on the path of Step without their names, events and times, which a saved file counts anew.
+func wordsOf(s *Navigator) (stops []protocol.Stop) {
+	for i, position := range s.Session().Data().Run.Path() {
+		stop := s.Lesson().Stops[position-1]
+		stop.Number, stop.Name, stop.Event, stop.AtUs = i+1, "", 0, 0
+		stops = append(stops, stop)
+	}
+	return stops
+}
+
+func TestAPostMortemKeepsTheResultOfItsOwnIncident(t *testing.T) {
+	results := map[int]*report.Rehearsal{
+		staleLeaderIncident:     {Head: []string{"change", "effect"}, Rows: [][]string{{"a <b>lease</b>", "helps"}}},
+		staleLeaderIncident + 1: {Remarks: []string{"of another incident"}},
+	}
+	var saved, savedAgain strings.Builder
+	require.NoError(t, output.WritePostMortem(watching(t).Session(), &saved, results, true))
+	colleague := emptyInDetails()
+	require.NoError(t, colleague.try(script{
+		Type: "open", Files: []protocol.File{{Name: "a.html", Text: saved.String()}},
+	}))
+	require.NoError(t, output.WritePostMortem(colleague.Session(), &savedAgain, nil, true))
+	for _, page := range []string{saved.String(), savedAgain.String()} {
+		assert.True(t, strings.Contains(page, "<td>a &lt;b&gt;lease&lt;/b&gt;</td>"), "the cure is there, as text")
+		assert.False(t, strings.Contains(page, "of another incident"))
+	}
+}
+
+func TestEditsSurviveLeavingSavingAndOpening(t *testing.T) {
+	s := watching(t)
+	before := wordsOf(s)
+	require.NoError(t, s.try(script{Type: "edit-stop", Step: new(2), Text: "The VM <b>froze</b>.", Value: "See\nthe ticket."}))
+	require.NoError(t, s.try(script{Type: "edit-stop", Step: new(4), Text: before[3].Caption, Value: "Only a note."}))
+	require.NoError(t, s.try(script{Type: "drop-stop", Step: new(3)}))
+	edited := wordsOf(s)
+	require.Len(t, edited, len(before)-1)
+	assert.Equal(t, []any{"The VM <b>froze</b>.", "See\nthe ticket.", true}, []any{
+		edited[1].Caption, edited[1].Remark, edited[1].Reworded,
+	})
+	assert.Equal(t, []any{before[3].Caption, "Only a note.", false}, []any{
+		edited[2].Caption, edited[2].Remark, edited[2].Reworded,
+	})
+	assert.Equal(t, before[3].Caption, s.State().Caption, "the next stop takes the place of one that is dropped")
+
+	require.NoError(t, s.try(script{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
+	require.NoError(t, watch(s, 1))
+	assert.False(t, wordsOf(s)[1].Reworded, "another incident has its own stops")
+	require.NoError(t, watch(s, staleLeaderIncident))
+	assert.Equal(t, edited, wordsOf(s), "the logs were read again")
+
+	var file strings.Builder
+	require.NoError(t, output.WritePostMortem(s.Session(), &file, nil, true))
+	embedded, err := postmortem.Trace(file.String())
+	require.NoError(t, err)
+	stampOf := regexp.MustCompile(`\d\d:\d\d:\d\d\.\d+`).FindString
+	assert.Contains(t, embedded, stampOf(before[3].Lines[0].Text))
+	for _, dropped := range []string{before[1].Caption, before[2].Caption, stampOf(before[2].Lines[0].Text)} {
+		assert.NotContains(t, file.String()+embedded, dropped)
+	}
+	assert.Equal(t, len(edited), s.Lesson().Editing.Saved)
+	colleague := emptyInDetails()
+	require.NoError(t, colleague.try(script{Type: "open", Files: []protocol.File{{Name: "a.html", Text: file.String()}}}))
+	assert.Equal(t, edited, wordsOf(colleague))
+	assert.Len(t, colleague.Session().Data().Illegal, 12, "the answers are still wrong, although the create may lie before the file")
+	require.NoError(t, colleague.try(script{Type: "edit-stop", Step: new(1), Value: "Mine."}))
+	assert.Equal(t, "Mine.", colleague.Lesson().Stops[0].Remark)
+}
+
+func TestEditsCanBeTakenBack(t *testing.T) {
+	s := watching(t)
+	before := wordsOf(s)
+	require.NoError(t, s.try(script{Type: "edit-stop", Step: new(3), Text: "Mine."}))
+	require.NoError(t, s.try(script{Type: "drop-stop", Step: new(1)}))
+	assert.Equal(t, 1, s.Lesson().Editing.Dropped)
+	require.NoError(t, s.try(script{Type: "restore-stops", Step: new(2)}))
+	assert.Equal(t, []any{3, "Mine."}, []any{s.State().Step, s.State().Caption})
+	require.NoError(t, s.try(script{Type: "edit-stop", Step: new(3)}))
+	assert.Equal(t, before, wordsOf(s))
+}
+
+func TestAnEditThatCannotBeMadeChangesNothing(t *testing.T) {
+	s := watching(t)
+	before := wordsOf(s)
+	require.ErrorContains(t, s.try(script{Type: "edit-stop", Step: new(99)}), "a step from 1 to")
+	require.ErrorContains(t, s.try(script{Type: "drop-stop", Step: new(0)}), "a step from 1 to")
+	require.ErrorContains(t, s.try(script{
+		Type: "edit-stop", Step: new(1), Text: strings.Repeat("x", 241),
+	}), "at most 240")
+	assert.Equal(t, before, wordsOf(s))
+	for range len(before) - 1 {
+		require.NoError(t, s.try(script{Type: "drop-stop", Step: new(1)}))
+	}
+	require.ErrorContains(t, s.try(script{Type: "drop-stop", Step: new(1)}), "the only stop")
+	require.NoError(t, s.try(script{Type: "watch"}))
+	require.ErrorContains(t, s.try(script{Type: "edit-stop", Step: new(1)}), "must be watched")
+	require.ErrorContains(t, output.WritePostMortem(s.Session(), &strings.Builder{}, nil, true), "must be watched")
+}
+
+func TestANameLeavesTheFileWithTheStopsThatHaveIt(t *testing.T) {
+	const table = "table-3"
+	s := watching(t)
+	saved := func(withTrace bool) (page, unpacked string) {
+		var file strings.Builder
+		require.NoError(t, output.WritePostMortem(s.Session(), &file, nil, withTrace))
+		unpacked = file.String()
+		for _, packed := range regexp.MustCompile(`(?:base64,|id="trace">)([^"<]*)`).FindAllStringSubmatch(unpacked, -1) {
+			text, err := base64.StdEncoding.DecodeString(packed[1])
+			require.NoError(t, err)
+			unpacked += string(text)
+		}
+		return file.String(), unpacked
+	}
+	page, unpacked := saved(true)
+	assert.True(t, strings.Contains(unpacked, table))
+	assert.False(t, postmortem.Edited([]byte(page)))
+
+	for i, stop := range slices.Backward(wordsOf(s)) {
+		if strings.Contains(stop.Caption, table) {
+			require.NoError(t, s.try(script{Type: "drop-stop", Step: new(i + 1)}))
+		}
+	}
+	page, unpacked = saved(false)
+	assert.False(t, strings.Contains(unpacked, table))
+	assert.True(t, postmortem.Edited([]byte(page)))
+	_, err := postmortem.Trace(page)
+	require.ErrorContains(t, err, "saved without them")
+
+	page, unpacked = saved(true)
+	assert.False(t, strings.Contains(unpacked, table))
+	kept := wordsOf(s)
+	require.NoError(t, s.try(script{Type: "open", Files: []protocol.File{{Name: "a.html", Text: page}}}))
+	assert.Equal(t, kept, wordsOf(s))
+	page, _ = saved(true)
+	assert.True(t, postmortem.Edited([]byte(page)), "it is still without the dropped stops")
+}

@@ -1,0 +1,135 @@
+package session
+
+import (
+	"errors"
+	"slices"
+
+	"tabletop/engine"
+	"tabletop/engine/trace"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/live"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
+)
+
+// Command reruns the script with one more command at the current position, in a new branch.
+func (s *Session) Command(text string) error {
+	c, err := engine.ParseCommand(text)
+	if err != nil {
+		return err
+	}
+	return s.fork(engine.Act{After: s.Player.Cursor().Event(), Command: c})
+}
+
+// fork adds a scripted branch with one more command, drops any later commands, and goes to where the new command takes
+// effect.
+func (s *Session) fork(a engine.Act) error {
+	parent := s.Trace()
+	isLater := func(have engine.Act) bool { return have.After > a.After }
+	kept := slices.DeleteFunc(slices.Clone(s.Tree.Branch().Acts), isLater)
+	n, err := s.Tree.AddScripted(append(kept, a), parent.TimeOf(a.After))
+	if err != nil {
+		return err
+	}
+	s.Player.Stop()
+	s.Enter(n)
+	if next := runs.FirstDifference(parent, s.Trace(), a.After+1); int(next) < len(s.Trace().Events) {
+		s.Player.SeekEvent(next)
+	}
+	return nil
+}
+
+// ActAt carries out a command at a cursor, in a new live branch. The rest of any script is dropped.
+func (s *Session) ActAt(cursor live.Cursor, command engine.Command) error {
+	sim, err := s.Run.Simulation()
+	if err != nil {
+		return err
+	}
+	if err := sim.Script().BreaksChallenge(cursor, command); err != nil {
+		return err
+	}
+	if cursor.At == s.Trace().End() { // The engine that is on its way to the present can take the command.
+		s.FinishReplay()
+	}
+	next, running := sim.ContinueAt(cursor)
+	if err := running.Do(command); err != nil {
+		return err
+	}
+	n := s.Tree.AddLive(s.Tree.Current, next, running, protocol.EventID(cursor.Events))
+	s.enterWith(n, runs.NewLive(next, running))
+	s.Player.SeekTime(s.Trace().End())
+	return nil
+}
+
+// reset goes back to the start of the main branch. In a sandbox it instead rewinds the current branch, with the user's
+// actions. In a challenge it goes to the end of the script, where the learner takes over. No branch is deleted.
+func (s *Session) reset() {
+	s.Transport.Stop()
+	if r, ok := s.Run.(*runs.Live); ok && s.InChallenge() {
+		s.Enter(0)
+		s.Transport.SeekCursor(protocol.EventID(len(r.Script().Trace.Events)), r.Script().End.At)
+		return
+	}
+	if s.Tree.Current != 0 && !s.Tree.Scene.Sandbox {
+		s.Enter(0)
+	}
+	s.Player.SeekEvent(trace.NoEvent)
+}
+
+// replaced is a tree of runs that a change of variant, seed or setting has replaced.
+type replaced struct {
+	tree runs.Tree
+	// cursor is where the viewer was. It is nil if they should keep their position when the tree returns.
+	cursor *live.Cursor
+	by     int // the branch that was shown right after the change; Undo from there brings the tree back
+}
+
+// undo returns to the parent branch, at the point where the current branch left it. The current branch is kept. If the
+// last thing that the user did was to change the variant, the seed or a setting, undo takes that change back instead.
+func (s *Session) undo() error {
+	b, last := s.Tree.Branch(), len(s.history)-1
+	switch {
+	case last >= 0 && (b.Parent < 0 || s.Tree.Current == s.history[last].by):
+		stop, was := s.Player.StopReached(), s.history[last]
+		s.Tree, s.history = was.tree, s.history[:last]
+		s.Player.Stop()
+		s.Enter(s.Tree.Current)
+		if s.resume(s.Player, stop); was.cursor != nil {
+			s.Transport.SeekCursor(protocol.EventID(was.cursor.Events), was.cursor.At)
+		}
+	case b.Parent < 0:
+		return errors.New("nothing to undo: this is the original run")
+	default:
+		s.Enter(b.Parent)
+		s.Transport.SeekCursor(b.From, b.At)
+	}
+	return nil
+}
+
+// Replace runs the scene anew with some options, and then calls prepare. A single Undo takes back both, and returns to
+// where the viewer is now.
+func (s *Session) Replace(o scenes.Options, prepare func() error) error {
+	was := replaced{tree: s.Tree, cursor: new(s.Cursor())}
+	if err := s.openScene(s.Tree.Scene, o); err != nil {
+		return err
+	}
+	err := prepare()
+	was.by = s.Tree.Current
+	s.history = append(slices.Clip(s.history), was)
+	return err
+}
+
+// Checkpoint returns a function that takes back all changes of the run since now. An intent may fail after several.
+func (s *Session) Checkpoint() (restore func()) {
+	was, at, playing := *s, s.Cursor(), s.Player.Playing()
+	return func() {
+		if s.Run == was.Run {
+			return
+		}
+		s.Tree, s.history, s.compared = was.Tree, was.history, was.compared
+		s.Enter(s.Tree.Current)
+		if s.Transport.SeekCursor(protocol.EventID(at.Events), at.At); playing {
+			s.Player.Play()
+		}
+	}
+}
