@@ -80,21 +80,11 @@ func (p *page) object() js.Value {
 	object := js.Global().Get("Object").New()
 	object.Set("call", js.FuncOf(func(_ js.Value, args []js.Value) any { return p.call(args[0].String()) }))
 	object.Set("tick", js.FuncOf(func(js.Value, []js.Value) any { return p.tick() }))
-	object.Set("state", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.state()) }))
-	object.Set("shortState", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.navigator.ShortState()) }))
 	p.addQueries(object)
 	object.Set("receive", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		go p.receive(args[0].String(), args[1], args[2])
 		return nil
 	}))
-	object.Set("lesson", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.navigator.Lesson()) }))
-	object.Set("catalogue", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.navigator.Page.Library.Entries()) }))
-	object.Set("count", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.count()) }))
-	object.Set("moveHand", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		return p.showHand(p.navigator.MoveHand(args[0].String()))
-	}))
-	object.Set("followHand", js.FuncOf(func(js.Value, []js.Value) any { return p.followHand() }))
-	object.Set("lookAhead", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.lookAhead()) }))
 	object.Set("lane", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		node, at := p.navigator.Session().Display.Lane(float32(args[0].Float()), float32(args[1].Float()))
 		if node != "" {
@@ -139,10 +129,6 @@ func (p *page) object() js.Value {
 		})
 		return nil
 	}))
-	object.Set("account", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		return encode(output.Account(p.navigator.Session(), args[0].Int()))
-	}))
-	object.Set("faces", js.FuncOf(func(js.Value, []js.Value) any { return encode(faces()) }))
 	object.Set("font", js.FuncOf(func(_ js.Value, args []js.Value) any { return given("Uint8Array", assets.Font(args[0].Int())) }))
 	return object
 }
@@ -181,38 +167,26 @@ func write(answered js.Value, file func(io.Writer) error) {
 	answered.Invoke(given("Uint8Array", text.Bytes()))
 }
 
+// slice returns a function that reports whether work that begins now still has time.
+func slice(micros int64) (hasTime func() bool) {
+	end := now() + micros
+	return func() bool { return now() < end }
+}
+
 // count runs seeds that the screen lacks for a moment, and reports whether it ran any.
 func (p *page) count() bool {
-	const sliceMicros = 12_000
-	end := now() + sliceMicros
-	ran := p.navigator.Count(func() bool { return now() < end })
+	ran := p.navigator.Count(slice(12_000))
 	if !p.navigator.KeptPicture() {
 		p.wake()
 	}
 	return ran
 }
 
-// followHand works for a moment on the run at the position of a race's handle. Most lessons' runs are finished by then.
-func (p *page) followHand() string {
-	defer p.recover()
-	const sliceMicros = 25_000
-	end := now() + sliceMicros
-	return p.showHand(p.navigator.FollowHand(func() bool { return now() < end }))
-}
-
-// lookAhead works for a moment on what the learner's next move can show, and reports whether there was such work.
-func (p *page) lookAhead() bool {
-	defer p.recover()
-	const sliceMicros = 8_000
-	end := now() + sliceMicros
-	return p.navigator.LookAhead(func() bool { return now() < end })
-}
-
-func (p *page) showHand(hand protocol.Hand) string {
+func (p *page) showHand(hand protocol.Hand) protocol.Hand {
 	if hand.Changed {
 		p.wake()
 	}
-	return encode(hand)
+	return hand
 }
 
 // faceJSON names a font as style sheets do.

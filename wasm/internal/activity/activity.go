@@ -161,20 +161,10 @@ func (b Base) State(out *protocol.State) {
 	}
 }
 
-// View describes the run's stops and the speaker's note.
+// View describes the progress bar and the speaker's note.
 func (b Base) View(out *protocol.View) {
 	run, stop := b.Data().Run, b.Player.StopReached()
-	b.DescribePath(out, run, b.Path(run))
-	// A sandbox's one note stays, however far the run has come. A stop of an improvised run has no line, and no note.
-	if line := run.LineOf(stop); run.Scene.Sandbox || stop == 0 {
-		out.Talk.Note = b.Part.Entry().Notes["0"]
-	} else if line > 0 {
-		out.Talk.Note = b.Part.Entry().Notes[strconv.Itoa(line)]
-	}
-}
-
-// DescribePath describes the progress bar, whose stops are at some positions of a run.
-func (b Base) DescribePath(out *protocol.View, run *scenes.Run, positions []int) {
+	positions := b.Path(run)
 	numbered, events := run.Path(), run.StopEvents()
 	out.Path, out.PathStops, out.Numbered = positions, make([]protocol.PathStop, len(positions)), len(numbered)
 	for i, position := range positions {
@@ -187,6 +177,12 @@ func (b Base) DescribePath(out *protocol.View, run *scenes.Run, positions []int)
 	if !b.Data().Growing() && !b.IsRehearsal() {
 		out.Progress.Stops = len(positions)
 		out.Progress.At, _ = slices.BinarySearch(positions, b.Player.StopInSight()+1)
+	}
+	// A sandbox's one note stays, however far the run has come. A stop of an improvised run has no line, and no note.
+	if line := run.LineOf(stop); run.Scene.Sandbox || stop == 0 {
+		out.Talk.Note = b.Part.Entry().Notes["0"]
+	} else if line > 0 {
+		out.Talk.Note = b.Part.Entry().Notes[strconv.Itoa(line)]
 	}
 }
 

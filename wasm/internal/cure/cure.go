@@ -182,12 +182,11 @@ func (c Cure) Handle(r intent.Request) (activity.Activity, error) {
 	case intent.Again, intent.Scrub:
 		return c, c.Session.Handle(r)
 	}
-	return c.handle(r, func(t trial) activity.Activity {
-		if c.trial = t; t.diagram == nil {
-			c.diagram = c.drawRace()
-		}
-		return c
-	})
+	other, err := c.handle(r, c.drawRace)
+	if other == nil {
+		return c, err
+	}
+	return other, err
 }
 
 func (c Cure) State(out *protocol.State) {
@@ -322,7 +321,7 @@ func (c Cure) OutcomePicture(isChanged bool, box draw.Point, pixels float32, p a
 	return nil
 }
 
-func (c Cure) drawRace() *view.RaceDiagram {
+func (c *Cure) drawRace() *view.RaceDiagram {
 	change, pair := c.shown.Variant, c.Pair
 	if !c.isRace || c.shown.Outcomes {
 		return nil

@@ -53,7 +53,7 @@ func (l Lesson) openKnob(to screen.Screen) (activity.Activity, error) {
 	return knob, knob.Transport.SeekPosition(run.KnobStop())
 }
 
-func (knob Knob) drawRace() *view.RaceDiagram {
+func (knob *Knob) drawRace() *view.RaceDiagram {
 	race, err := knob.lesson.race()
 	if err != nil {
 		return nil
@@ -76,12 +76,11 @@ func (knob Knob) Handle(r intent.Request) (activity.Activity, error) {
 	if hasNewCounts && showsTypical && knob.lesson.typicalSeed(knob.shown.Value) != knob.Data().Seed {
 		return knob.lesson.openKnob(knob.shown)
 	}
-	return knob.handle(r, func(t trial) activity.Activity {
-		if knob.trial = t; t.diagram == nil {
-			knob.diagram = knob.drawRace()
-		}
-		return knob
-	})
+	other, err := knob.handle(r, knob.drawRace)
+	if other == nil {
+		return knob, err
+	}
+	return other, err
 }
 
 func (knob Knob) State(out *protocol.State) {

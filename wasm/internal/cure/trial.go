@@ -202,25 +202,26 @@ func (t trial) ending() Ending { return t.lesson.Ending(t.shown) }
 
 func (t trial) hasPlots() bool { return t.diagram != nil && len(t.diagram.Plots) > 0 }
 
-// handle carries out an intent. If the screen stays, it calls rebuild, which must draw the diagram anew if that is nil.
-func (t trial) handle(r intent.Request, rebuild func(trial) activity.Activity) (activity.Activity, error) {
+// handle carries out an intent. It returns an activity only if the trial does not stay.
+func (t *trial) handle(r intent.Request, drawRace func() *view.RaceDiagram) (other activity.Activity, err error) {
 	switch x := r.Intent.(type) {
 	case intent.Often:
 		if t.diagram == nil || t.diagram.Handle == nil {
 			return nil, errors.New("often: there is no race with a handle here")
 		}
-		t.shown.Often, t.diagram = x.On, nil
-		return rebuild(t), nil
+		t.shown.Often = x.On
+		t.diagram = drawRace()
+		return nil, nil
 	case intent.Counted:
 		if t.hasPlots() {
-			t.diagram = nil
+			t.diagram = drawRace()
 		}
 	case intent.Screen, intent.Leave:
 		return t.ending().Handle(r)
 	}
 	switch {
 	case r.Effect == intent.KeepsScreen:
-		return rebuild(t), t.Session.Handle(r)
+		return nil, t.Session.Handle(r)
 	case r.Home == intent.InLesson:
 		return t.ending().Handle(r)
 	}

@@ -1,6 +1,7 @@
 package intent
 
 import (
+	"fmt"
 	"math"
 	"strconv"
 	"strings"
@@ -63,6 +64,19 @@ func ParsePosition(text string) Position {
 		return StopName(text)
 	}
 	return nil
+}
+
+// FormatPosition is the reverse of ParsePosition.
+func FormatPosition(at Position) string {
+	switch at := at.(type) {
+	case nil:
+		return ""
+	case Event:
+		return "e" + strconv.Itoa(int(at))
+	case Instant:
+		return fmt.Sprintf("%d.%06ds", at/1e6, at%1e6)
+	}
+	return fmt.Sprint(at)
 }
 
 // seconds reads an instant such as 12.345s.

@@ -152,6 +152,8 @@ func (a Attempt) Handle(r intent.Request) (activity.Activity, error) {
 		if a.isAtVerdict() {
 			return a.lesson, nil
 		}
+	case intent.Learn:
+		return a, nil
 	case intent.Guess:
 		err := a.lesson.takeGuess(x)
 		a.guesses = a.lesson.guesses

@@ -39,8 +39,7 @@ func (l *Lesson) takeWay(variant string) error {
 			return err
 		}
 	}
-	isImprovised := l.run != l.home && l.Tree.Current != 0
-	if l.follow(); !isImprovised {
+	if l.follow(); l.Tree.Current == 0 {
 		l.home = l.run
 	}
 	l.guesses, l.answers.Decided = guesses, variant
@@ -138,8 +137,8 @@ func (l Lesson) avoidsFailure() bool {
 	if d == nil || l.run.Variant.ID == usual || !d.Has(l.run.Variant.ID) || l.run.Bad {
 		return false
 	}
-	hasChosen := l.hasChosenOrder() || l.Part.Number() == 0 && l.Part.Stops(l.run) == nil && l.asksDecision()
-	return hasChosen && l.goesWrong(usual)
+	hasChosen := l.answers.Decided != "" && l.Part.Number() > 0 || l.Part.Number() == 0 && l.Part.Stops(l.run) == nil
+	return hasChosen && l.asksDecision() && l.goesWrong(usual)
 }
 
 // toHarmfulWay returns the move from the end of the harmless order of two racing events to the failing run. A viewer who

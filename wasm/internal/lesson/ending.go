@@ -322,7 +322,9 @@ func (e Ending) State(out *protocol.State) { out.Turn = nil }
 
 func (e Ending) View(out *protocol.View) {
 	e.Identify(out)
-	e.DescribePath(out, e.run, e.Path(e.run))
+	if e.Base.View(out); e.shown.Kind != "" {
+		out.Talk.Note = "" // It belongs to the last stop.
+	}
 	if e.guesses != nil {
 		out.Guesses = e.guesses
 	}

@@ -298,7 +298,7 @@ func (l Lesson) Stage() activity.Stage {
 
 func (l Lesson) View(out *protocol.View) {
 	Ending{Lesson: l}.View(out)
-	if l.Base.View(out); l.exitsAtLastStop() {
+	if l.exitsAtLastStop() {
 		out.Progress.After = []screen.Kind{}
 	}
 	out.Decision, out.Replays, out.Trying = l.describeDecision(), l.replaysHarmfulWay(), l.isTried()

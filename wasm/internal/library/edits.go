@@ -115,11 +115,12 @@ func (e *Edits) carryStop(original trace.Stop, at int64, texts *trace.Stop, stor
 // isSameStop reports whether two stops, which are so many microseconds apart, tell of the same thing. Another log may
 // change a stop's sentence, and the correction of clocks its time, but not the lines that it quotes.
 func isSameStop(a, b trace.Stop, apart int64) bool {
-	const clockTolerance = 2_000_000
+	const clockTolerance = 500_000
 	if a.Turn == nil || b.Turn == nil || a.Turn.Phase != b.Turn.Phase {
 		return false
 	}
 	quotesSame := len(a.Turn.Lines) > 0 &&
 		slices.ContainsFunc(b.Turn.Lines, func(line trace.LogLine) bool { return line.Text == a.Turn.Lines[0].Text })
-	return quotesSame || a.Caption == b.Caption && max(apart, -apart) <= clockTolerance
+	isFirstOrLast := a.Turn.Phase == trace.PhaseBefore || a.Turn.Phase == trace.PhaseEnd // These tell of no event.
+	return quotesSame || (isFirstOrLast || a.Caption == b.Caption) && max(apart, -apart) <= clockTolerance
 }

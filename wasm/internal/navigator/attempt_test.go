@@ -217,6 +217,9 @@ func TestLeavingTheLearnersRunInAnotherWayIsSaid(t *testing.T) {
 	assert.NotEmpty(t, n.Do(script{Type: "act", Text: "pause nobody"}).Error)
 	assert.Equal(t, "paused", processOf(n, "M1"), "a refused intent changes nothing")
 
-	assert.Contains(t, n.Do(script{Type: "learn"}).Notice, "the lesson's run again")
+	do(t, n, script{Type: "learn"})
+	assert.Equal(t, "paused", processOf(n, "M1"), "nor does a look at Details")
+
+	assert.Contains(t, n.Do(script{Type: "leave"}).Notice, "the lesson's run again")
 	assert.Equal(t, "crashed", processOf(n, "M1"))
 }

@@ -1,7 +1,10 @@
 package navigator
 
 import (
+	"bytes"
 	"encoding/base64"
+	"io"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,6 +15,8 @@ import (
 
 	"tabletop/internal/export/postmortem"
 	"tabletop/replay/report"
+	"tabletop/replay/source"
+	"tabletop/scenes/recorded"
 	"tabletop/wasm/internal/output"
 	"tabletop/wasm/internal/protocol"
 )
@@ -160,4 +165,58 @@ func TestANameLeavesTheFileWithTheStopsThatHaveIt(t *testing.T) {
 	assert.Equal(t, kept, wordsOf(s))
 	page, _ = saved(true)
 	assert.True(t, postmortem.Edited([]byte(page)), "it is still without the dropped stops")
+}
+
+func TestAddingALogKeepsEachEditOrOffersIt(t *testing.T) {
+	kept, offered := 0, 0
+	for scene, missing := range map[string]string{
+		"etcd-slow-disk-recorded": "m2.log", "etcd-rejoin-recorded": "m1.log", "kudu-3266-recorded": "m1.log",
+	} {
+		var some []source.File
+		for _, f := range recorded.Files(scene) {
+			if path.Base(f.Name) != missing {
+				some = append(some, source.File{Name: f.Name, Size: int64(len(f.Bytes)), ReaderAt: bytes.NewReader(f.Bytes)})
+			}
+		}
+		n := newPage(t, desktop)
+		do(t, n, script{Type: "open", Logs: importFiles(t, some).giveTo(t, n)}, next)
+		var written []string
+		for i, stop := range n.Lesson().Stops {
+			written = append(written, "Mine: "+stop.Caption[:min(len(stop.Caption), 200)])
+			do(t, n, script{Type: "edit-stop", Step: new(i + 1), Text: written[i], Value: "A note."})
+		}
+
+		reply := n.Do(script{Type: "open", Logs: read(t, n, scene), EditsOf: []string{n.ShortState().TraceHash}})
+		var found []string
+		for _, edit := range reply.Unplaced {
+			assert.Equal(t, "A note.", edit.Remark)
+			found, offered = append(found, edit.Caption), offered+1
+		}
+		for number := 1; n.try(script{Type: "watch", Step: &number}) == nil; number++ {
+			for _, stop := range n.Lesson().Stops {
+				if stop.Reworded {
+					assert.Equal(t, "A note.", stop.Remark)
+					found, kept = append(found, stop.Caption), kept+1
+				}
+			}
+		}
+		assert.ElementsMatch(t, written, found, scene)
+		assert.True(t, n.Page.Library.Edits.Unsaved())
+	}
+	assert.Positive(t, kept)
+	assert.Positive(t, offered)
+}
+
+func TestBetweenTwoStopsThereIsNoStopToEdit(t *testing.T) {
+	n := watching(t)
+	stops := n.Lesson().Stops
+	mustDo(t, n, script{Type: "seek", AtUs: new((stops[0].AtUs + stops[1].AtUs) / 2)})
+	assert.False(t, n.View().Editable)
+	assert.ErrorContains(t, n.try(script{Type: "edit-stop", Text: "Mine."}), "between two stops")
+	assert.False(t, n.Page.Library.Edits.Unsaved())
+
+	mustDo(t, n, script{Type: "step"}, script{Type: "edit-stop", Text: "Mine."})
+	assert.Equal(t, []any{true, 2, "Mine."}, []any{n.View().Editable, n.State().Step, n.State().Caption})
+	require.NoError(t, output.WritePostMortem(n.Session(), io.Discard, nil, true))
+	assert.False(t, n.Page.Library.Edits.Unsaved())
 }

@@ -110,7 +110,7 @@ func (n *Navigator) show(a activity.Activity, animate bool) {
 	before := n.Session()
 	n.current, n.stage = a, a.Stage()
 	if n.Session() != before {
-		n.Session().Outdate()
+		n.Session().Return()
 	}
 	n.Session().Present(n.stage.Cues, animate)
 }

@@ -87,16 +87,17 @@ func (n *Navigator) start(p place.Place) (activity.Activity, error) {
 }
 
 func (n *Navigator) open(x intent.Open) (activity.Activity, error) {
-	if part := n.talk.First(x.Scene); x.Resumes && part > 0 && len(x.Settings) == 0 && n.talk.Parts[part-1].Stops == nil {
-		x.Settings = intent.Words(n.talk.Parts[part-1].Settings)
-	}
 	if x.Resumes {
-		n.keepSandbox()
-		left, wasLeft := n.sandboxes[x.Scene]
-		if left.Choice = (place.Choice{}); !wasLeft {
-			left = place.Place{Open: x.Opening}
+		if part := n.talk.First(x.Scene); part > 0 && len(x.Settings) == 0 {
+			x.Settings = intent.Words(n.talk.Parts[part-1].Settings)
 		}
-		return n.resume(left, x.Opening, false)
+		n.keepSandbox()
+		if left, wasLeft := n.sandboxes[x.Scene]; wasLeft {
+			if a, err := n.resume(left, x.Opening, false); err == nil { // The sandbox's file may have changed meanwhile.
+				return a, nil
+			}
+		}
+		return n.resume(place.Place{Open: x.Opening}, x.Opening, false)
 	}
 	a, err := n.start(place.Place{Open: x.Opening})
 	if err != nil {

@@ -16,7 +16,16 @@ import (
 // problems.
 func Parse(fragment string) (p Place, problems []string) {
 	r := reader{fields: fieldsOf(fragment), problems: []string{}}
-	p = Place{Open: r.run(), Screen: r.screen(), Lesson: r.lesson(), Drill: r.drill(), Choice: r.choice(), Seek: r.position("at")}
+	p.Screen, p.Open.Settings = r.screen(), map[string]intent.Word{}
+	for _, f := range append(p.fields(), field{"at", &p.Seek}) {
+		if text := r.fields.Get(f.name); text != "" {
+			r.read(f, text)
+		}
+	}
+	if theme := p.Choice.Theme; theme != "" && theme != "dark" && theme != "light" {
+		r.refuse("theme", theme, "dark or light is")
+		p.Choice.Theme = ""
+	}
 	switch fragment {
 	case Front:
 		p.Screen.Kind = screen.Front
@@ -53,10 +62,6 @@ func (r *reader) refuse(name, value, expected string) {
 	r.problems = append(r.problems, fmt.Sprintf("%s=%.80s: %s expected", name, value, expected))
 }
 
-func (r *reader) list(name string, separator rune) []string {
-	return strings.FieldsFunc(r.fields.Get(name), func(c rune) bool { return c == separator })
-}
-
 // number reads a field as a positive integer that fits in the given bits. It returns 0 if the field is missing or
 // invalid.
 func (r *reader) number(name string, bits int) uint64 {
@@ -69,57 +74,67 @@ func (r *reader) number(name string, bits int) uint64 {
 	return n
 }
 
-func (r *reader) choice() Choice {
-	c := Choice{Part: int(r.number("part", 16))}
-	if text := r.fields.Get("stops"); text != "" {
-		stops, err := course.ParseStops(text)
-		if err != nil {
-			r.refuse("stops", text, "rising numbers or ranges, such as 2-5,8, are")
+// read is the reverse of textOf.
+func (r *reader) read(f field, text string) {
+	switch v := f.value.(type) {
+	case *string:
+		*v = text
+	case *int:
+		*v = int(r.number(f.name, 16))
+	case *repeated:
+		*v = r.fields[f.name]
+	case *intent.Position:
+		if *v = intent.ParsePosition(text); *v == nil {
+			r.refuse(f.name, text, "a stop number or name, e and an event number, or seconds such as 12.345s are")
 		}
-		c.Stops = stops
-	}
-	switch theme := r.fields.Get("theme"); theme {
-	case "", "dark", "light":
-		c.Theme = theme
+	case *ranges:
+		var err error
+		if *v, err = course.ParseStops(text); err != nil {
+			r.refuse(f.name, text, "rising numbers or ranges, such as 2-5,8, are")
+		}
 	default:
-		r.refuse("theme", theme, "dark or light is")
-	}
-	return c
-}
-
-func (r *reader) run() intent.Opening {
-	f := r.fields
-	x := intent.Opening{
-		Scene:   f.Get("scene"),
-		Variant: f.Get("variant"),
-		Seed:    intent.Word(f.Get("seed")),
-		Beside:  f.Get("beside"),
-		File:    f.Get("file"),
-		Acts:    r.acts(),
-		From:    f.Get("from"),
-		Do:      f["do"],
-		Until:   f.Get("until"),
-		Show:    f.Get("show"),
-	}
-	x.Settings = map[string]intent.Word{}
-	for _, pair := range r.list("set", ',') {
-		key, value, _ := strings.Cut(pair, ":")
-		x.Settings[key] = intent.Word(value)
-	}
-	return x
-}
-
-func (r *reader) acts() (all []protocol.Act) {
-	for _, text := range r.list("acts", ';') {
-		number, command, _ := strings.Cut(text, ":")
-		after, err := strconv.Atoi(number)
-		if err != nil || command == "" {
-			r.refuse("acts", text, "a number, a colon and a command are")
-			return nil
+		separator := ','
+		if f.name == "acts" {
+			separator = ';'
 		}
-		all = append(all, protocol.Act{After: after, Text: command})
+		for element := range strings.FieldsFuncSeq(text, func(c rune) bool { return c == separator }) {
+			if expected := addElement(f.value, element); expected != "" {
+				r.refuse(f.name, element, expected)
+				break
+			}
+		}
 	}
-	return all
+}
+
+// addElement adds to a field that is a list. If it cannot read the element, it says what was expected.
+func addElement(list any, element string) (expected string) {
+	before, after, _ := strings.Cut(element, ":")
+	switch v := list.(type) {
+	case *[]string:
+		*v = append(*v, element)
+	case *map[string]intent.Word:
+		(*v)[before] = intent.Word(after)
+	case *[]int:
+		number, err := strconv.ParseUint(element, 10, 31)
+		if err != nil {
+			return "the number of a check is"
+		}
+		*v = append(*v, int(number))
+	case *[]Guess:
+		option, err := strconv.ParseUint(after, 10, 31)
+		if intent.ParsePosition(before) == nil || err != nil {
+			return "a stop, a colon and an option are"
+		}
+		*v = append(*v, Guess{Stop: intent.ParsePosition(before), Option: int(option)})
+	case *[]protocol.Act:
+		event, err := strconv.Atoi(before)
+		if err != nil || after == "" {
+			*v = nil // The later commands would meet another run.
+			return "a number, a colon and a command are"
+		}
+		*v = append(*v, protocol.Act{After: event, Text: after})
+	}
+	return ""
 }
 
 func (r *reader) screen() screen.Screen {
@@ -148,51 +163,4 @@ func (r *reader) screen() screen.Screen {
 		}
 	}
 	return s
-}
-
-func (r *reader) lesson() Lesson {
-	f := r.fields
-	l := Lesson{
-		Tried: r.list("tried", ','), Chosen: f.Get("chosen"), Handle: f.Get("handle"),
-		Decided: f.Get("decided"), SawFailure: r.position("seen"), Task: r.position("task"), Faults: f["fault"],
-	}
-	for _, pair := range r.list("guess", ',') {
-		before, after, _ := strings.Cut(pair, ":")
-		stop := intent.ParsePosition(before)
-		option, isOption := whole(after)
-		if stop == nil || !isOption {
-			r.refuse("guess", pair, "a stop, a colon and an option are")
-			break
-		}
-		l.Guesses = append(l.Guesses, Guess{Stop: stop, Option: option})
-	}
-	return l
-}
-
-func (r *reader) drill() Drill {
-	f := r.fields
-	d := Drill{Answer: intent.Answer{Cause: f.Get("cause"), Node: f.Get("node"), Change: f.Get("change")}}
-	for _, text := range r.list("checks", ',') {
-		stop, ok := whole(text)
-		if !ok {
-			r.refuse("checks", text, "the number of a check is")
-			break
-		}
-		d.Checks = append(d.Checks, stop)
-	}
-	return d
-}
-
-func (r *reader) position(name string) intent.Position {
-	text := r.fields.Get(name)
-	at := intent.ParsePosition(text)
-	if at == nil && text != "" {
-		r.refuse(name, text, "a stop number or name, e and an event number, or seconds such as 12.345s are")
-	}
-	return at
-}
-
-func whole(text string) (int, bool) {
-	n, err := strconv.ParseUint(text, 10, strconv.IntSize-1)
-	return int(n), err == nil
 }

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"tabletop/wasm/internal/intent"
+	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 )
 
@@ -76,6 +77,33 @@ func (p Place) ForOthers() Place {
 	return p
 }
 
+// field is a field of the address, with a pointer to its value in a Place.
+type field struct {
+	name  string
+	value any
+}
+
+// fields lists the fields that come before those of the screen, in the order in which they are written.
+func (p *Place) fields() []field {
+	o, l, d := &p.Open, &p.Lesson, &p.Drill
+	return []field{
+		{"scene", &o.Scene}, {"variant", &o.Variant}, {"seed", (*string)(&o.Seed)}, {"beside", &o.Beside}, {"file", &o.File},
+		{"set", &o.Settings}, {"acts", &o.Acts}, {"from", &o.From}, {"do", (*repeated)(&o.Do)}, {"until", &o.Until},
+		{"show", &o.Show}, {"part", &p.Choice.Part}, {"stops", (*ranges)(&p.Choice.Stops)}, {"theme", &p.Choice.Theme},
+		{"guess", &l.Guesses}, {"tried", &l.Tried}, {"chosen", &l.Chosen}, {"handle", &l.Handle}, {"decided", &l.Decided},
+		{"seen", &l.SawFailure}, {"task", &l.Task}, {"fault", (*repeated)(&l.Faults)},
+		{"checks", &d.Checks}, {"cause", &d.Cause}, {"node", &d.Node}, {"change", &d.Change},
+	}
+}
+
+type (
+	repeated []string // a field that is written once for each element
+	ranges   []int    // rising numbers, such as 2-5,8
+)
+
+// readable undoes the escaping of the punctuation in lists and positions, and writes spaces as %20.
+var readable = strings.NewReplacer("+", "%20", "%2C", ",", "%3A", ":", "%3B", ";", "%40", "@")
+
 func (p Place) String() string {
 	switch p.Screen.Kind {
 	case screen.Front:
@@ -83,134 +111,88 @@ func (p Place) String() string {
 	case screen.Results:
 		return Results
 	}
-	var w writer
-	w.run(p.Open)
-	w.choice(p.Choice)
-	w.answers(p.Lesson, p.Drill)
-	w.screen(p.Screen)
-	w.add("at", textOf(p.Seek))
-	return "#" + strings.Join(w.fields, "&")
-}
-
-type writer struct{ fields []string }
-
-// readable undoes the escaping of the punctuation in lists and positions, and writes spaces as %20.
-var readable = strings.NewReplacer("+", "%20", "%2C", ",", "%3A", ":", "%3B", ";", "%40", "@")
-
-// add appends a field, unless its value is empty.
-func (w *writer) add(name, value string) {
-	if value != "" {
-		w.fields = append(w.fields, name+"="+readable.Replace(url.QueryEscape(value)))
-	}
-}
-
-func (w *writer) run(x intent.Opening) {
-	w.add("scene", x.Scene)
-	w.add("variant", x.Variant)
-	w.add("seed", string(x.Seed))
-	w.add("beside", x.Beside)
-	w.add("file", x.File)
-	var settings, acts []string
-	for _, key := range slices.Sorted(maps.Keys(x.Settings)) {
-		settings = append(settings, key+":"+string(x.Settings[key]))
-	}
-	w.add("set", strings.Join(settings, ","))
-	for _, a := range x.Acts {
-		acts = append(acts, fmt.Sprintf("%d:%s", a.After, a.Text))
-	}
-	w.add("acts", strings.Join(acts, ";"))
-	w.add("from", x.From)
-	for _, action := range x.Do {
-		w.add("do", action)
-	}
-	w.add("until", x.Until)
-	w.add("show", x.Show)
-}
-
-func (w *writer) choice(c Choice) {
-	if c.Part > 0 {
-		w.add("part", strconv.Itoa(c.Part))
-	}
-	var ranges []string
-	for i, stop := range c.Stops {
-		switch {
-		case i == 0 || c.Stops[i-1] != stop-1:
-			ranges = append(ranges, strconv.Itoa(stop))
-		case !slices.Contains(c.Stops, stop+1):
-			ranges[len(ranges)-1] += "-" + strconv.Itoa(stop)
+	var written []string
+	for _, f := range slices.Concat(p.fields(), fieldsOfScreen(p.Screen), []field{{"at", &p.Seek}}) {
+		values := []string{textOf(f.value)}
+		if all, isRepeated := f.value.(*repeated); isRepeated {
+			values = *all
+		}
+		for _, value := range values {
+			if value != "" {
+				written = append(written, f.name+"="+readable.Replace(url.QueryEscape(value)))
+			}
 		}
 	}
-	w.add("stops", strings.Join(ranges, ","))
-	w.add("theme", c.Theme)
+	return "#" + strings.Join(written, "&")
 }
 
-func (w *writer) answers(l Lesson, d Drill) {
-	var guesses, checks []string
-	for _, g := range l.Guesses {
-		guesses = append(guesses, fmt.Sprintf("%s:%d", textOf(g.Stop), g.Option))
-	}
-	w.add("guess", strings.Join(guesses, ","))
-	w.add("tried", strings.Join(l.Tried, ","))
-	w.add("chosen", l.Chosen)
-	w.add("handle", l.Handle)
-	w.add("decided", l.Decided)
-	w.add("seen", textOf(l.SawFailure))
-	w.add("task", textOf(l.Task))
-	for _, fault := range l.Faults {
-		w.add("fault", fault)
-	}
-	for _, stop := range d.Checks {
-		checks = append(checks, strconv.Itoa(stop))
-	}
-	w.add("checks", strings.Join(checks, ","))
-	w.add("cause", d.Cause)
-	w.add("node", d.Node)
-	w.add("change", d.Change)
-}
-
-func (w *writer) screen(s screen.Screen) {
+func fieldsOfScreen(s screen.Screen) []field {
+	var side, step, often string
+	kind := s.Kind
 	switch {
 	case s.Dragged:
-		w.add("screen", string(screen.Race))
-		w.add("cure", s.Variant)
-	case s.Kind == screen.Knob:
-		w.add("knob", s.Value)
-	case s.Kind == screen.Cure:
-		w.add("cure", s.Variant)
-	default:
-		w.add("screen", string(s.Kind))
+		kind = screen.Race
+	case kind == screen.Knob || kind == screen.Cure: // Their own fields imply them.
+		kind = ""
 	}
 	if s.Original {
-		w.add("side", "original")
+		side = "original"
+	} else if s.Far {
+		side = "far"
 	}
 	if s.Outcomes {
-		w.add("step", outcomes)
+		step = outcomes
 	} else if s.Step > 0 {
-		w.add("step", strconv.Itoa(s.Step+1))
-	}
-	if s.Far {
-		w.add("side", "far")
+		step = strconv.Itoa(s.Step + 1)
 	}
 	if s.Often {
-		w.add("often", "shown")
+		often = "shown"
 	}
-	if s.Seed != 0 {
-		w.add("run", strconv.FormatUint(s.Seed, 10))
-	}
-	if s.Incident != 0 {
-		w.add("incident", strconv.Itoa(s.Incident))
+	return []field{
+		{"screen", (*string)(&kind)}, {"knob", &s.Value}, {"cure", &s.Variant}, {"side", &side}, {"step", &step},
+		{"often", &often}, {"run", &s.Seed}, {"incident", &s.Incident},
 	}
 }
 
-// textOf is the reverse of intent.ParsePosition.
-func textOf(at intent.Position) string {
-	switch at := at.(type) {
-	case nil:
-		return ""
-	case intent.Event:
-		return "e" + strconv.Itoa(int(at))
-	case intent.Instant:
-		return fmt.Sprintf("%d.%06ds", at/1e6, at%1e6)
+// textOf returns the text of a field's value. It is empty for the zero value.
+func textOf(value any) string {
+	var list []string
+	switch v := value.(type) {
+	case *string:
+		return *v
+	case *int:
+		return strings.TrimLeft(strconv.Itoa(*v), "0")
+	case *uint64:
+		return strings.TrimLeft(strconv.FormatUint(*v, 10), "0")
+	case *intent.Position:
+		return intent.FormatPosition(*v)
+	case *[]string:
+		list = *v
+	case *[]int:
+		for _, number := range *v {
+			list = append(list, strconv.Itoa(number))
+		}
+	case *map[string]intent.Word:
+		for _, key := range slices.Sorted(maps.Keys(*v)) {
+			list = append(list, key+":"+string((*v)[key]))
+		}
+	case *[]Guess:
+		for _, g := range *v {
+			list = append(list, fmt.Sprintf("%s:%d", intent.FormatPosition(g.Stop), g.Option))
+		}
+	case *[]protocol.Act:
+		for _, a := range *v {
+			list = append(list, fmt.Sprintf("%d:%s", a.After, a.Text))
+		}
+		return strings.Join(list, ";")
+	case *ranges:
+		for i, stop := range *v {
+			if i == 0 || (*v)[i-1] != stop-1 {
+				list = append(list, strconv.Itoa(stop))
+			} else if !slices.Contains(*v, stop+1) {
+				list[len(list)-1] += "-" + strconv.Itoa(stop)
+			}
+		}
 	}
-	return fmt.Sprint(at)
+	return strings.Join(list, ",")
 }

@@ -113,7 +113,7 @@ func (s *Sandbox) askMaster(id, table string, animate bool) error {
 	if err := s.actAt(s.Cursor(), menus.OpenAt(id, table), animate && !paused); err != nil || !paused {
 		return err
 	}
-	actions := s.ActionsSoFar()
+	actions := s.Cursor().Before(s.Data().Journal)
 	request := trace.EventID(actions[len(actions)-1].Before)
 	s.holdForRequest(request)
 	s.Transport.FinishMotion()

@@ -100,7 +100,7 @@ func wakingOf(s *session.Session, a scenes.Action) (inbox.Waking, bool) {
 // only if a client's request was among them, or the learner chose which to read first.
 func lastWaking(s *session.Session) (inbox.Waking, bool) {
 	r, isLive := s.Run.(*runs.Live)
-	actions := s.ActionsSoFar()
+	actions := s.Cursor().Before(s.Data().Journal)
 	if !isLive || len(actions) <= len(r.Journal)-len(r.OwnActions()) {
 		return inbox.Waking{}, false
 	}
@@ -125,7 +125,7 @@ func (s *Sandbox) reorder(first trace.NodeID, animate bool) error {
 // lateRequest returns a hint for a learner who resumed a stale leader and only then sent it a request. The leader had
 // already learned of the new term, so it gave no stale answer. In all other cases it returns "".
 func lateRequest(s *session.Session) string {
-	actions := s.ActionsSoFar()
+	actions := s.Cursor().Before(s.Data().Journal)
 	if len(actions) < 2 {
 		return ""
 	}

@@ -140,6 +140,13 @@ func (s *Session) revise() {
 	s.revision = s.revisions
 }
 
+// Return prepares for showing the session again. The page expects its version to be the highest so far.
+func (s *Session) Return() {
+	if s.revision < s.revisions {
+		s.Outdate()
+	}
+}
+
 // Outdate marks the page's copy of the Lesson as out of date.
 func (s *Session) Outdate() {
 	s.revise()
@@ -252,6 +259,3 @@ func (s *Session) CompleteChecks() {
 		r.CheckLinearizability()
 	}
 }
-
-// ActionsSoFar returns the run's actions up to the player's position.
-func (s *Session) ActionsSoFar() []scenes.Action { return s.Cursor().Before(s.Data().Journal) }

@@ -114,7 +114,7 @@ func (s *Session) Menus() menu.Table {
 	}
 	if s.Data().Growing() && sc.Challenge == nil {
 		table.Free, table.Sandbox = true, sc.Sandbox
-		table.State, table.Journal = s.Display.State(), s.ActionsSoFar()
+		table.State, table.Journal = s.Display.State(), s.Cursor().Before(s.Data().Journal)
 	}
 	return table
 }

@@ -11,8 +11,8 @@ let press;
 /** @type {Map<Element, () => void>} The changes that wait for the end of the press. */
 const postponed = new Map();
 let timer = 0;
-/** @type {Element | null} The control that the last click went to. */
-let clicked = null;
+/** @type {{control?: Element | null, x: number, y: number}} The last click. */
+let clicked = { x: NaN, y: NaN };
 
 /**
  * Changes the children of an element. If one of them is being pressed, the change waits for the click.
@@ -63,9 +63,11 @@ function deliver(event) {
  * @param {MouseEvent} event
  */
 function ignoreStray(event) {
-  const first = clicked;
-  const control = (clicked = /** @type {Element} */ (event.target).closest?.("button, a[href]") ?? null);
-  if (event.detail < 2 || !control || control === first || control.textContent === first?.textContent) return;
+  const first = clicked, control = /** @type {Element} */ (event.target).closest?.("button, a[href]");
+  clicked = { control, x: event.clientX, y: event.clientY };
+  // A touch screen also counts a quick tap at some distance as the second of two.
+  const isSecond = event.detail > 1 && Math.hypot(clicked.x - first.x, clicked.y - first.y) <= tolerance;
+  if (!isSecond || !control || control.textContent === first.control?.textContent) return;
   event.stopImmediatePropagation();
   event.preventDefault();
 }

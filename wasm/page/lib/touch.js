@@ -11,3 +11,26 @@ export function preventFling(element, isDragging = () => true) {
     if (event.cancelable && isDragging()) event.preventDefault();
   }, { passive: false });
 }
+
+/**
+ * Lets the pointer and the keyboard move a cursor along a track.
+ * @param {HTMLElement} track
+ * @param {(share: number) => void} onDrag gets the pointer's position as a fraction of the track's width
+ * @param {(event: KeyboardEvent) => void} onKey
+ */
+export function watchTrack(track, onDrag, onKey) {
+  const drag = (/** @type {PointerEvent} */ { clientX }) => {
+    const { left, width } = track.getBoundingClientRect();
+    onDrag((clientX - left) / width);
+  };
+  preventFling(track);
+  // Do not take the focus on a drag, so that the arrow keys still step afterwards.
+  track.addEventListener("mousedown", (event) => event.preventDefault());
+  track.addEventListener("pointerdown", (event) => {
+    if (event.button !== 0) return;
+    track.setPointerCapture(event.pointerId);
+    drag(event);
+  });
+  track.addEventListener("pointermove", (event) => track.hasPointerCapture(event.pointerId) && drag(event));
+  track.addEventListener("keydown", onKey);
+}

@@ -1,7 +1,7 @@
 // What surrounds the picture of logs: the cursor of its chart, which the simulator draws, and the lines below it.
 import { element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
-import { preventFling } from "../lib/touch.js";
+import { watchTrack } from "../lib/touch.js";
 import { excerptOf } from "./lines.js";
 
 /** @import { Lesson, LogsPanel as Logs, LogsRow, State, View } from "../protocol.js" */
@@ -30,23 +30,7 @@ export class LogsPanel {
     this.simulator = simulator;
     this.act = act;
     this.lines = lines;
-    const { track } = this;
-    preventFling(track);
-    // Do not take the focus on a drag, so that the arrow keys still step afterwards.
-    track.addEventListener("mousedown", (event) => event.preventDefault());
-    track.addEventListener("pointerdown", (event) => {
-      if (event.button !== 0) return;
-      track.setPointerCapture(event.pointerId);
-      this.drag(event);
-    });
-    track.addEventListener("pointermove", (event) => track.hasPointerCapture(event.pointerId) && this.drag(event));
-    track.addEventListener("keydown", (event) => this.key(event));
-  }
-
-  /** @param {PointerEvent} event */
-  drag({ clientX }) {
-    const { left, width } = this.track.getBoundingClientRect();
-    this.seek((clientX - left) / width);
+    watchTrack(this.track, (share) => this.seek(share), (event) => this.key(event));
   }
 
   /** @param {KeyboardEvent} event */

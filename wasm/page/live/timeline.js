@@ -5,7 +5,7 @@ import { element } from "../lib/controls.js";
 import { setText } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
-import { preventFling } from "../lib/touch.js";
+import { watchTrack } from "../lib/touch.js";
 import { upcoming } from "./upcoming.js";
 
 /** @import { State } from "../protocol.js" */
@@ -25,24 +25,8 @@ export class Timeline {
   constructor({ simulator, act }) {
     this.simulator = simulator;
     this.act = act;
-    const { track } = this;
-    preventFling(track);
-    // Do not take the focus on a drag, so that the arrow keys still step afterwards.
-    track.addEventListener("mousedown", (event) => event.preventDefault());
-    track.addEventListener("pointerdown", (event) => {
-      if (event.button !== 0) return;
-      track.setPointerCapture(event.pointerId);
-      this.drag(event);
-    });
-    track.addEventListener("pointermove", (event) => track.hasPointerCapture(event.pointerId) && this.drag(event));
-    track.addEventListener("keydown", (event) => this.key(event));
+    watchTrack(this.track, (share) => act({ type: "seek", at_us: simulator.query("timelineTime", share) }), (event) => this.key(event));
     element("skip").addEventListener("click", () => upcoming(act, simulator.query("shortState"))?.run());
-  }
-
-  /** @param {PointerEvent} event */
-  drag({ clientX }) {
-    const { left, width } = this.track.getBoundingClientRect();
-    this.act({ type: "seek", at_us: this.simulator.query("timelineTime", (clientX - left) / width) });
   }
 
   /** @param {KeyboardEvent} event */

@@ -27,6 +27,8 @@ import (
 
 // tab is one page under test, with all that it asked for and complained of.
 type tab struct {
+	lastTap tap
+
 	t    testing.TB
 	ctx  context.Context
 	base string

@@ -4,7 +4,9 @@ package e2e
 
 import (
 	"fmt"
+	"math"
 	"strings"
+	"time"
 
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
@@ -23,6 +25,12 @@ func (p person) is(expression string) (ok bool) {
 	return ok
 }
 
+// tap is where and when a finger has left the screen.
+type tap struct {
+	at   [2]float64
+	when time.Time
+}
+
 // stroke presses at the first point and lets go at the last.
 func (p person) stroke(points ...[2]float64) {
 	for i, at := range points {
@@ -35,6 +43,7 @@ func (p person) stroke(points ...[2]float64) {
 	}
 	if at := points[len(points)-1]; p.device == "touch" {
 		p.run(touch(input.DispatchTouchEventTypeTouchEnd))
+		p.lastTap = tap{at, time.Now()}
 	} else {
 		p.run(chromedp.MouseEvent(chromedp.MouseReleased, at[0], at[1], chromedp.ButtonLeft, chromedp.ClickCount(1)))
 	}
@@ -50,6 +59,11 @@ func (p person) press(selector string) {
 		var at [2]float64
 		p.run(evaluate(element+`.scrollIntoView({block: "nearest"}); `+
 			`(r => [r.x + r.width / 2, r.y + r.height / 2])(`+element+`.getBoundingClientRect())`, &at))
+		// A person reads a control before tapping it. A quicker tap at the same spot would complete a double tap.
+		const doubleTap, sameSpot = 600 * time.Millisecond, 20
+		if math.Hypot(at[0]-p.lastTap.at[0], at[1]-p.lastTap.at[1]) < sameSpot && selector != "#step" {
+			time.Sleep(time.Until(p.lastTap.when.Add(doubleTap)))
+		}
 		p.stroke(at)
 		return
 	}

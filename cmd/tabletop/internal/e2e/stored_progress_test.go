@@ -114,7 +114,8 @@ func TestProgressInARetiredLessonBeginsItsSuccessor(t *testing.T) {
 	p.until(`JSON.parse(localStorage.getItem("tabletop-progress")).version === 2`)
 	var stored string
 	p.run(evaluate(`localStorage.getItem("tabletop-progress")`, &stored))
-	assert.JSONEq(t, `{"version":2,"last":"kudu-tablets","lessons":{"kudu-tablets":{"stop":2,"done":false},`+
+	assert.JSONEq(t, `{"version":2,"last":"kudu-tablets","lessons":{"kudu-tablets":{"stop":2,"done":false,`+
+		`"place":"#scene=kudu-tablets&variant=default&seed=1&at=2"},`+
 		`"soft-state":{"stop":4,"done":true},"hard-soft":{"stop":11,"done":true}}}`, stored)
 }
 
