@@ -13,9 +13,12 @@
 //   - Run "go test ./wasm/internal/protocol -rewrite", which updates the page's types.
 //   - Give it a row in wasm/page/screens/table.js, with a title, the text below the stage, and its card.
 //
-// Then add it to the expected orders in the tests of package navigator, which visit it in every lesson and reopen it
-// from its address. If the screen needs data that the page lacks, add a field to protocol.View, and set it in the method
-// View of lesson/ending.go. A screen with a run of its own is an Activity, as in package cure.
+// The card gets the styles of #closing in wasm/page/learn.css, and the last card gets the buttons that lead to the next
+// lesson. If it needs data that the page lacks, add a field to protocol.View, and set it in the method View of
+// lesson/ending.go. A screen with a run of its own is an Activity, as in package cure.
+//
+// Then update the tests that step through an ending, in package navigator and in cmd/tabletop/internal/e2e. A search for
+// "remember" finds them. walk_test.go visits the new screen in every lesson, and reopens it from its address.
 //
 // # Adding an intent
 //
@@ -49,7 +52,7 @@ type Activity interface {
 	Previous(unit string) Move
 	// Handle carries out any other intent, and returns the activity that follows from it.
 	Handle(intent.Request) (Activity, error)
-	// Place returns where the user is. The function At of the activity's package opens it there again.
+	// Place returns where the user is. Navigator.openAt opens the activity there again.
 	Place() place.Place
 	Stage() Stage
 	// State and View add what the activity knows to the page's description of its run.
@@ -197,11 +200,11 @@ func (b Base) Path(run *scenes.Run) []int {
 // PathEnd returns the position of the last of those stops.
 func (b Base) PathEnd(run *scenes.Run) int { return slices.Max(append(slices.Clip(b.Path(run)), 0)) }
 
-// Closing returns the closing card, and after the last entry of the course a learner's results.
-func (b Base) Closing(shown screen.Kind, mayEndCourse bool) []screen.Screen {
-	endsCourse := mayEndCourse && !b.Layout.HasAudience() && b.Page.Course.After(b.Scene().ID).EndsCourse && !b.Part.HasNeighbour(1)
-	if endsCourse || shown == screen.CourseEnd {
-		return []screen.Screen{{Kind: screen.Remember}, {Kind: screen.CourseEnd}}
+// CourseEnd returns the screen with a learner's results if the scene is the course's last, and otherwise nothing.
+func (b Base) CourseEnd(shown screen.Kind) []screen.Screen {
+	isLast := !b.Layout.HasAudience() && b.Page.Course.After(b.Scene().ID).EndsCourse && !b.Part.HasNeighbour(1)
+	if isLast || shown == screen.CourseEnd {
+		return []screen.Screen{{Kind: screen.CourseEnd}}
 	}
-	return []screen.Screen{{Kind: screen.Remember}}
+	return nil
 }

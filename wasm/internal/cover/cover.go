@@ -73,10 +73,7 @@ func (c Cover) Handle(r intent.Request) (_ activity.Activity, err error) {
 }
 
 func (c Cover) Place() place.Place {
-	if c.kind == screen.Card {
-		return place.Place{Choice: c.card.Choice}
-	}
-	return place.Place{Screen: screen.Screen{Kind: c.kind}}
+	return place.Place{Choice: c.card.Choice, Screen: screen.Screen{Kind: c.kind}}
 }
 
 func (c Cover) Stage() activity.Stage {
@@ -89,7 +86,8 @@ func (c Cover) Stage() activity.Stage {
 }
 
 func (c Cover) State(out *protocol.State) {
-	if c.under.State(out); c.kind == screen.Card {
+	c.under.State(out)
+	if c.kind == screen.Card {
 		out.Caption, out.Turn = c.card.Entry().Card, nil
 	}
 }

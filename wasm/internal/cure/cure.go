@@ -2,9 +2,12 @@ package cure
 
 import (
 	"cmp"
+	"fmt"
 	"image"
 	"reflect"
 	"strings"
+
+	"tabletop/engine/trace"
 
 	"tabletop/assets"
 	"tabletop/internal/export/runstory"
@@ -192,9 +195,9 @@ func (c Cure) Handle(r intent.Request) (activity.Activity, error) {
 func (c Cure) State(out *protocol.State) {
 	c.trial.State(out)
 	out.Cure = c.describe()
-	// The talk's caption was written for the lesson's own run, and not for one that the viewer has picked or dragged.
 	entry := c.Part.Entry()
 	out.Cure.Changed.Title = cmp.Or(entry.Titles[c.shown.Variant], out.Cure.Changed.Title)
+	// The talk's caption was written for the lesson's own run, and not for one that the viewer has picked or dragged.
 	if !out.Cure.Chosen && c.choice.handle == "" {
 		out.Cure.Sentence = cmp.Or(entry.Captions[c.shown.Variant], out.Cure.Sentence)
 	}
@@ -341,4 +344,48 @@ func (c *Cure) drawRace() *view.RaceDiagram {
 		d.Plots = drag.PlotsOfChange(c.Scene(), c.lesson.curveOf(c.Scene().DefaultVariant), c.lesson.curveOf(change))
 	}
 	return &d
+}
+
+// racesOfCure describes the races of a cure's two runs, on the same time axis. Both results are nil unless both runs
+// have a race.
+func racesOfCure(original, changed compare.Side) (without, with *protocol.Race) {
+	before, hadRace := original.Run.Race()
+	after, hasRace := changed.Run.Race()
+	if !hadRace || !hasRace {
+		return nil, nil
+	}
+	axis := max(1, max(before.Length(), after.Length())*3/2)
+	return describeRacers(before, original, axis), describeRacers(after, changed, axis)
+}
+
+func describeRacers(race scenes.Race, side compare.Side, axis trace.Time) *protocol.Race {
+	out := &protocol.Race{Origin: cmp.Or(race.Origin, "The race begins"), Outcomes: []protocol.Outcome{}}
+	winner, hasWinner := race.Winner()
+	for i, racer := range race.Racers {
+		lane := protocol.Lane{Text: racer.Text, Place: 1, When: "not in this run", Beyond: true}
+		if after := racer.At - race.Began; racer.Event != trace.NoEvent {
+			lane = protocol.Lane{Text: racer.Text, Place: float64(after) / float64(axis), When: trace.Duration(after)}
+			lane.Happened, lane.First = true, i == winner
+		}
+		out.Lanes = append(out.Lanes, lane)
+	}
+	var sentences []string
+	if hasWinner {
+		sentences = append(sentences, orderSentence(race.Racers[winner], race.Racers[1-winner]))
+	}
+	t := side.Run.Trace
+	for _, outcome := range race.Outcomes {
+		later := side.Stop == 0 || t.TimeOf(outcome.Event) > t.TimeOf(side.Run.Stops[side.Stop-1].Event)
+		out.Outcomes = append(out.Outcomes, protocol.Outcome{Text: outcome.Text, Bad: outcome.Bad, Later: later})
+		sentences = append(sentences, outcome.Text+".")
+	}
+	out.Sentence = strings.Join(sentences, " ")
+	return out
+}
+
+func orderSentence(first, second scenes.Racer) string {
+	if second.Event == trace.NoEvent {
+		return fmt.Sprintf("First: %s. This has not happened: %s.", first.Text, second.Text)
+	}
+	return fmt.Sprintf("First: %s. %s later: %s.", first.Text, trace.Duration(second.At-first.At), second.Text)
 }

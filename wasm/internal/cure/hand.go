@@ -82,7 +82,8 @@ func (h *Hand) Move(a activity.Activity, position string) protocol.Hand {
 		h.staged = t.Scene().Knob.Setting(t.diagram.Handle.Value).Value
 	}
 	seen, changed := fitting(h.seen[position], t.Room), false
-	switch h.wanted = position; {
+	h.wanted = position
+	switch {
 	case position == h.staged:
 		changed, h.recalled, h.wanted = h.Recalled(t.Room) != nil, nil, ""
 	case seen != nil:
@@ -106,7 +107,8 @@ func (h *Hand) Follow(a activity.Activity, hasTime func() bool) (activity.Activi
 	if h.run == nil || h.isAhead {
 		h.begin(t, h.wanted)
 	}
-	if h.isAhead = false; !h.run.Advance(hasTime) {
+	h.isAhead = false
+	if !h.run.Advance(hasTime) {
 		return a, h.describe(t.Room, false)
 	}
 	h.remember(a, h.staged)
@@ -115,7 +117,8 @@ func (h *Hand) Follow(a activity.Activity, hasTime func() bool) (activity.Activi
 		*h = Hand{}
 		return a, protocol.Hand{Changed: true, Error: err.Error()}
 	}
-	if h.run, h.staged, h.recalled = nil, h.running, nil; h.wanted == h.staged {
+	h.run, h.staged, h.recalled = nil, h.running, nil
+	if h.wanted == h.staged {
 		h.wanted = ""
 	}
 	return next, h.describe(t.Room, true)
@@ -147,13 +150,15 @@ func (h *Hand) LookAhead(a activity.Activity, hasTime func() bool) bool {
 		return false
 	}
 	h.begin(t, position)
-	if h.isAhead = true; !h.run.Advance(hasTime) {
+	h.isAhead = true
+	if !h.run.Advance(hasTime) {
 		return true
 	}
 	shown := t.lesson.Cache.last
 	neighbour, err := h.drag(t)
 	t.lesson.Cache.last = shown
-	if h.giveUp(); err == nil {
+	h.giveUp()
+	if err == nil {
 		stage := neighbour.Stage()
 		stage.Session.Present(stage.Cues, false)
 		h.remember(neighbour, position)

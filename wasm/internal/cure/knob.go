@@ -35,7 +35,8 @@ func (l Lesson) openKnob(to screen.Screen) (activity.Activity, error) {
 	} else if to.Dragged {
 		o, err = l.draggedOptions(k.Variant, l.Handle)
 	} else if to.Value, err = k.Value(cmp.Or(to.Value, k.Values[0])); err == nil {
-		if o = k.Options(to.Value); to.Seed == 0 {
+		o = k.Options(to.Value)
+		if to.Seed == 0 {
 			o.Seed = l.typicalSeed(to.Value)
 		}
 		o.Seed = cmp.Or(to.Seed, o.Seed)

@@ -247,7 +247,8 @@ func (t trial) State(out *protocol.State) {
 }
 
 func (t trial) View(out *protocol.View) {
-	if t.ending().View(out); out.Race != nil {
+	t.ending().View(out)
+	if out.Race != nil {
 		out.Race.Dragged = t.shown.Dragged
 	}
 }

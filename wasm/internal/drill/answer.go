@@ -44,7 +44,8 @@ func (d Drill) answerAll(a intent.Answer) (activity.Activity, error) {
 	if err := d.prepareTrials(a); err != nil {
 		return nil, err
 	}
-	if d.answer = a; d.card != "" {
+	d.answer = a
+	if d.card != "" {
 		d.card = screen.DrillTrial
 	}
 	return d, nil
@@ -53,7 +54,7 @@ func (d Drill) answerAll(a intent.Answer) (activity.Activity, error) {
 // take checks and stores an answer to the drill, which may still be incomplete.
 func (d *Drill) take(a intent.Answer) error {
 	if drill.Cause(a.Cause) == drill.Nothing { // If nothing is wrong, there is no node or change to ask for.
-		a.Change = drill.NoChange
+		a.Node, a.Change = "", drill.NoChange
 	}
 	offers := func(options []drill.Option, id string) bool {
 		return slices.ContainsFunc(options, func(o drill.Option) bool { return o.ID == id })

@@ -79,7 +79,13 @@ func (d Drill) questions() []screen.Screen {
 
 func (d Drill) isAnswered() bool { return d.answer.Change != "" }
 
-func (d Drill) closing() []screen.Screen { return d.Closing(d.card, d.incidentsLeft() == 0) }
+// closing returns the screens after the solution.
+func (d Drill) closing() []screen.Screen {
+	if d.incidentsLeft() > 0 {
+		return []screen.Screen{{Kind: screen.Remember}}
+	}
+	return append([]screen.Screen{{Kind: screen.Remember}}, d.CourseEnd(d.card)...)
+}
 
 // screens returns all screens in the order of Step.
 func (d Drill) screens() []screen.Screen {
@@ -143,7 +149,8 @@ func (d Drill) show(to screen.Screen, _ bool) (activity.Activity, error) {
 	if stop < 0 {
 		stop = d.Data().PathEnd()
 	}
-	if d.card = to.Kind; to.Kind == screen.Check || to.Kind == screen.Solution {
+	d.card = to.Kind
+	if to.Kind == screen.Check || to.Kind == screen.Solution {
 		d.card = ""
 	}
 	return d, d.Transport.SeekPosition(stop)
@@ -194,7 +201,8 @@ func (d Drill) Handle(r intent.Request) (activity.Activity, error) {
 // toCheck returns the move that makes a check, without playing the run in between. Stop 0 is the opening complaint.
 func (d Drill) toCheck(stop int) activity.Move {
 	return activity.Move{Ahead: protocol.Ahead{Stop: stop}, Do: func(bool) (activity.Activity, error) {
-		if d.card = ""; stop > 0 && !slices.Contains(d.checks, stop) {
+		d.card = ""
+		if stop > 0 && !slices.Contains(d.checks, stop) {
 			d.checks = append(slices.Clip(d.checks), stop)
 		}
 		if err := d.stage(d.Scene().DefaultVariant); err != nil {
@@ -248,7 +256,8 @@ func (d Drill) incidentsLeft() int {
 
 func (d Drill) Place() place.Place {
 	p := d.Base.Place()
-	if p.Drill = (place.Drill{Checks: d.made(), Answer: d.answer}); d.card != "" {
+	p.Drill = place.Drill{Checks: d.made(), Answer: d.answer}
+	if d.card != "" {
 		p.Screen.Kind, p.Seek = d.card, nil
 	}
 	return p
@@ -280,7 +289,8 @@ func (d Drill) View(out *protocol.View) {
 	if d.card == screen.Remember {
 		out.Closing = &protocol.Closing{}
 	}
-	if out.Question = d.describeQuestion(); len(made) > 0 || d.isAnswered() {
+	out.Question = d.describeQuestion()
+	if len(made) > 0 || d.isAnswered() {
 		out.Reached = &protocol.Reached{}
 	}
 }

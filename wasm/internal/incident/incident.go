@@ -125,7 +125,8 @@ func (in Incident) Handle(r intent.Request) (activity.Activity, error) {
 
 func (in Incident) Place() place.Place {
 	p := in.Base.Place()
-	if p.Screen.Incident = in.number; in.run().Screen() == screen.Watch {
+	p.Screen.Incident = in.number
+	if in.run().Screen() == screen.Watch {
 		p.Screen.Kind = screen.Watch
 	}
 	if in.Part.Entry().Logs != "" { // The talk has the file, and the part's number opens it.

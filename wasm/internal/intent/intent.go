@@ -89,7 +89,7 @@ type Cure struct {
 	Seed     Word   `json:"seed"`
 	Screen   *int   `json:"step"` // the number of one of the cure's screens, from 1
 	Dragged  bool   `json:"dragged"`
-	Original bool   `json:"on"` // whether the race diagram of the cure that is shown has the original run
+	Original bool   `json:"on"` // whether to draw the race without the change; only if this cure is already open
 }
 
 // Drag moves the handle of the race or cure that is shown. Without a value it opens the race.

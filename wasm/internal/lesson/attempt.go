@@ -21,10 +21,11 @@ import (
 // a stop that says whether the task's goal was reached. The lesson then goes on in the learner's run for as long as its
 // stops fit that run.
 type Attempt struct {
-	Lesson         // with the session of the learner's run
-	lesson  Lesson // at the task during the verdict, and later at the same stop as the learner's run
-	task    int    // the position of the stop at which the learner made the moves
-	verdict *runs.Scripted
+	Lesson // with the session of the learner's run
+	// original has the session of the lesson's run. It waits at the task during the verdict, and later keeps to the same stop.
+	original Lesson
+	task     int // the position of the stop at which the learner made the moves
+	verdict  *runs.Scripted
 }
 
 // IsAttempt reports whether a command would count as the learner's attempt to reach the goal of the current stop's
@@ -60,7 +61,7 @@ func (l Lesson) attempt(text string, earlier []engine.Command, animate bool) (ac
 		return nil, err
 	}
 	l.Display.Choice.Selected = 0
-	a := Attempt{Lesson: l, lesson: l, task: l.Player.StopReached(), verdict: run}
+	a := Attempt{Lesson: l, original: l, task: l.Player.StopReached(), verdict: run}
 	return a.enter(run, len(run.Stops), animate)
 }
 
@@ -92,22 +93,22 @@ func (l Lesson) attemptAt(p place.Place) (activity.Activity, error) {
 // enter goes to a stop of the verdict's run, or of the one in which the lesson goes on.
 func (a Attempt) enter(run *runs.Scripted, stop int, animate bool) (activity.Activity, error) {
 	if a.Run != runs.Run(run) {
-		a.Session = a.lesson.With(run)
+		a.Session = a.original.With(run)
 	}
 	inLesson := stop
 	if run == a.verdict {
 		inLesson = a.task
 	}
-	return a, cmp.Or(a.lesson.Transport.SeekPosition(inLesson), a.Transport.PlayInto(stop, animate))
+	return a, cmp.Or(a.original.Transport.SeekPosition(inLesson), a.Transport.PlayInto(stop, animate))
 }
 
 func (a Attempt) isAtVerdict() bool { return a.Run == runs.Run(a.verdict) }
 
-// nextOwnStop returns the next stop if that is shown in the learner's run, and otherwise 0. A talk shows it in the lesson's
-// run, for which its captions were written.
+// nextOwnStop returns the position of the next stop, or 0 if Step returns to the lesson's run for it. A talk always returns,
+// because its captions were written for the lesson's run.
 func (a Attempt) nextOwnStop() int {
 	own, path := a.verdict.Attempt, a.Path(a.run)
-	next, _ := slices.BinarySearch(path, max(own.Verdict, a.lesson.Player.StopReached())+1)
+	next, _ := slices.BinarySearch(path, max(own.Verdict, a.original.Player.StopReached())+1)
 	if own.Onward == nil || a.Part.Number() != 0 || next == len(path) || path[next] > own.Last {
 		return 0
 	}
@@ -122,7 +123,7 @@ func (a Attempt) Next(unit string) activity.Move {
 			Ahead: protocol.Ahead{Text: runs.CaptionOf(onward.Stops[stop-1])},
 		}
 	}
-	m := a.lesson.Next(unit)
+	m := a.original.Next(unit)
 	if stop := m.Ahead.Stop; stop > 0 {
 		m.Ahead = protocol.Ahead{Text: cmp.Or(a.Part.Caption(a.run, stop), runs.CaptionOf(a.run.Stops[stop-1]))}
 	}
@@ -133,9 +134,9 @@ func (a Attempt) Previous(string) activity.Move {
 	own, path := a.verdict.Attempt, a.Path(a.run)
 	return activity.Move{Do: func(bool) (activity.Activity, error) {
 		if a.isAtVerdict() {
-			return a.lesson, nil
+			return a.original, nil
 		}
-		if here, _ := slices.BinarySearch(path, a.lesson.Player.StopReached()); here > 0 && path[here-1] > own.Verdict {
+		if here, _ := slices.BinarySearch(path, a.original.Player.StopReached()); here > 0 && path[here-1] > own.Verdict {
 			return a.enter(own.Onward, path[here-1], false)
 		}
 		return a.enter(a.verdict, len(a.verdict.Stops), false)
@@ -146,32 +147,37 @@ func (a Attempt) Handle(r intent.Request) (activity.Activity, error) {
 	switch x := r.Intent.(type) {
 	case intent.Attempt:
 		if x.Adds && a.isAtVerdict() {
-			return a.lesson.attempt(x.Text, a.verdict.Attempt.Moves, r.Animate)
+			return a.original.attempt(x.Text, a.verdict.Attempt.Moves, r.Animate)
 		}
 	case intent.Back:
 		if a.isAtVerdict() {
-			return a.lesson, nil
+			return a.original, nil
 		}
 	case intent.Learn:
 		return a, nil
 	case intent.Guess:
-		err := a.lesson.takeGuess(x)
-		a.guesses = a.lesson.guesses
+		err := a.original.takeGuess(x)
+		a.guesses = a.original.guesses
 		return a, err
 	}
 	if r.Effect != intent.Moves {
 		return a, a.Session.Handle(r)
 	}
+	restore := a.original.Checkpoint() // The navigator restores only the session that is shown.
+	next, err := a.original.Handle(r)
+	if err != nil {
+		restore()
+		return nil, err
+	}
 	// Only Step says beforehand that it leads back to the lesson's run.
-	next, err := a.lesson.Handle(r)
-	if err == nil && !a.isAtVerdict() && slices.Contains([]screen.Kind{screen.Stop, screen.Live}, next.Stage().Screen) {
+	if !a.isAtVerdict() && slices.Contains([]screen.Kind{screen.Stop, screen.Live}, next.Stage().Screen) {
 		a.Notice = cmp.Or(a.Notice, "This is the lesson's run again, without your move.")
 	}
-	return next, err
+	return next, nil
 }
 
 func (a Attempt) Place() place.Place {
-	p := a.lesson.Place()
+	p := a.original.Place()
 	p.Open.Show, p.Lesson.Task = a.Display.Choice.Diagram(), session.LinkToStop(a.run, a.task)
 	for _, move := range a.verdict.Attempt.Moves {
 		p.Lesson.Faults = append(p.Lesson.Faults, move.String())
@@ -189,7 +195,7 @@ func (a Attempt) State(out *protocol.State) {
 
 func (a Attempt) View(out *protocol.View) {
 	if a.isAtVerdict() {
-		a.lesson.View(out)
+		a.original.View(out)
 		out.Prompt, out.Decision = nil, nil
 	} else {
 		a.Lesson.View(out)
@@ -197,4 +203,4 @@ func (a Attempt) View(out *protocol.View) {
 	out.Returns = a.nextOwnStop() == 0 && (a.isAtVerdict() || a.Player.StopInSight() < a.PathEnd(a.run))
 }
 
-func (a Attempt) Work() activity.Work { return a.lesson.Work() }
+func (a Attempt) Work() activity.Work { return a.original.Work() }

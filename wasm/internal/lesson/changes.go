@@ -163,7 +163,8 @@ func (l Lesson) try(variant string, animate bool) (activity.Activity, error) {
 		return nil, err
 	}
 	l.Notice = ""
-	if l.follow(); l.checkChange(variant) == nil {
+	l.follow()
+	if l.checkChange(variant) == nil {
 		l.noteTried(variant)
 	}
 	return l, l.Transport.PlayInto(decisiveStop(original, l.run), animate)

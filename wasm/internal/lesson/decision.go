@@ -29,7 +29,8 @@ func (l Lesson) decide(x intent.Decide, animate bool) (activity.Activity, error)
 	return l.goOnFrom(stop, x.GoesOn, animate)
 }
 
-// takeWay switches to a way of the decision. It keeps the earlier guesses, because all ways ask the same questions there.
+// takeWay switches to one of the variants that the decision offers. It keeps the guesses from before the decision, because
+// the variants do not differ until then.
 func (l *Lesson) takeWay(variant string) error {
 	_, stop := l.run.Decision()
 	guesses := maps.Clone(l.guesses)
@@ -39,7 +40,8 @@ func (l *Lesson) takeWay(variant string) error {
 			return err
 		}
 	}
-	if l.follow(); l.Tree.Current == 0 {
+	l.follow()
+	if l.Tree.Current == 0 {
 		l.home = l.run
 	}
 	l.guesses, l.answers.Decided = guesses, variant

@@ -21,7 +21,7 @@ import (
 // of package cure, which asks the Ending for what lies before and after it.
 type Ending struct {
 	Lesson
-	shown   screen.Screen // zero for the view from the lesson's stops
+	shown   screen.Screen // zero while the lesson is still at its stops, and only asks what follows them
 	diagram *view.RaceDiagram
 }
 
@@ -44,7 +44,11 @@ func (e Ending) screens() []screen.Screen {
 	} else {
 		all = append(e.races(), all...)
 	}
-	return append(all, e.Closing(e.shown.Kind, !e.isTour())...)
+	all = append(all, screen.Screen{Kind: screen.Remember})
+	if e.isTour() { // The tour ends with its closing card.
+		return all
+	}
+	return append(all, e.CourseEnd(e.shown.Kind)...)
 }
 
 // races returns the screens that show how timing decides the outcome.
@@ -98,7 +102,8 @@ func (e Ending) changesOnTheWay() (asks bool, changes, way []string) {
 		if named != "" { // The scene's line "cure" names the fix that ends the lesson, whatever else the learner has tried.
 			way = []string{named}
 		}
-		if showsAll = showsAll || e.Layout.Present && (named == "" || !sc.ComparesChanges()); showsAll {
+		showsAll = showsAll || e.Layout.Present && (named == "" || !sc.ComparesChanges())
+		if showsAll {
 			way = changes
 		}
 	}
@@ -113,7 +118,7 @@ func (e Ending) changesOnTheWay() (asks bool, changes, way []string) {
 	return asks, changes, way
 }
 
-// lastOf returns the screen of an entry that Back reaches first.
+// lastOf returns the outcomes of a cure, at which Back enters it. It returns any other screen unchanged.
 func lastOf(s screen.Screen) screen.Screen {
 	s.Outcomes = s.Kind == screen.Cure
 	return s
@@ -161,7 +166,7 @@ func (e Ending) show(to screen.Screen, animate bool) (activity.Activity, error) 
 	if to.Kind == screen.Changes && e.isSimulated() && len(sc.Variants) > 1 {
 		asks, _, _ := e.changesOnTheWay()
 		if offersChoice := asks || sc.Cure() != "" && len(sc.Changes()) > 1; offersChoice {
-			e.shown = to
+			e.shown = to // This puts the screen into the list, even if Step would pass it by.
 		} else {
 			to = screen.Screen{Kind: screen.Cure, Variant: append(sc.Changes(), sc.Variants[1])[0].ID}
 		}
@@ -210,15 +215,15 @@ func (e Ending) showTrial(to screen.Screen, animate bool) (activity.Activity, er
 }
 
 func (e Ending) showCard(to screen.Screen) (activity.Activity, error) {
-	if to.Kind == screen.Race {
+	e.diagram = nil
+	if to.Kind == screen.Race { // A link can open the race even if Step would pass it by.
 		e.shown, e.diagram = to, &view.RaceDiagram{Race: e.run.Sequence()}
-	} else {
-		e.diagram = nil
 	}
 	if !slices.ContainsFunc(e.screens(), func(s screen.Screen) bool { return s.Kind == to.Kind }) {
 		return nil, to.Kind.Missing()
 	}
-	switch e.shown = (screen.Screen{Kind: to.Kind}); {
+	e.shown = screen.Screen{Kind: to.Kind}
+	switch {
 	case to.Kind == screen.Changes && !slices.Contains(e.cures(), e.answers.Chosen):
 		e.answers.Chosen = ""
 	case to.Kind == screen.Remember && e.avoidsFailure(): // The closing card shows the failure that it speaks of.
@@ -277,7 +282,10 @@ func (e Ending) showCure(x intent.Cure, animate bool) (activity.Activity, error)
 	}
 	if x.Variant != e.shown.Variant {
 		e.answers.Chosen = x.Variant
-	} else if to.Original, to.Often = x.Original, e.shown.Often; x.Screen == nil {
+		return e.StepTo(to, animate)
+	}
+	to.Original, to.Often = x.Original, e.shown.Often
+	if x.Screen == nil { // The viewer only turns to the other run, so the handle stays.
 		return e.show(to, animate)
 	}
 	return e.StepTo(to, animate)
@@ -312,7 +320,8 @@ func (e Ending) Place() place.Place {
 
 func (e Ending) Stage() activity.Stage {
 	stage := e.StageOf(e.shown.Kind)
-	if stage.OnlyLearn, stage.Race = true, e.diagram; e.shown.Kind == screen.Remember {
+	stage.OnlyLearn, stage.Race = true, e.diagram
+	if e.shown.Kind == screen.Remember {
 		stage.Recalled = e.run.DecisiveStop()
 	}
 	return stage
@@ -322,7 +331,8 @@ func (e Ending) State(out *protocol.State) { out.Turn = nil }
 
 func (e Ending) View(out *protocol.View) {
 	e.Identify(out)
-	if e.Base.View(out); e.shown.Kind != "" {
+	e.Base.View(out)
+	if e.shown.Kind != "" {
 		out.Talk.Note = "" // It belongs to the last stop.
 	}
 	if e.guesses != nil {

@@ -130,7 +130,8 @@ func (l *Lesson) follow() {
 
 // FollowRun returns the activity that suits the session's run, after an intent that may have changed it.
 func (l Lesson) FollowRun() activity.Activity {
-	if l.follow(); l.Data().Growing() {
+	l.follow()
+	if l.Data().Growing() {
 		return sandbox.New(l.Base, l)
 	}
 	return l
@@ -231,7 +232,7 @@ func (l Lesson) Handle(r intent.Request) (activity.Activity, error) {
 	return l.FollowRun(), err
 }
 
-// takeOver gives commands without the rest of the script.
+// takeOver ends the lesson's script, and gives the user's command to the cluster as in a sandbox.
 func (l Lesson) takeOver(r intent.Request) (activity.Activity, error) {
 	return sandbox.New(l.Base, l).Handle(r)
 }
@@ -314,7 +315,8 @@ func (l Lesson) Identify(out *protocol.View) {
 	if r, _ := l.Run.(*runs.Live); isLive {
 		reached = len(r.Branch.LessonStops())
 	}
-	// A decision leads on to the failure. Any other variant without it is a detour, from which the lesson cannot be finished.
+	// Store no place in a variant without the failure, because Continue would lead to where the lesson cannot be finished.
+	// The harmless choice at a decision is the exception, since Step goes on from there to the failure.
 	if misses := l.missesFailure(); reached > 0 && (!misses || l.avoidsFailure()) {
 		out.Reached = &protocol.Reached{Stop: l.run.Reached(reached), Done: !isLive && !misses && reached >= l.PathEnd(l.run)}
 	}
@@ -329,7 +331,7 @@ func (l Lesson) Identify(out *protocol.View) {
 	}
 }
 
-// missesFailure reports whether the learner is in a variant without the lesson's failure, and has not seen that before.
+// missesFailure reports whether the learner has not yet seen the lesson's failure, and is in a variant without it.
 // The variant that a course names, and the tour, are lessons of their own.
 func (l Lesson) missesFailure() bool {
 	isOther := l.run.Variant.ID != cmp.Or(l.Part.Entry().Variant, l.Scene().DefaultVariant) && !l.isTour()

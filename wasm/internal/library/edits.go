@@ -103,8 +103,12 @@ func (e *Edits) carryStop(original trace.Stop, at int64, texts *trace.Stop, stor
 		lesson.Stops = slices.Clone(lesson.Stops)
 		if texts == nil {
 			lesson.Stops = slices.Delete(lesson.Stops, i, i+1)
-		} else if lesson.Stops[i].Remark = texts.Remark; texts.Reworded {
-			lesson.Stops[i].Caption, lesson.Stops[i].Reworded = texts.Caption, true
+		} else {
+			stop := &lesson.Stops[i]
+			stop.Remark, stop.Reworded = texts.Remark, texts.Reworded
+			if texts.Reworded {
+				stop.Caption = texts.Caption
+			}
 		}
 		e.Keep(r, &lesson)
 		return true

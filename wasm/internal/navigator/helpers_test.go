@@ -1,7 +1,6 @@
 package navigator
 
 import (
-	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -15,14 +14,9 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/internal/teaching/curestory"
 	"tabletop/render/draw"
-	"tabletop/replay"
-	"tabletop/replay/formats"
-	"tabletop/replay/source"
 	"tabletop/scenes"
-	"tabletop/scenes/recorded"
 	"tabletop/wasm/internal/cure"
 	"tabletop/wasm/internal/protocol"
-	"tabletop/wasm/internal/workerproto"
 )
 
 // script is an intent as a script writes it.
@@ -158,26 +152,12 @@ func inDetails(t *testing.T, scene string) *Navigator {
 	return n
 }
 
-// receive imports a recorded scene's logs as the worker would, and gives them to new pages. It returns the number of
-// the import, which is the same in all of them.
-func receive(t *testing.T, scene string, pages ...*Navigator) *int {
-	var files []source.File
-	for _, f := range recorded.Files(scene) {
-		files = append(files, source.File{Name: f.Name, Size: int64(len(f.Bytes)), ReaderAt: bytes.NewReader(f.Bytes)})
-	}
-	o := formats.All()
-	o.Stops = true
-	imported, err := replay.Read(files, o)
-	require.NoError(t, err)
-	var text bytes.Buffer
-	require.NoError(t, trace.Write(&text, imported.Trace))
-	logs := workerproto.Logs{Name: "my logs", Illegal: imported.Illegal(), Incidents: imported.Report.Incidents}
-	var number int
+// receive gives a recorded scene's logs to new pages. It returns the number of the import, which is the same in all of them.
+func receive(t *testing.T, scene string, pages ...*Navigator) (number *int) {
 	for _, n := range pages {
-		number, err = n.Page.Library.Receive(logs, bytes.NewReader(text.Bytes()))
-		require.NoError(t, err)
+		number = read(t, n, scene)
 	}
-	return &number
+	return number
 }
 
 func countAll(t *testing.T, n *Navigator) {

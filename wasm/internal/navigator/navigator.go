@@ -197,7 +197,8 @@ func (n *Navigator) press(by int, unit string, animate bool) (activity.Activity,
 		n.current = stopped
 	}
 	m, _ := n.move(by, unit)
-	if n.reply.Exit = m.Exit; m.Do == nil {
+	n.reply.Exit = m.Exit
+	if m.Do == nil {
 		return n.current, nil
 	}
 	return m.Do(animate)
@@ -243,7 +244,8 @@ func (n *Navigator) offer(x intent.Offer) error {
 	if err := n.Page.Library.Offer(x.Files); err != nil {
 		return err
 	}
-	if n.readCourse(); n.current != nil {
+	n.readCourse()
+	if n.current != nil {
 		n.Session().Outdate()
 	}
 	return nil
@@ -320,7 +322,8 @@ func (n *Navigator) Count(hasTime func() bool) bool {
 }
 
 func (n *Navigator) showCounts() {
-	if n.keptPicture = true; n.current == nil {
+	n.keptPicture = true
+	if n.current == nil {
 		return
 	}
 	next, err := n.current.Handle(intent.Of(intent.Counted{}))

@@ -176,7 +176,8 @@ func (n *Navigator) openAt(p place.Place) (activity.Activity, error) {
 
 // underneath returns the activity that a screen without a run covers: the given files, or else what is open already.
 func (n *Navigator) underneath(x intent.Opening) (activity.Activity, error) {
-	if n.keepSandbox(); n.current != nil && x.Files == nil && x.Logs == nil {
+	n.keepSandbox()
+	if n.current != nil && x.Files == nil && x.Logs == nil {
 		return n.current, nil
 	}
 	return n.start(place.Place{Open: intent.Opening{Files: x.Files, Logs: x.Logs}})
@@ -201,10 +202,12 @@ func (n *Navigator) enter(number int, p place.Place, atEnd bool) (activity.Activ
 	n.keepSandbox()
 	left, wasLeft := n.talk.Left[number]
 	sc, _ := n.Page.Library.Find(fresh.Scene)
-	if wasLeft = wasLeft && (atEnd || sc != nil && sc.Sandbox && sc.Challenge == nil); wasLeft {
+	wasLeft = wasLeft && (atEnd || sc != nil && sc.Sandbox && sc.Challenge == nil)
+	if wasLeft {
 		p = left
 	}
-	if p.Choice.Part = number; p.Open.Scene == "" {
+	p.Choice.Part = number
+	if p.Open.Scene == "" {
 		fresh.Show = p.Open.Show
 		p.Open = fresh
 	}

@@ -257,3 +257,11 @@ func TestEtcdsSlideBeginsWithASteadyClient(t *testing.T) {
 	do(t, n, script{Type: "new-cluster"})
 	assert.Equal(t, begun, n.Lesson().Do)
 }
+
+func TestAnEmbeddedTalkGoesOnAfterAReloadAtACard(t *testing.T) {
+	const talk = "version 4\nlesson kudu-tablets stops=1\ncard Middle\nlesson raft-replication stops=1\n"
+	n := withCourse(t, talk, "embed", "#part=1")
+	do(t, n, next)
+	view := withCourse(t, talk, "embed", n.Place().String()).View()
+	assert.Equal(t, []any{2, true, true}, []any{view.Talk.Part, view.Step, view.Back})
+}

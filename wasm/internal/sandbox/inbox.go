@@ -40,23 +40,6 @@ func shownInbox(s *session.Session) (shown inbox.Inbox, found bool) {
 	return shown, found
 }
 
-// readCommandCache remembers the command that sends a client's read to a node. Building that command scans the whole
-// trace, so it is reused until the run changes.
-type readCommandCache struct {
-	run           *runs.Content
-	actions       int
-	node, command string
-}
-
-func (s *Sandbox) readCommand(node string) string {
-	now := readCommandCache{run: s.Data(), actions: len(s.Cursor().Before(s.Data().Journal)), node: node, command: s.readCache.command}
-	if now != *s.readCache {
-		now.command = s.Menus().ReadAt(node)
-		*s.readCache = now
-	}
-	return now.command
-}
-
 // holdForRequest stops the run where a request reaches a paused node, so that the request does not time out while the
 // learner decides. It does so, and returns true, only if the last action sent the request or paused the node.
 func (s *Sandbox) holdForRequest(action trace.EventID) bool {
@@ -145,7 +128,7 @@ func (s *Sandbox) waking() *protocol.Waking {
 	t := s.Trace()
 	out.Question, out.First = inspect.InboxQuestion(t, in), s.pacing.first
 	if _, waits := in.Request(); !waits {
-		out.Ask = s.readCommand(t.Node(in.Node).ID)
+		out.Ask = s.Menus().ReadAt(t.Node(in.Node).ID)
 	}
 	return out
 }

@@ -24,7 +24,6 @@ type Sandbox struct {
 	opened    scenes.Options // the options of a new cluster
 	pacing    pacing
 	showsRace bool // whether the viewer has asked for the diagram of a node's waking
-	readCache *readCommandCache
 }
 
 // Lesson is a lesson that was taken over. It shares its session with the sandbox.
@@ -38,7 +37,7 @@ type Lesson interface {
 
 // New returns the activity for a session with a live run. The lesson may be nil.
 func New(b activity.Base, lesson Lesson) Sandbox {
-	return Sandbox{Base: b, lesson: lesson, opened: b.Tree.Options, readCache: &readCommandCache{}}
+	return Sandbox{Base: b, lesson: lesson, opened: b.Tree.Options}
 }
 
 // At opens a sandbox or a challenge at a place. It returns the activity even with an error.

@@ -57,7 +57,8 @@ func (tr *Transport) advance(now int64) bool {
 		return changed
 	}
 	shown := tr.motion.Frame()
-	// A leg may begin before the player's position, as that of an action does. Its sentence must not go back.
+	// A motion may replay events that the player has passed, such as an action. The player waits meanwhile, so that the
+	// sentence does not return to an earlier one.
 	if at := tr.motion.Tick(now, tr.Display.PlanOf); at.Event > before.Event || at.Event == before.Event && at.At > before.At {
 		if !tr.mayGoOnTo(at.Event, now) {
 			tr.motion = queued

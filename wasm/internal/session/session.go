@@ -122,7 +122,8 @@ func (s *Session) Present(cues display.Cues, animate bool) {
 	if leavesTask { // The learner selected a node only to act on it.
 		s.Display.Choice.Selected = 0
 	}
-	if s.draw(); !animate {
+	s.draw()
+	if !animate {
 		s.Display.Settle()
 	}
 	s.task, s.wasLearning = s.Display.Task(), s.Learning()

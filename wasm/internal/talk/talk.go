@@ -43,7 +43,7 @@ func (t *Talk) Opening(number int) (intent.Opening, error) {
 func (t *Talk) Select(p place.Place) int {
 	// Guess whether the link is meant to show just one part of the talk. It is if it selects stops, or names a part
 	// after the first without a position. A whole talk opens at part 1, and the addresses that the page writes during a
-	// talk have a position.
+	// talk have a position or a screen.
 	number := p.Choice.Part
 	t.onlyPart = number > 0 && p.Choice.Stops != nil || number > 1 && p.Seek == nil && p.Screen.Kind == ""
 	switch {
@@ -71,7 +71,7 @@ func (t *Talk) First(scene string) int {
 	return 1 + slices.IndexFunc(t.Parts, func(p course.Part) bool { return scene != "" && p.Lesson == scene })
 }
 
-// Part is an activity's relation to the talk. It also holds the stops that a link selects without any talk.
+// Part says which part of the talk an activity is, if any. A link can also select stops without a talk.
 type Part struct {
 	Talk   *Talk
 	Scene  string
