@@ -78,46 +78,65 @@ func main() {
 // object is what the page calls. Its functions live as long as the page.
 func (p *page) object() js.Value {
 	object := js.Global().Get("Object").New()
-	object.Set("call", js.FuncOf(func(_ js.Value, args []js.Value) any { return p.call(args[0].String()) }))
-	object.Set("tick", js.FuncOf(func(js.Value, []js.Value) any { return p.tick() }))
+	n, set := p.navigator, func(name string, call func(args []js.Value) any) {
+		object.Set(name, js.FuncOf(func(_ js.Value, args []js.Value) any { return call(args) }))
+	}
 	p.addQueries(object)
-	object.Set("receive", js.FuncOf(func(_ js.Value, args []js.Value) any {
+	set("call", func(args []js.Value) any { return p.call(args[0].String()) })
+	set("tick", func([]js.Value) any { return p.tick() })
+	// The arguments are those of picture.resize, the height of the audience's screen or 0, and the boxes of stage and lanes.
+	set("resize", func(args []js.Value) any {
+		corner, size := point(args[8:]), point(args[10:])
+		n.Arrange(point(args[6:]), draw.Box(corner.X, corner.Y, size.X, size.Y), float32(args[3].Float())*view.RoomLabel)
+		p.picture.resize(args[0].Float(), args[1].Float(), args[2].Float())
+		p.wake()
+		return nil
+	})
+	set("receive", func(args []js.Value) any {
 		go p.receive(args[0].String(), args[1], args[2])
 		return nil
-	}))
-	object.Set("lane", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		node, at := p.navigator.Session().Display.Lane(float32(args[0].Float()), float32(args[1].Float()))
+	})
+	set("lane", func(args []js.Value) any {
+		if n.Session() == nil {
+			return 0
+		}
+		node, at := n.Session().Display.Lane(point(args).X, point(args).Y)
 		if node != "" {
 			return node
 		}
 		return float64(at)
-	}))
-	object.Set("slides", js.FuncOf(func(js.Value, []js.Value) any { return p.slides() }))
-	object.Set("stagePicture", js.FuncOf(func(js.Value, []js.Value) any { return pixelsOf(output.StagePicture(p.navigator.Session(), p.palette)) }))
-	object.Set("stopPicture", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		return pixelsOf(output.StopPicture(p.navigator.Session(), args[0].Int(), float32(args[1].Float()), p.palette))
-	}))
-	object.Set("lessonPicture", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		return pixelsOf(output.LessonPicture(p.navigator.Session(), args[0].String(), float32(args[1].Float()), p.palette))
-	}))
-	object.Set("outcomePicture", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		size := draw.Point{X: float32(args[1].Float()), Y: float32(args[2].Float())}
-		return pixelsOf(p.navigator.OutcomePicture(args[0].Bool(), size, float32(args[3].Float()), p.palette))
-	}))
+	})
+	set("slides", func([]js.Value) any {
+		var all []any
+		for _, slide := range output.Slides(n.Session(), p.palette) {
+			all = append(all, pixelsOf(slide))
+		}
+		return all
+	})
+	set("stagePicture", func([]js.Value) any { return pixelsOf(output.StagePicture(n.Session(), p.palette)) })
+	set("stopPicture", func(args []js.Value) any {
+		return pixelsOf(output.StopPicture(n.Session(), args[0].Int(), float32(args[1].Float()), p.palette))
+	})
+	set("lessonPicture", func(args []js.Value) any {
+		return pixelsOf(output.LessonPicture(n.Page.Library, args[0].String(), float32(args[1].Float()), p.palette))
+	})
+	set("outcomePicture", func(args []js.Value) any {
+		return pixelsOf(n.OutcomePicture(args[0].Bool(), point(args[1:]), float32(args[3].Float()), p.palette))
+	})
 	example := sync.OnceValues(frontexample.Play)
-	object.Set("exampleFrame", js.FuncOf(func(_ js.Value, args []js.Value) any {
+	set("exampleFrame", func(args []js.Value) any {
 		played, err := example()
 		if err != nil {
 			return "" // The front page keeps its stills.
 		}
 		return played.Frame(args[0].Int(), int64(args[1].Float()), args[2].Bool())
-	}))
-	object.Set("trace", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		shown := output.TraceToSave(p.navigator.Session())
+	})
+	set("trace", func(args []js.Value) any {
+		shown := output.TraceToSave(n.Session())
 		go write(args[0], func(w io.Writer) error { return trace.Write(w, shown) })
 		return nil
-	}))
-	object.Set("postMortem", js.FuncOf(func(_ js.Value, args []js.Value) any {
+	})
+	set("postMortem", func(args []js.Value) any {
 		rehearsalsJSON, withTrace := args[1].String(), args[2].Bool()
 		go write(args[0], func(w io.Writer) error {
 			var rehearsals map[int]*report.Rehearsal
@@ -125,11 +144,11 @@ func (p *page) object() js.Value {
 			if err != nil {
 				return err
 			}
-			return output.WritePostMortem(p.navigator.Session(), w, rehearsals, withTrace)
+			return output.WritePostMortem(n.Session(), w, rehearsals, withTrace)
 		})
 		return nil
-	}))
-	object.Set("font", js.FuncOf(func(_ js.Value, args []js.Value) any { return given("Uint8Array", assets.Font(args[0].Int())) }))
+	})
+	set("font", func(args []js.Value) any { return given("Uint8Array", assets.Font(args[0].Int())) })
 	return object
 }
 
@@ -138,15 +157,6 @@ func given(kind string, b []byte) js.Value {
 	array := js.Global().Get(kind).New(len(b))
 	js.CopyBytesToJS(array, b)
 	return array
-}
-
-// slides returns what is shown as pictures: their pixels, width and height.
-func (p *page) slides() js.Value {
-	var all []any
-	for _, slide := range output.Slides(p.navigator.Session(), p.palette) {
-		all = append(all, pixelsOf(slide))
-	}
-	return js.ValueOf(all)
 }
 
 // pixelsOf returns a picture as its pixels, width and height, or null.
@@ -285,49 +295,15 @@ func (p *page) call(text string) (answer string) {
 		}
 	}()
 	allowForFile(len(text))
-	if p.arrange(text) {
-		return "{}"
-	}
 	reply := p.navigator.Ask([]byte(text))
+	if palette := p.navigator.Palette; palette != p.palette {
+		p.palette = palette
+		p.picture.paintWith(palette)
+	}
 	if !p.navigator.KeptPicture() {
 		p.wake()
 	}
 	return encode(reply)
-}
-
-// place is a part of the canvas, in the pixels of the drawing.
-type place struct{ X, Y, W, H float32 }
-
-// arrange does what concerns the picture alone, and reports whether that was asked for.
-func (p *page) arrange(text string) bool {
-	var x struct {
-		Type   string  `json:"type"`
-		Width  float64 `json:"width"`
-		Height float64 `json:"height"`
-		Ratio  float64 `json:"ratio"`
-		Screen float32 `json:"screen"`
-		Theme  string  `json:"theme"`
-		Stage  place   `json:"stage"`
-		Lanes  place   `json:"lanes"`
-	}
-	if json.Unmarshal([]byte(text), &x) != nil {
-		return false
-	}
-	switch {
-	case x.Type == "size" && x.Width > 0 && x.Height > 0 && x.Ratio > 0:
-		lanes := draw.Box(x.Lanes.X, x.Lanes.Y, x.Lanes.W, x.Lanes.H)
-		p.navigator.Arrange(draw.Point{X: x.Stage.W, Y: x.Stage.H}, lanes, x.Screen*view.RoomLabel)
-		p.picture.resize(x.Width, x.Height, x.Ratio)
-	case x.Type == "theme":
-		if palette, known := assets.Theme(x.Theme); known {
-			p.palette = palette
-			p.picture.paintWith(palette)
-		}
-	default:
-		return false
-	}
-	p.wake()
-	return true
 }
 
 // wake tells the page that the stage must be drawn again. The page decides when.

@@ -16,13 +16,17 @@ import (
 	"tabletop/wasm/internal/sandbox"
 )
 
+// beforeOpening answers the queries of the pointer, which may move over the stage while the first logs are being read.
+var beforeOpening = map[string]string{"hit": "{}", "laneMessage": "0", "split": `""`, "scrubbed": "null", "timelineTime": "0"}
+
+func point(args []js.Value) draw.Point {
+	return draw.Point{X: float32(args[0].Float()), Y: float32(args[1].Float())}
+}
+
 // addQueries adds the functions that return JSON to the page's controls.
 func (p *page) addQueries(object js.Value) {
 	n, s := p.navigator, p.navigator.Session
 	d := func() *display.Display { return s().Display }
-	point := func(args []js.Value) draw.Point {
-		return draw.Point{X: float32(args[0].Float()), Y: float32(args[1].Float())}
-	}
 	for name, query := range map[string]func(args []js.Value) any{
 		"hit":          func(args []js.Value) any { return d().Hit(point(args).X, point(args).Y) },
 		"laneMessage":  func(args []js.Value) any { return d().LaneMessage(point(args).X, point(args).Y) },
@@ -82,6 +86,9 @@ func (p *page) addQueries(object js.Value) {
 	} {
 		object.Set(name, js.FuncOf(func(_ js.Value, args []js.Value) any {
 			defer p.recover()
+			if empty, known := beforeOpening[name]; known && s() == nil {
+				return empty
+			}
 			return encode(query(args))
 		}))
 	}

@@ -529,6 +529,7 @@ export type Intent = { animate?: boolean } & (
   | { type: "step"; unit?: string }
   | { type: "stop" }
   | { type: "summary"; step?: number }
+  | { type: "theme"; theme?: string }
   | { type: "try"; variant?: string }
   | { type: "undo" }
   | { type: "unit"; unit?: string }
@@ -918,6 +919,7 @@ export interface RaceDiagram {
 export interface Reached {
   stop: number;
   done: boolean;
+  ends: boolean;
 }
 
 export interface Rebuilt {

@@ -64,7 +64,7 @@ func newTable() map[string]Request {
 	add(KeepsScreen, "", map[string]Intent{
 		"stop": Stop{}, "speed": Speed{}, "faster": Faster{}, "slower": Slower{}, "select": Select{}, "belief": Belief{},
 		"point": Point{}, "hint": Hint{}, "motion": Motion{}, "layout": Layout{}, "offer": Offer{}, "course": Course{},
-		"keep-logs": KeepLogs{}, "list-changes": ListChanges{}, "counted": Counted{},
+		"keep-logs": KeepLogs{}, "list-changes": ListChanges{}, "counted": Counted{}, "theme": Theme{},
 	})
 	add(Moves, InLesson, map[string]Intent{
 		"guess": Guess{}, "attempt": Attempt{}, "solve": Solve{}, "decide": Decide{}, "order": Order{}, "try": Try{},

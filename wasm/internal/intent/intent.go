@@ -223,6 +223,9 @@ type (
 	Motion struct {
 		Reduced bool `json:"reduced"`
 	}
+	Theme struct {
+		Name string `json:"theme"`
+	}
 	Layout struct {
 		Name   string `json:"text"` // "present", "embed" or ""
 		InDeck bool   `json:"on"`

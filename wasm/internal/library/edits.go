@@ -1,6 +1,7 @@
 package library
 
 import (
+	"cmp"
 	"slices"
 
 	"tabletop/engine/trace"
@@ -69,62 +70,84 @@ func (e *Edits) Carry(hashes []string, to *runs.Capture) (unplaced []protocol.Ed
 			continue
 		}
 		old.carried = true
-		stories := to.StoriesLike(old.key, old.times[0], old.times[len(old.times)-1])
+		unplaced = append(unplaced, e.carry(old, old.successorIn(to))...)
+	}
+	return unplaced
+}
+
+// successorIn returns the story of other logs that has the most events of this one, or nil if none has any. All edits go
+// to that one, because they are saved together.
+func (old *edited) successorIn(logs *runs.Capture) (best *runs.Imported) {
+	most := 0
+	for _, r := range logs.StoriesLike(old.key, old.times[0], old.times[len(old.times)-1]) {
+		shared := 0
 		for i, original := range old.original {
-			k := slices.IndexFunc(old.lesson.Stops, func(stop trace.Stop) bool { return stop.Event == original.Event })
-			if k < 0 {
-				e.carryStop(original, old.times[i], nil, stories)
-				continue
+			isSame := func(stop trace.Stop) bool { return old.tellsSameEvent(i, r, stop) }
+			if !isFirstOrLast(original) && slices.ContainsFunc(r.Original.Stops, isSame) {
+				shared++
 			}
-			stop := old.lesson.Stops[k]
-			if hasText := stop.Reworded || stop.Remark != ""; hasText && !e.carryStop(original, old.times[i], &stop, stories) {
-				edit := protocol.Edit{Clock: trace.TimeOfDay(old.times[i])[:len("15:04:05.000")], Remark: stop.Remark}
-				if stop.Reworded {
-					edit.Caption = stop.Caption
-				}
-				unplaced = append(unplaced, edit)
-			}
+		}
+		if shared > most {
+			best, most = r, shared
+		}
+	}
+	return best
+}
+
+// carry gives the edits of a story to its successor r, which may be nil, and returns the texts that find no stop there.
+func (e *Edits) carry(old *edited, r *runs.Imported) (unplaced []protocol.Edit) {
+	var lesson trace.Lesson
+	if r != nil {
+		lesson = *e.Apply(r).Trace.Header.Lesson
+		lesson.Stops = slices.Clone(lesson.Stops)
+	}
+	for i, original := range old.original {
+		var own trace.Stop
+		kept := slices.IndexFunc(old.lesson.Stops, func(stop trace.Stop) bool { return stop.Event == original.Event })
+		if kept >= 0 {
+			own = old.lesson.Stops[kept]
+		}
+		same := slices.IndexFunc(lesson.Stops, func(stop trace.Stop) bool { return !hasText(stop) && old.tellsSameEvent(i, r, stop) })
+		switch {
+		case kept < 0 && same >= 0 && len(lesson.Stops) > 1:
+			lesson.Stops = slices.Delete(lesson.Stops, same, same+1)
+			e.Keep(r, &lesson)
+		case hasText(own) && same >= 0:
+			stop := &lesson.Stops[same]
+			stop.Caption, stop.Reworded, stop.Remark = cmp.Or(ownCaption(own), stop.Caption), own.Reworded, own.Remark
+			e.Keep(r, &lesson)
+		case hasText(own):
+			clock := trace.TimeOfDay(old.times[i])[:len("15:04:05.000")]
+			unplaced = append(unplaced, protocol.Edit{Clock: clock, Caption: ownCaption(own), Remark: own.Remark})
 		}
 	}
 	return unplaced
 }
 
-// carryStop gives the user's texts to the stop of some stories that is the same as an original one, and reports whether
-// there is such a stop. With nil it drops that stop.
-func (e *Edits) carryStop(original trace.Stop, at int64, texts *trace.Stop, stories []*runs.Imported) bool {
-	for _, r := range stories {
-		lesson := *e.Apply(r).Trace.Header.Lesson
-		i := slices.IndexFunc(lesson.Stops, func(stop trace.Stop) bool {
-			return !stop.Reworded && stop.Remark == "" && isSameStop(original, stop, r.WallTimeOf(stop)-at)
-		})
-		if i < 0 || texts == nil && len(lesson.Stops) == 1 {
-			continue
-		}
-		lesson.Stops = slices.Clone(lesson.Stops)
-		if texts == nil {
-			lesson.Stops = slices.Delete(lesson.Stops, i, i+1)
-		} else {
-			stop := &lesson.Stops[i]
-			stop.Remark, stop.Reworded = texts.Remark, texts.Reworded
-			if texts.Reworded {
-				stop.Caption = texts.Caption
-			}
-		}
-		e.Keep(r, &lesson)
-		return true
-	}
-	return false
-}
-
-// isSameStop reports whether two stops, which are so many microseconds apart, tell of the same thing. Another log may
+// tellsSameEvent reports whether a stop of the story r is the same as the original stop with the index i. Another log may
 // change a stop's sentence, and the correction of clocks its time, but not the lines that it quotes.
-func isSameStop(a, b trace.Stop, apart int64) bool {
+func (old *edited) tellsSameEvent(i int, r *runs.Imported, stop trace.Stop) bool {
 	const clockTolerance = 500_000
-	if a.Turn == nil || b.Turn == nil || a.Turn.Phase != b.Turn.Phase {
+	original, apart := old.original[i], r.WallTimeOf(stop)-old.times[i]
+	if original.Turn == nil || stop.Turn == nil || original.Turn.Phase != stop.Turn.Phase {
 		return false
 	}
-	quotesSame := len(a.Turn.Lines) > 0 &&
-		slices.ContainsFunc(b.Turn.Lines, func(line trace.LogLine) bool { return line.Text == a.Turn.Lines[0].Text })
-	isFirstOrLast := a.Turn.Phase == trace.PhaseBefore || a.Turn.Phase == trace.PhaseEnd // These tell of no event.
-	return quotesSame || (isFirstOrLast || a.Caption == b.Caption) && max(apart, -apart) <= clockTolerance
+	quotesSame := len(original.Turn.Lines) > 0 &&
+		slices.ContainsFunc(stop.Turn.Lines, func(line trace.LogLine) bool { return line.Text == original.Turn.Lines[0].Text })
+	// If the incident now begins or ends at another time, a sentence about the state at that stop may no longer be true.
+	return quotesSame || (isFirstOrLast(original) || original.Caption == stop.Caption) && max(apart, -apart) <= clockTolerance
+}
+
+// isFirstOrLast reports whether a stop shows the state before or after its incident. Every story has such stops.
+func isFirstOrLast(stop trace.Stop) bool {
+	return stop.Turn != nil && (stop.Turn.Phase == trace.PhaseBefore || stop.Turn.Phase == trace.PhaseEnd)
+}
+
+func hasText(stop trace.Stop) bool { return stop.Reworded || stop.Remark != "" }
+
+func ownCaption(stop trace.Stop) string {
+	if stop.Reworded {
+		return stop.Caption
+	}
+	return ""
 }

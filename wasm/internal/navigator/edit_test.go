@@ -169,9 +169,11 @@ func TestANameLeavesTheFileWithTheStopsThatHaveIt(t *testing.T) {
 
 func TestAddingALogKeepsEachEditOrOffersIt(t *testing.T) {
 	kept, offered := 0, 0
-	for scene, missing := range map[string]string{
-		"etcd-slow-disk-recorded": "m2.log", "etcd-rejoin-recorded": "m1.log", "kudu-3266-recorded": "m1.log",
+	for _, c := range [][2]string{
+		{"etcd-slow-disk-recorded", "m2.log"}, {"etcd-rejoin-recorded", "m1.log"},
+		{"kudu-3266-recorded", "m1.log"}, {"kudu-3266-recorded", "m2.log"}, {"kudu-3266-recorded", "m3.log"},
 	} {
+		scene, missing := c[0], c[1]
 		var some []source.File
 		for _, f := range recorded.Files(scene) {
 			if path.Base(f.Name) != missing {
@@ -188,6 +190,7 @@ func TestAddingALogKeepsEachEditOrOffersIt(t *testing.T) {
 
 		reply := n.Do(script{Type: "open", Logs: read(t, n, scene), EditsOf: []string{n.ShortState().TraceHash}})
 		var found []string
+		incidents := map[int]bool{}
 		for _, edit := range reply.Unplaced {
 			assert.Equal(t, "A note.", edit.Remark)
 			found, offered = append(found, edit.Caption), offered+1
@@ -196,12 +199,14 @@ func TestAddingALogKeepsEachEditOrOffersIt(t *testing.T) {
 			for _, stop := range n.Lesson().Stops {
 				if stop.Reworded {
 					assert.Equal(t, "A note.", stop.Remark)
+					incidents[number] = true
 					found, kept = append(found, stop.Caption), kept+1
 				}
 			}
 		}
 		assert.ElementsMatch(t, written, found, scene)
-		assert.True(t, n.Page.Library.Edits.Unsaved())
+		assert.LessOrEqual(t, len(incidents), 1, "the edits of one incident stay together, because they are saved together")
+		assert.Equal(t, len(incidents) > 0, n.Page.Library.Edits.Unsaved())
 	}
 	assert.Positive(t, kept)
 	assert.Positive(t, offered)

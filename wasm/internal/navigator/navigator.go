@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 
+	"tabletop/assets"
 	"tabletop/internal/teaching/course"
 	"tabletop/render/draw"
 	"tabletop/wasm/internal/activity"
@@ -25,6 +26,7 @@ import (
 // Navigator carries out intents. One that fails changes nothing.
 type Navigator struct {
 	Page    activity.Page
+	Palette assets.Palette
 	current activity.Activity // nil until something is opened
 	stage   activity.Stage    // what current shows
 	talk    talk.Talk
@@ -33,8 +35,8 @@ type Navigator struct {
 	theme   string // the theme that the address has asked for
 
 	// These are the places to which the user may return.
-	sandboxes     map[string]place.Place // where each sandbox was left, by its id
-	beforeDetails *place.Place           // the screen that the switch to Details has closed, until the user moves on
+	sandboxes     map[sandboxKey]place.Place
+	beforeDetails *place.Place // the screen that the switch to Details has closed, until the user moves on
 	lastStop      *protocol.LastStop
 
 	reply       protocol.Reply // the reply to the intent that is being carried out
@@ -44,7 +46,7 @@ type Navigator struct {
 
 // New returns a navigator in the Learn layout, with nothing open.
 func New() *Navigator {
-	n := &Navigator{sandboxes: map[string]place.Place{}}
+	n := &Navigator{Palette: assets.Dark(), sandboxes: map[sandboxKey]place.Place{}}
 	n.Page = activity.Page{Counter: seedcache.Counter{}, Prepared: runs.Prepared{}, Fixes: map[string][]string{}}
 	n.Page.Library, n.Page.Room.Size = library.New(), draw.Point{X: 860, Y: 568}
 	n.talk = talk.Talk{Layout: &n.Page.Layout, Left: map[int]place.Place{}}
@@ -128,6 +130,11 @@ func (n *Navigator) dispatch(r intent.Request) (activity.Activity, error) {
 		return n.chooseLayout(x)
 	case intent.Motion:
 		n.Page.Room.ReducedMotion = x.Reduced
+		return n.current, nil
+	case intent.Theme:
+		if palette, known := assets.Theme(x.Name); known {
+			n.Palette = palette
+		}
 		return n.current, nil
 	case intent.Offer:
 		return n.current, n.offer(x)
@@ -261,6 +268,7 @@ func (n *Navigator) chooseCourse(x intent.Course) error {
 		return fmt.Errorf("course: %w", err)
 	}
 	n.lessons, n.talk.Packed, n.talk.Left = x.Lessons, packed, map[int]place.Place{}
+	clear(n.sandboxes)
 	n.readCourse()
 	return nil
 }

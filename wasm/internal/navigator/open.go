@@ -91,13 +91,11 @@ func (n *Navigator) open(x intent.Open) (activity.Activity, error) {
 		if part := n.talk.First(x.Scene); part > 0 && len(x.Settings) == 0 {
 			x.Settings = intent.Words(n.talk.Parts[part-1].Settings)
 		}
-		n.keepSandbox()
-		if left, wasLeft := n.sandboxes[x.Scene]; wasLeft {
-			if a, err := n.resume(left, x.Opening, false); err == nil { // The sandbox's file may have changed meanwhile.
-				return a, nil
-			}
+		p := place.Place{Open: x.Opening}
+		if n.isSandbox(x.Scene) && n.isSandbox(n.stage.Part.Entry().Lesson) { // The switch does not leave the talk's slide.
+			p.Choice.Part = n.stage.Part.Choice.Part
 		}
-		return n.resume(place.Place{Open: x.Opening}, x.Opening, false)
+		return n.resume(p, false)
 	}
 	a, err := n.start(place.Place{Open: x.Opening})
 	if err != nil {
@@ -109,30 +107,49 @@ func (n *Navigator) open(x intent.Open) (activity.Activity, error) {
 	return a, nil
 }
 
-// resume opens a place. If that is in a sandbox, which was first opened as fresh, the sandbox plays.
-func (n *Navigator) resume(p place.Place, fresh intent.Opening, isNewSlide bool) (activity.Activity, error) {
-	a, err := n.start(p)
-	if s, ok := a.(sandbox.Sandbox); ok && s.IsFree() {
-		return s.Start(fresh, isNewSlide)
-	}
-	return a, err
+// sandboxKey identifies a sandbox whose place is kept. Two slides of a talk have runs of their own.
+type sandboxKey struct {
+	scene string
+	part  int
 }
 
-// keepSandbox remembers the place in a sandbox that is about to be left. Two slides of a talk have runs of their own.
+// isSandbox reports whether a scene is a sandbox, and no challenge.
+func (n *Navigator) isSandbox(scene string) bool {
+	sc, err := n.Page.Library.Find(scene)
+	return err == nil && sc.Sandbox && sc.Challenge == nil
+}
+
+// keepSandbox remembers the place in a sandbox that is about to be left.
 func (n *Navigator) keepSandbox() {
-	s, ok := n.current.(sandbox.Sandbox)
-	switch {
-	case !ok || !s.IsFree():
-	case s.Part.Choice.Part > 0:
-		n.talk.Left[s.Part.Choice.Part] = s.Place()
-	default:
-		n.sandboxes[s.Scene().ID] = s.Place()
+	if s, ok := n.current.(sandbox.Sandbox); ok && n.isSandbox(s.Scene().ID) {
+		n.sandboxes[sandboxKey{s.Scene().ID, s.Part.Choice.Part}] = s.Place()
 	}
+}
+
+// resume is like start, but plays a sandbox, from where it was left.
+func (n *Navigator) resume(p place.Place, isSlide bool) (a activity.Activity, err error) {
+	n.keepSandbox()
+	left, wasLeft := n.sandboxes[sandboxKey{p.Open.Scene, p.Choice.Part}]
+	if wasLeft {
+		a, err = n.start(left)
+	}
+	if !wasLeft || err != nil { // The sandbox's file may have changed meanwhile.
+		a, err = n.start(p)
+	}
+	if s, ok := a.(sandbox.Sandbox); ok && n.isSandbox(s.Scene().ID) {
+		return s.Start(p.Open, isSlide && !wasLeft)
+	}
+	return a, err
 }
 
 func (n *Navigator) follow(x intent.Address) (activity.Activity, error) {
 	p, _ := place.Parse(x.Fragment) // Link has already reported the problems.
 	p.Open.Files, p.Open.Logs = x.Files, x.Logs
+	// The front page's link to a sandbox does what the header's button does.
+	if scene := p.Open.Scene; n.stage.Screen == screen.Front && x.Fragment == "#scene="+scene && n.isSandbox(scene) {
+		p.Choice = n.talk.Locate(scene, p.Choice, n.isSandbox)
+		return n.resume(p, false)
+	}
 	a, err := n.openAt(p)
 	// The run itself is worth showing even if what the user has done in it no longer fits.
 	if o, failure := &p.Open, err; err != nil && (o.HasActions() || o.Beside != "" || o.Show != "") {
@@ -166,7 +183,7 @@ func (n *Navigator) openAt(p place.Place) (activity.Activity, error) {
 			p.Open.Variant = ""
 		}
 	}
-	p.Choice = n.talk.Locate(p.Open.Scene, p.Choice)
+	p.Choice = n.talk.Locate(p.Open.Scene, p.Choice, n.isSandbox)
 	a, err := n.start(p)
 	if err == nil && p.Seek == nil && p.Open.Until == "" {
 		sandbox.AwaitFirstLeader(a.Stage().Session)
@@ -199,12 +216,9 @@ func (n *Navigator) enter(number int, p place.Place, atEnd bool) (activity.Activ
 	if err != nil {
 		return nil, err
 	}
-	n.keepSandbox()
 	left, wasLeft := n.talk.Left[number]
-	sc, _ := n.Page.Library.Find(fresh.Scene)
-	wasLeft = wasLeft && (atEnd || sc != nil && sc.Sandbox && sc.Challenge == nil)
-	if wasLeft {
-		p = left
+	if atEnd && wasLeft && !n.isSandbox(fresh.Scene) {
+		p, atEnd = left, false
 	}
 	p.Choice.Part = number
 	if p.Open.Scene == "" {
@@ -222,10 +236,10 @@ func (n *Navigator) enter(number int, p place.Place, atEnd bool) (activity.Activ
 		n.reply.Follow = p.String()
 		return n.underneath(intent.Opening{})
 	}
-	a, err := n.resume(p, fresh, !wasLeft)
+	a, err := n.resume(p, true)
 	if ending, ok := a.(interface {
 		ToEnd() (activity.Activity, error)
-	}); ok && atEnd && !wasLeft {
+	}); ok && atEnd {
 		return ending.ToEnd()
 	}
 	return a, err

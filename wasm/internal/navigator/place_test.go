@@ -166,7 +166,9 @@ func TestALessonIsDoneOnlyOnceItsFailureHasBeenSeen(t *testing.T) {
 	for do(t, n, next); n.ShortState().Step < n.ShortState().Steps; do(t, n, next) {
 		assert.False(t, n.View().Reached.Done)
 	}
-	assert.True(t, n.View().Reached.Done)
+	assert.Equal(t, &protocol.Reached{Stop: 11, Done: true}, n.View().Reached, "the race and the cures are left")
+	do(t, n, script{Type: "screen", Screen: "remember"})
+	assert.True(t, n.View().Reached.Ends)
 
 	withoutFailure, cured := learning(t, "raft-replication"), learning(t, "kudu-3266&variant=read-index")
 	for _, n := range []*Navigator{withoutFailure, cured} {
@@ -223,4 +225,13 @@ func TestASpeakerReturnsToTheStopAfterTheAudiencesChoice(t *testing.T) {
 		follow(t, n, n.View().LastStop.Address, nil)
 		assert.Equal(t, chosen, wordsShown(n), improvisation[0].Type)
 	}
+}
+
+func TestTheFrontPageLeadsBackToASandboxThatWasLeft(t *testing.T) {
+	n := learning(t, "kudu-live")
+	do(t, n, script{Type: "act", Text: "crash M1"}, script{Type: "screen", Screen: "front"})
+	follow(t, n, "#scene=kudu-live", nil)
+	assert.Equal(t, "crashed", processOf(n, "M1"))
+	follow(t, n, "#scene=kudu-live", nil)
+	assert.Equal(t, "running", processOf(n, "M1"), "any other link opens what it names")
 }

@@ -265,3 +265,18 @@ func TestAnEmbeddedTalkGoesOnAfterAReloadAtACard(t *testing.T) {
 	view := withCourse(t, talk, "embed", n.Place().String()).View()
 	assert.Equal(t, []any{2, true, true}, []any{view.Talk.Part, view.Step, view.Back})
 }
+
+func TestSwitchingTheSystemOnASandboxsSlideStaysInTheTalk(t *testing.T) {
+	const talk = "version 4\nlesson sandbox-etcd set=member-count:5\ncard Bye\n"
+	n := withCourse(t, talk, "present", "#part=1")
+	do(t, n, script{Type: "act", Text: "crash B"})
+	broken := n.Lesson().Do
+	do(t, n, script{Type: "open", Scene: "kudu-live", On: true})
+	for _, page := range []*Navigator{n, withCourse(t, talk, "present", n.Place().String())} {
+		assert.Equal(t, []any{"kudu-live", 1, true}, []any{page.State().Scene, page.View().Talk.Part, page.View().Talk.Crosses})
+	}
+	do(t, n, script{Type: "open", Scene: "sandbox-etcd", On: true})
+	assert.Equal(t, broken, n.Lesson().Do)
+	do(t, n, script{Type: "new-cluster"})
+	assert.Equal(t, "5", n.State().Settings["member-count"])
+}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"image"
+	"slices"
 
 	"tabletop/assets"
 	"tabletop/render/draw"
@@ -40,7 +41,7 @@ func (n *Navigator) ShortState() protocol.State {
 // View returns what the page needs besides the state to render the screen.
 func (n *Navigator) View() protocol.View {
 	s := n.Session()
-	step, _ := n.move(1, "")
+	step, crosses := n.move(1, "")
 	back, _ := n.move(-1, "")
 	out := protocol.View{
 		Learn: s.Learning(), Switchable: !s.NeedsDetails(),
@@ -53,6 +54,9 @@ func (n *Navigator) View() protocol.View {
 		Unasked: []int{}, Guesses: map[int]int{}, Checks: []protocol.DrillCheck{},
 	}
 	n.current.View(&out)
+	if closing := slices.Index(out.Progress.After, screen.Remember); out.Reached != nil {
+		out.Reached.Ends = step.Do == nil || crosses || closing >= 0 && out.Progress.At > out.Progress.Stops+closing
+	}
 	if len(n.talk.Parts) == 0 {
 		out.Talk = nil
 	} else {

@@ -11,6 +11,7 @@ import (
 	"tabletop/scenes"
 	"tabletop/wasm/internal/display"
 	"tabletop/wasm/internal/intent"
+	"tabletop/wasm/internal/library"
 	"tabletop/wasm/internal/session"
 )
 
@@ -75,15 +76,15 @@ func Handout(s *session.Session) string {
 
 // LessonPicture draws the decisive stop of a lesson, at a width in pixels. It returns nil for a scene that has no such
 // stop.
-func LessonPicture(s *session.Session, id string, width float32, p assets.Palette) *image.RGBA {
-	sc, err := s.Library.Find(id)
+func LessonPicture(l library.Library, id string, width float32, p assets.Palette) *image.RGBA {
+	sc, err := l.Find(id)
 	if err != nil {
 		return nil
 	}
 	if sc.Sandbox || sc.IsDrill() || sc.Kind == scenes.Recorded {
 		return nil
 	}
-	shared := &session.Shared{Library: s.Library, Room: display.Room{Size: lessonPictureSize}}
+	shared := &session.Shared{Library: l, Room: display.Room{Size: lessonPictureSize}}
 	aside, err := session.Open(shared, intent.Opening{Scene: id, Variant: sc.Opens}, nil)
 	if err != nil {
 		return nil

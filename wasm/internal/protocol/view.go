@@ -69,6 +69,7 @@ type Reached struct {
 	Stop int `json:"stop"` // the number of the last stop reached
 	// Done is never set for a challenge or a drill, because a link may open somebody else's solution.
 	Done bool `json:"done"`
+	Ends bool `json:"ends"` // whether the closing card is reached, or nothing follows
 }
 
 // LogsPanel is what the page shows around the picture of logs.

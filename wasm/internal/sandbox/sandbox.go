@@ -53,12 +53,6 @@ func (s Sandbox) At(p place.Place) (activity.Activity, error) {
 	return s, err
 }
 
-// IsFree reports whether the run is a sandbox that is no challenge.
-func (s Sandbox) IsFree() bool {
-	_, err := freeRun(s.Session)
-	return err == nil
-}
-
 // Start plays a sandbox that has just been opened, perhaps where it was left. A new cluster will be that of fresh.
 //
 // As the slide of a talk, those sandboxes that the page's switch offers begin with a workload, as they do there, so that

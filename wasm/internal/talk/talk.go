@@ -22,7 +22,7 @@ import (
 type Talk struct {
 	course.Packed
 	Layout *screen.Layout
-	Left   map[int]place.Place // where each part was left, by its number
+	Left   map[int]place.Place // where Step has left each part, by its number
 	// onlyPart says that the address selects a single part. In an embedded page, Step and Back stay in it.
 	onlyPart bool
 }
@@ -55,9 +55,11 @@ func (t *Talk) Select(p place.Place) int {
 	return number
 }
 
-// Locate corrects the part that a link to a scene names. In a talk, a link without one means the scene's first part.
-func (t *Talk) Locate(scene string, c place.Choice) place.Choice {
-	if c.Part == 0 || c.Part > len(t.Parts) || t.Parts[c.Part-1].Lesson != scene {
+// Locate corrects the part that a link to a scene names. In a talk, a link without one means the scene's first part. On a
+// sandbox's slide, the speaker may have switched to another sandbox.
+func (t *Talk) Locate(scene string, c place.Choice, isSandbox func(scene string) bool) place.Choice {
+	fits := func(part course.Part) bool { return part.Lesson == scene || isSandbox(part.Lesson) && isSandbox(scene) }
+	if c.Part == 0 || c.Part > len(t.Parts) || !fits(t.Parts[c.Part-1]) {
 		c.Part = 0
 	}
 	if c.Part == 0 && t.Talk && c.Stops == nil && !t.Layout.Embed {

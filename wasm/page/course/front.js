@@ -111,10 +111,11 @@ export class Front {
     element("done").textContent = begun && lessons.length ? `${done} of ${lessons.length} done.` : "";
     element("forget").hidden = !begun && !this.progress.lessons.has(tourID);
 
-    // Continue prefers the last lesson opened, even outside the course, then the lessons after it, and then skipped
-    // ones.
+    // Continue prefers the last lesson opened, even outside the course or if only its cures are left. Then it takes the
+    // lessons after it, and then skipped ones.
     const last = all.filter((card) => idOf(card) === this.progress.last);
-    const next = [...last, ...course.slice(course.indexOf(last[0]) + 1), ...course].find((card) => !reached(card).done);
+    const next = last.find((card) => reached(card).place) ??
+      [...last, ...course.slice(course.indexOf(last[0]) + 1), ...course].find((card) => !reached(card).done);
     const toured = this.progress.lessons.get(tourID);
     const isNew = !begun && next?.dataset.scene === "keeping-copies";
     const offersTour = !element("lesson-list").dataset.own && !toured?.done && (isNew || this.progress.last === tourID);
@@ -176,7 +177,8 @@ export class Front {
     const isNew = this.noted !== place;
     this.noted = place;
     if (!this.record || !isNew) return;
-    const { id, stop, done, isOwnFile } = this.record;
-    this.progress.note(id, { stop, done, place: isOwnFile ? undefined : place });
+    const { id, stop, done, ends, isOwnFile } = this.record;
+    const isFinished = ends && (done || this.progress.lessons.get(id)?.done);
+    this.progress.note(id, { stop, done, place: isOwnFile || isFinished ? undefined : place });
   }
 }

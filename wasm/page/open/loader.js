@@ -73,7 +73,9 @@ export class Loader {
         }
         await this.show({ type: "open", logs: await this.readLogs(files) });
         if (left) {
-          this.toast.say(`Put aside: ${left.name}.`, { name: "Read both together", run: () => this.join(left.files, files, leftHash) });
+          const edits = this.simulator.query("unsavedEdits") ? " The browser's Back returns to your edits." : "";
+          const join = () => this.join(left.files, files, leftHash);
+          this.toast.say(`Put aside: ${left.name}.${edits}`, { name: "Read both together", run: join });
         }
         return;
       }

@@ -253,7 +253,7 @@ export class Presenter {
     if (talk?.crosses) return [el("small", {}, "Next"), el("h2", {}, talk.outline[talk.part]), renewal && el("p", {}, renewal)];
     if (renewal) return [el("small", {}, "Improvising"), el("h2", {}, renewal)];
     return [el("small", {}, "Improvising"),
-      place && el("h2", {}, `Page Up or Backspace returns to stop ${place.step} of “${place.title}”.`)];
+      place && el("h2", {}, `Backspace returns to stop ${place.step} of “${place.title}”.`)];
   }
 
   /**

@@ -73,14 +73,11 @@ export class Stage {
     const scale = (this.scale = magnified(this.box.getBoundingClientRect()));
     const place = (/** @type {HTMLElement} */ part) => {
       const { x, y, width, height } = part.getBoundingClientRect();
-      return { x: (x - canvas.x) / scale, y: (y - canvas.y) / scale, w: width / scale, h: height / scale };
+      return [x - canvas.x, y - canvas.y, width, height].map((length) => length / scale);
     };
-    const size = {
-      type: "size", width: canvas.width / scale, height: canvas.height / scale, ratio: scale * (window.devicePixelRatio || 1),
-      screen: currentLayout() === "present" ? innerHeight / scale : 0,
-      stage: place(this.box), lanes: place(learning() ? element("timeline-track") : this.lanes.box),
-    };
-    this.simulator.go.call(JSON.stringify(size)); // This is no intent: it changes only the picture.
+    const screenHeight = currentLayout() === "present" ? innerHeight / scale : 0;
+    this.simulator.go.resize(canvas.width / scale, canvas.height / scale, scale * (window.devicePixelRatio || 1), screenHeight,
+      ...place(this.box), ...place(learning() ? element("timeline-track") : this.lanes.box));
   }
 
   /** @param {{clientX: number, clientY: number}} point */
