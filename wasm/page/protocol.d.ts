@@ -316,6 +316,7 @@ export interface Edit {
   clock: string;
   caption: string;
   remark: string;
+  dropped: boolean;
 }
 
 export interface Editing {

@@ -153,8 +153,6 @@ func (a Attempt) Handle(r intent.Request) (activity.Activity, error) {
 		if a.isAtVerdict() {
 			return a.original, nil
 		}
-	case intent.Learn:
-		return a, nil
 	case intent.Guess:
 		err := a.original.takeGuess(x)
 		a.guesses = a.original.guesses
@@ -185,7 +183,12 @@ func (a Attempt) Place() place.Place {
 	return p
 }
 
-func (a Attempt) Stage() activity.Stage { return a.StageOf(screen.Stop) }
+// Stage is only for Learn. Details would show the learner's run as a lesson of its own, with other stops and an early end.
+func (a Attempt) Stage() activity.Stage {
+	stage := a.StageOf(screen.Stop)
+	stage.OnlyLearn = true
+	return stage
+}
 
 func (a Attempt) State(out *protocol.State) {
 	if own := a.verdict.Attempt; a.isAtVerdict() {
@@ -194,11 +197,9 @@ func (a Attempt) State(out *protocol.State) {
 }
 
 func (a Attempt) View(out *protocol.View) {
-	if a.isAtVerdict() {
-		a.original.View(out)
+	a.original.View(out)
+	if a.isAtVerdict() || a.Transport.Moving() { // The lesson's own player is at rest, and would ask too early.
 		out.Prompt, out.Decision = nil, nil
-	} else {
-		a.Lesson.View(out)
 	}
 	out.Returns = a.nextOwnStop() == 0 && (a.isAtVerdict() || a.Player.StopInSight() < a.PathEnd(a.run))
 }

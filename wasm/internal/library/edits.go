@@ -63,7 +63,7 @@ func (e *Edits) Unsaved() bool {
 }
 
 // Carry moves the edits of the logs with some trace hashes to the same stops of the logs that replace them. It returns
-// the texts for which there is no such stop.
+// the edits for which there is no such stop.
 func (e *Edits) Carry(hashes []string, to *runs.Capture) (unplaced []protocol.Edit) {
 	for _, old := range slices.Clone(e.all) {
 		if !slices.Contains(hashes, old.key.Hash) || old.carried || old.key.Hash == to.Hash {
@@ -94,11 +94,14 @@ func (old *edited) successorIn(logs *runs.Capture) (best *runs.Imported) {
 	return best
 }
 
-// carry gives the edits of a story to its successor r, which may be nil, and returns the texts that find no stop there.
+// carry gives the edits of a story to its successor r, which may be nil, and returns those that find no stop there.
 func (e *Edits) carry(old *edited, r *runs.Imported) (unplaced []protocol.Edit) {
 	var lesson trace.Lesson
 	if r != nil {
-		lesson = *e.Apply(r).Trace.Header.Lesson
+		lesson = *r.Original
+		if own := e.of(r); own != nil && !own.carried { // Edits that have moved on come back in their latest form.
+			lesson = *own.lesson
+		}
 		lesson.Stops = slices.Clone(lesson.Stops)
 	}
 	for i, original := range old.original {
@@ -116,9 +119,9 @@ func (e *Edits) carry(old *edited, r *runs.Imported) (unplaced []protocol.Edit) 
 			stop := &lesson.Stops[same]
 			stop.Caption, stop.Reworded, stop.Remark = cmp.Or(ownCaption(own), stop.Caption), own.Reworded, own.Remark
 			e.Keep(r, &lesson)
-		case hasText(own):
+		case hasText(own) || kept < 0:
 			clock := trace.TimeOfDay(old.times[i])[:len("15:04:05.000")]
-			unplaced = append(unplaced, protocol.Edit{Clock: clock, Caption: ownCaption(own), Remark: own.Remark})
+			unplaced = append(unplaced, protocol.Edit{Clock: clock, Caption: ownCaption(own), Remark: own.Remark, Dropped: kept < 0})
 		}
 	}
 	return unplaced

@@ -28,6 +28,7 @@ func TestAnotherMoveThatReachesTheGoalGoesOnWithTheLesson(t *testing.T) {
 	assert.Nil(t, n.ShortState().Attempt)
 	assert.Equal(t, "B is elected in term 2. A still believes that it leads.", n.State().Caption)
 	assert.Equal(t, "running", n.State().Nodes[0].Process, "A is cut off, and not paused")
+	assert.Equal(t, []int{11, 11}, []int{n.View().Numbered, n.View().Progress.Stops}, "the lesson keeps its count of stops")
 
 	// The next stop asks to wake A.
 	assert.True(t, n.View().Returns)
@@ -217,9 +218,8 @@ func TestLeavingTheLearnersRunInAnotherWayIsSaid(t *testing.T) {
 	assert.NotEmpty(t, n.Do(script{Type: "act", Text: "pause nobody"}).Error)
 	assert.Equal(t, "paused", processOf(n, "M1"), "a refused intent changes nothing")
 
-	do(t, n, script{Type: "learn"})
-	assert.Equal(t, "paused", processOf(n, "M1"), "nor does a look at Details")
-
-	assert.Contains(t, n.Do(script{Type: "leave"}).Notice, "the lesson's run again")
+	assert.Contains(t, n.Do(script{Type: "learn"}).Notice, "the lesson's run again")
 	assert.Equal(t, "crashed", processOf(n, "M1"))
+	do(t, n, script{Type: "learn", On: true})
+	assert.Equal(t, "paused", processOf(n, "M1"), "who only looks at Details comes back to their own run")
 }

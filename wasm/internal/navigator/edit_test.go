@@ -174,14 +174,8 @@ func TestAddingALogKeepsEachEditOrOffersIt(t *testing.T) {
 		{"kudu-3266-recorded", "m1.log"}, {"kudu-3266-recorded", "m2.log"}, {"kudu-3266-recorded", "m3.log"},
 	} {
 		scene, missing := c[0], c[1]
-		var some []source.File
-		for _, f := range recorded.Files(scene) {
-			if path.Base(f.Name) != missing {
-				some = append(some, source.File{Name: f.Name, Size: int64(len(f.Bytes)), ReaderAt: bytes.NewReader(f.Bytes)})
-			}
-		}
 		n := newPage(t, desktop)
-		do(t, n, script{Type: "open", Logs: importFiles(t, some).giveTo(t, n)}, next)
+		do(t, n, script{Type: "open", Logs: logsWithout(t, n, scene, missing)}, next)
 		var written []string
 		for i, stop := range n.Lesson().Stops {
 			written = append(written, "Mine: "+stop.Caption[:min(len(stop.Caption), 200)])
@@ -207,9 +201,37 @@ func TestAddingALogKeepsEachEditOrOffersIt(t *testing.T) {
 		assert.ElementsMatch(t, written, found, scene)
 		assert.LessOrEqual(t, len(incidents), 1, "the edits of one incident stay together, because they are saved together")
 		assert.Equal(t, len(incidents) > 0, n.Page.Library.Edits.Unsaved())
+
+		back := script{Type: "open", Logs: logsWithout(t, n, scene, missing), EditsOf: []string{n.ShortState().TraceHash}}
+		assert.Empty(t, n.Do(back).Unplaced, "reading the logs as before, as the switch for clocks does, loses nothing more")
 	}
 	assert.Positive(t, kept)
 	assert.Positive(t, offered)
+}
+
+func TestADroppedStopStaysDroppedOrIsNamed(t *testing.T) {
+	const scene = "etcd-rejoin-recorded"
+	n := newPage(t, desktop)
+	do(t, n, script{Type: "open", Logs: logsWithout(t, n, scene, "m1.log")}, next)
+	for _, words := range []string{"Reads timed out", "waited too long"} {
+		stop := slices.IndexFunc(n.Lesson().Stops, func(s protocol.Stop) bool { return strings.Contains(s.Caption, words) })
+		do(t, n, script{Type: "drop-stop", Step: new(stop + 1)})
+	}
+	reply := n.Do(script{Type: "open", Logs: read(t, n, scene), EditsOf: []string{n.ShortState().TraceHash}})
+	assert.Equal(t, []protocol.Edit{{Clock: "09:22:54.214", Dropped: true}}, reply.Unplaced)
+	do(t, n, next)
+	assert.Equal(t, 1, n.Lesson().Editing.Dropped)
+}
+
+// logsWithout gives a page the logs of a recorded scene, but for one file.
+func logsWithout(t *testing.T, n *Navigator, scene, missing string) *int {
+	var some []source.File
+	for _, f := range recorded.Files(scene) {
+		if path.Base(f.Name) != missing {
+			some = append(some, source.File{Name: f.Name, Size: int64(len(f.Bytes)), ReaderAt: bytes.NewReader(f.Bytes)})
+		}
+	}
+	return importFiles(t, some).giveTo(t, n)
 }
 
 func TestBetweenTwoStopsThereIsNoStopToEdit(t *testing.T) {

@@ -50,6 +50,7 @@ func New() *Navigator {
 	n.Page = activity.Page{Counter: seedcache.Counter{}, Prepared: runs.Prepared{}, Fixes: map[string][]string{}}
 	n.Page.Library, n.Page.Room.Size = library.New(), draw.Point{X: 860, Y: 568}
 	n.talk = talk.Talk{Layout: &n.Page.Layout, Left: map[int]place.Place{}}
+	n.stage.Part.Talk = &n.talk
 	return n
 }
 

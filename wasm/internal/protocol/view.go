@@ -216,15 +216,16 @@ type Reply struct {
 	Notice string `json:"notice,omitempty"`
 	Exit   Exit   `json:"exit,omitempty"`
 	Follow string `json:"follow,omitempty"` // an address that the page must open itself, because it needs files
-	// Unplaced has the user's texts for the stops that are gone since logs were added.
+	// Unplaced has the user's edits of the stops that are gone since logs were added.
 	Unplaced []Edit `json:"unplaced,omitempty"`
 }
 
-// Edit is what a user has written for a stop of an incident.
+// Edit is what a user has done to a stop of an incident.
 type Edit struct {
 	Clock   string `json:"clock"`
 	Caption string `json:"caption"` // empty unless the user has reworded it
 	Remark  string `json:"remark"`
+	Dropped bool   `json:"dropped"`
 }
 
 // Exit names a destination of Step or Back that the Go program cannot show itself, such as a surrounding deck's next

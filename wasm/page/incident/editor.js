@@ -85,15 +85,16 @@ export class StopEditor {
     caption.focus();
   }
 
-  /** @param {Edit[]} edits what the user has written for stops that the logs no longer have */
+  /** @param {Edit[]} edits what the user has done to stops that the logs no longer have */
   offerCopies(edits) {
-    const text = edits.map(({ clock, caption, remark }) => [clock, caption, remark].filter(Boolean).join("\n")).join("\n\n");
+    const written = edits.filter((edit) => !edit.dropped), dropped = edits.filter((edit) => edit.dropped);
+    const text = written.map(({ clock, caption, remark }) => [clock, caption, remark].filter(Boolean).join("\n")).join("\n\n");
     const field = el("textarea", { rows: 8, readonly: true }, text);
     const copy = () => navigator.clipboard.writeText(text).then(() => this.dialog.close(), () => field.select());
-    this.open("Copy your edits",
-      el("label", {}, `The story has changed, and no longer has ${edits.length === 1 ? "a stop" : `${edits.length} stops`} ` +
-        "that you edited. This is what you wrote. Your other edits are kept.", field),
-      el("div", { class: "foot" }, button("Copy", copy, { class: "small-btn main" })));
+    this.open("The story has changed",
+      ...dropped.map(({ clock }) => el("p", {}, `You had dropped a stop at ${clock}. Another may now tell of the same, so look before you save.`)),
+      !!text && el("label", {}, "You wrote this for stops that the story no longer has. Your other edits are kept.", field),
+      !!text && el("div", { class: "foot" }, button("Copy", copy, { class: "small-btn main" })));
   }
 
   offerSaving() {

@@ -73,7 +73,7 @@ export class Loader {
         }
         await this.show({ type: "open", logs: await this.readLogs(files) });
         if (left) {
-          const edits = this.simulator.query("unsavedEdits") ? " The browser's Back returns to your edits." : "";
+          const edits = this.simulator.query("unsavedEdits") ? " Edits stay with their logs, in the browser's history." : "";
           const join = () => this.join(left.files, files, leftHash);
           this.toast.say(`Put aside: ${left.name}.${edits}`, { name: "Read both together", run: join });
         }
