@@ -92,7 +92,7 @@ export class StopEditor {
     const field = el("textarea", { rows: 8, readonly: true }, text);
     const copy = () => navigator.clipboard.writeText(text).then(() => this.dialog.close(), () => field.select());
     this.open("The story has changed",
-      ...dropped.map(({ clock }) => el("p", {}, `You had dropped a stop at ${clock}. Another may now tell of the same, so look before you save.`)),
+      ...dropped.map(({ clock }) => el("p", {}, `You dropped a stop at ${clock}. Another stop may now describe the same event.`)),
       !!text && el("label", {}, "You wrote this for stops that the story no longer has. Your other edits are kept.", field),
       !!text && el("div", { class: "foot" }, button("Copy", copy, { class: "small-btn main" })));
   }

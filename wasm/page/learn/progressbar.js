@@ -52,8 +52,11 @@ export class ProgressBar {
     const parts = [
       ...path.slice(0, stops).map(segment),
       // In a drill these segments cannot be clicked, so that a stray click does not reveal the solution.
-      ...after.map((screen) => (state.drill ? { title: screens[screen].title } :
-        { "data-screen": screen, title: screens[screen].title, onclick: () => act(screen === "knob" ? { type: "drag" } : { type: "screen", screen }) })),
+      ...after.map((screen) => (state.drill ? { title: screens[screen].title } : {
+        "data-screen": screen,
+        title: screens[screen].title,
+        onclick: () => act(screen === "knob" ? { type: "drag" } : { type: "screen", screen }),
+      })),
     ];
     const place = reached === 0 ? "Extra stop" : reached ? `${name} ${reached} of ${numbered}` : "";
     this.show(parts, at, at > stops ? `Review ${at - stops} of ${after.length}` : place);
