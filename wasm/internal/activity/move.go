@@ -8,7 +8,7 @@ import (
 	"tabletop/wasm/internal/session"
 )
 
-// This file has the moves within a run. Each leads to the activity self.
+// This file has the moves within a run. Each stays in the activity that is passed as self.
 
 // Forward moves on by the unit that suits the run and the layout. It is zero at the run's end.
 func (b Base) Forward(self Activity, unit string) Move {

@@ -53,7 +53,7 @@ func withHandle(a activity.Activity) (trial, bool) {
 // IsHeld reports whether the stage has yet to show the run of the handle's position.
 func (h *Hand) IsHeld() bool { return h.wanted != "" }
 
-// Place returns the activity's place, as it will be in a moment.
+// Place returns the activity's place with the handle where it is held, even if that run is not finished yet.
 func (h *Hand) Place(a activity.Activity) place.Place {
 	p := a.Place()
 	if t, ok := withHandle(a); ok && h.IsHeld() {

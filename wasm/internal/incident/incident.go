@@ -18,7 +18,7 @@ import (
 // Incident shows an imported run.
 type Incident struct {
 	activity.Base
-	// number is the incident's in the report, from 1. With 0 the summary is of the main incident, and the story tells how
+	// number is the incident's place in the report, from 1. With 0 the summary is of the main incident, and the story tells how
 	// Kudu copied tablets between servers.
 	number int
 }
@@ -95,7 +95,7 @@ func (in Incident) Previous(unit string) activity.Move {
 	return in.PreviousStop(in, unit)
 }
 
-// ToEnd goes to the last stop, from which Step leaves a talk's incident.
+// ToEnd goes to the last stop. A talk opens an incident there when the speaker goes back to it from the next part.
 func (in Incident) ToEnd() (activity.Activity, error) {
 	return in, in.Transport.SeekPosition(in.PathEnd(in.Data().Run))
 }

@@ -46,7 +46,7 @@ func (o Opening) Options() (options scenes.Options, err error) {
 	return options, err
 }
 
-// Word is text, a number, true or false, as it would be typed on the command line.
+// Word is the text of a JSON string, number or boolean, so that a script can give a seed as 7 or as "7".
 type Word string
 
 // UnmarshalJSON keeps all digits of a number.

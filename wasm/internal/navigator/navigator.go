@@ -71,7 +71,7 @@ func (n *Navigator) Ask(source []byte) protocol.Reply {
 		n.showCounts()
 		return protocol.Reply{}
 	}
-	// Pointing at a word must not discard the pictures that are ready for a drag.
+	// Any intent ends a drag of the race's handle. Hovering over a word keeps the pictures that were prepared for the next.
 	if _, onlyPoints := r.Intent.(intent.Point); n.hand.IsHeld() {
 		n.show(n.hand.Release(n.current), false)
 	} else if !onlyPoints {
@@ -212,8 +212,8 @@ func (n *Navigator) press(by int, unit string, animate bool) (activity.Activity,
 	return m.Do(animate)
 }
 
-// chooseLearn applies the viewer's choice between Learn and Details. Who only looks at Details comes back to a screen that
-// Details lacks.
+// chooseLearn applies the viewer's choice between Learn and Details. Learn returns to the screen that was shown before, even if
+// Details does not have it.
 func (n *Navigator) chooseLearn(r intent.Request, learn bool) (activity.Activity, error) {
 	n.Page.Layout.Details = !learn
 	switch {

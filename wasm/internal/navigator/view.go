@@ -81,7 +81,7 @@ func (n *Navigator) Lesson() protocol.Lesson {
 	return out
 }
 
-// OutcomePicture is that of the cure that is shown, or nil.
+// OutcomePicture returns the picture of the shown cure's outcomes, or nil.
 func (n *Navigator) OutcomePicture(isChanged bool, box draw.Point, pixels float32, p assets.Palette) *image.RGBA {
 	if c, ok := n.current.(cure.Cure); ok {
 		return c.OutcomePicture(isChanged, box, pixels, p)

@@ -141,7 +141,7 @@ func (s *Session) revise() {
 	s.revision = s.revisions
 }
 
-// Return prepares for showing the session again. The page expects its version to be the highest so far.
+// Return gives a session that is shown again a new version, because the page expects versions to rise.
 func (s *Session) Return() {
 	if s.revision < s.revisions {
 		s.Outdate()
