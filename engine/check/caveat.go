@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 )
 
 // CaveatKind says how a caveat affects the verdict.
@@ -164,7 +165,7 @@ func (h checkedHistory) explain(verdict *bool, add func(kind CaveatKind, operati
 			add(UncheckedAnswer, i)
 		case verdict != nil && a.unmodelled() && len(arguments(h.operations[i])) > 0:
 			add(NamedKeysOnly, i)
-		case yes && a.ignored:
+		case yes && a.ignored && !label.Verb(h.operations[i].Verb).ChangesMembers(): // Those say nothing about the data.
 			add(TableOperation, i)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // Refusal is why a change of the configuration, or a transfer, was not begun.
@@ -124,6 +125,9 @@ func (n *Node) reconfigure(e *pb.Entry) {
 
 // adoptMembers records the disk's new configuration, and makes its members the peers.
 func (n *Node) adoptMembers() {
+	if n.loop != nil && n.disk.members.Index > 0 {
+		n.emit(trace.Event{Kind: trace.Note, Text: n.Record.Intern(vocab.ConfigNote(n.disk.members.named(n.Record)))})
+	}
 	if n.Record.Detailed() {
 		n.Record.Annotate(n.ID, n.Group, n.disk.members.named(n.Record))
 	}

@@ -46,8 +46,9 @@ func Chapters() []Chapter {
 		{
 			Title: "More cases",
 			Further: []string{"lease-clock", "raft-commit-rule", "etcd-rejoin", "etcd-flaky-link", "raft-livelock",
-				"etcd-slow-disk", "kudu-1374"},
-			Unlisted: []string{"etcd-rejoin-recorded", "etcd-flaky-link-recorded", "etcd-slow-disk-recorded"},
+				"etcd-slow-disk", "etcd-add-member", "raft-snapshot", "kudu-1374"},
+			Unlisted: []string{"etcd-rejoin-recorded", "etcd-flaky-link-recorded", "etcd-slow-disk-recorded",
+				"etcd-add-member-recorded", "raft-snapshot-recorded"},
 		},
 		{
 			Title: "Challenges and drills",

@@ -174,6 +174,14 @@ func TestKnownFailuresAreFound(t *testing.T) {
 	}
 }
 
+func TestASearchCountsAMajorityAmongThePresentVoters(t *testing.T) {
+	t.Parallel()
+	const faults, spare = "member-add,member-remove", "spare-members=1"
+	assert.NotZero(t, firstFailure(t, search(t, "sandbox-etcd", options("leaderless 5s since start", faults+",crash", spare)), 1, 100))
+	assert.NotZero(t, firstFailure(t, search(t, "sandbox-etcd", options("answered member-add D OK", faults, spare)), 1, 100))
+	assert.Zero(t, firstFailure(t, search(t, "sandbox-etcd", options(explore.NoLeader, faults, spare)), 1, 100))
+}
+
 // A stale ring gives stale reads too, so this looks at several finds.
 func TestBothInsertsAreAppliedUnderPaxosV1(t *testing.T) {
 	t.Parallel()
@@ -202,9 +210,11 @@ func TestNothingIsFoundWhereItIsSafe(t *testing.T) {
 		"read-index":         {"sandbox", "", "", "read=read-index", "", 100, 1000},
 		"check-quorum": {"sandbox", explore.NoLeader, "crash,partition", "master-count=5 check-quorum=true",
 			"master-count=5", 100, 1000},
-		"paxos v2, stale rings":  {idleRing, "", "forget,partition", "", "paxos=v1", 300, 2000},
-		"paxos v2":               {idleRing, "", "", "", "paxos=v1", 0, 4000},
-		"etcd":                   {"sandbox-etcd", "", "", "", "sync=after-ack", 500, 1000},
+		"paxos v2, stale rings": {idleRing, "", "forget,partition", "", "paxos=v1", 300, 2000},
+		"paxos v2":              {idleRing, "", "", "", "paxos=v1", 0, 4000},
+		"etcd":                  {"sandbox-etcd", "", "", "", "sync=after-ack", 500, 1000},
+		"etcd, changes of members": {"sandbox-etcd", "", "member-add,member-promote,member-remove,power-off",
+			"spare-members=1 snapshot-count=2 snapshot-catchup-entries=1", "spare-members=1 sync=after-ack", 1000, 3000},
 		"etcd with check-quorum": {"sandbox-etcd", explore.NoLeader, "partition,crash,cut", "", "check-quorum=false", 0, 300},
 	} {
 		if testsize.IsRelease() { // Some twins fail only within the long test's number of runs.

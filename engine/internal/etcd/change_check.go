@@ -97,8 +97,6 @@ func (c changeCheck) refusesPromotion() bool {
 	switch {
 	case !members.Has(learner):
 		c.refuse(vocab.ResultNoSuchMember, "%s is not a member.", c.request.key)
-	case members.Votes(learner):
-		c.refuse(vocab.ResultNotLearner, "%s is a voter already.", c.request.key)
 	case 100*has < readyPercent*all:
 		c.refuse(vocab.ResultLearnerBehind, "%s has confirmed %d of the leader's %d entries, and a promotion needs %d %%.",
 			c.request.key, has, all, readyPercent)

@@ -190,6 +190,8 @@ func (x *Index) readEvent(id trace.EventID) {
 	case trace.Note:
 		if index, ok := vocab.ParseCompactionNote(x.trace.Text(e.Text)); ok {
 			x.member(e.Node, e.Group).compact(id, index)
+		} else if index, ok := vocab.ParseRestoredNote(x.trace.Text(e.Text)); ok {
+			x.member(e.Node, e.Group).restore(id, index)
 		}
 	}
 	if kind := x.trace.Node(e.Node).Kind; kind == trace.Master {

@@ -12,6 +12,7 @@ import (
 type Log struct {
 	Known           bool   // Known is false if the trace says nothing about this log.
 	Compacted       uint64 // Compacted is the index up to which entries have been dropped.
+	Restored        uint64 // Restored is the last index of the latest snapshot that came from a leader, or 0.
 	Last            uint64
 	Commit, Applied uint64
 	Truncated       Truncation // Truncated is the latest truncation.
@@ -116,12 +117,18 @@ func (m *member) compact(id trace.EventID, index uint64) {
 	m.log.set(id, l)
 }
 
+func (m *member) restore(id trace.EventID, index uint64) {
+	l, _ := m.log.last()
+	l.Restored = index
+	m.log.set(id, l)
+}
+
 // replaceLog replaces a member's log with the one on its disk. Unchanged entries keep their source events, so that they
 // do not look new after a restart.
 func (m *member) replaceLog(id trace.EventID, disk vocab.DiskLog) {
 	had, _ := m.log.last()
 	l := Log{Known: true, Compacted: disk.Compacted, Last: disk.Compacted + uint64(len(disk.Terms)),
-		Commit: disk.Commit, Applied: disk.Applied}
+		Commit: disk.Commit, Applied: disk.Applied, Restored: min(had.Restored, disk.Compacted)}
 	entries := had.Entries(disk.Compacted + 1)
 	for i, term := range disk.Terms {
 		e := &link{vocab.EntryID{Term: uint64(term), Index: disk.Compacted + 1 + uint64(i)}, id, l.tail, ""}

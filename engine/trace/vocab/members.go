@@ -3,6 +3,7 @@ package vocab
 import (
 	"slices"
 	"sort"
+	"strings"
 
 	"tabletop/engine/trace"
 )
@@ -37,6 +38,27 @@ const SnapshotFailed = "gives up on a snapshot"
 
 // ReplaceMember is the verb of the command with which an operator removes a member, adds another and promotes that.
 const ReplaceMember = "member-replace"
+
+const configNote = "has the members of entry "
+
+// ConfigNote returns the text of the note with which a member of etcd records a changed configuration. An outline of a run
+// has no cells, so this is its only record of who votes.
+func ConfigNote(c Config) string { return configNote + c.String() }
+
+// ReadConfigNote replaces latest by the configuration of a ConfigNote, if that is newer. It ignores other texts,
+// and reports whether it has changed latest.
+func ReadConfigNote(text string, latest *Config) bool {
+	text, isNote := strings.CutPrefix(text, configNote)
+	if !isNote {
+		return false
+	}
+	c, ok := ParseConfig(text)
+	if !ok || c.Index <= latest.Index {
+		return false
+	}
+	*latest = c
+	return true
+}
 
 // SnapshotContent annotates the message that carries a snapshot. Each value has the form "x = 1".
 type SnapshotContent struct{ Values []string }

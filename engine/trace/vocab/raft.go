@@ -65,6 +65,11 @@ func (c Config) String() string {
 // Members returns the voters, then the non-voters.
 func (c Config) Members() []Member { return slices.Concat(c.Voters, c.NonVoters) }
 
+// Votes reports whether a voter lives on the node with an id.
+func (c Config) Votes(node string) bool {
+	return slices.ContainsFunc(c.Voters, func(m Member) bool { return m.Node == node })
+}
+
 // Majority returns how many voters make a majority.
 func (c Config) Majority() int { return len(c.Voters)/2 + 1 }
 

@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
 	"tabletop/engine/trace/quorum"
+	"tabletop/engine/trace/vocab"
 )
 
 // leadership tracks the leader of the main raft group, using only the events that an outline of a run keeps. A leader
@@ -15,6 +16,7 @@ type leadership struct {
 	seen       int
 	masters    []masterState // indexed by NodeID
 	links      fault.State
+	config     vocab.Config // the latest one that a note has recorded; its index is 0 until then
 	leader     trace.NodeID
 	term       uint32
 	elections  []trace.EventID
@@ -48,8 +50,9 @@ func (l *leadership) catchUp(b Run) {
 		case e.Kind == trace.Pause:
 			m.runs = false
 		case e.Kind == trace.Crash:
-			// A node that will join the group later is stopped at time 0, and is not a member yet.
-			*m = masterState{member: m.member && e.At > 0}
+			// A node that will join the group later is stopped at time 0, and is not a member yet. Nor is one that exits.
+			*m = masterState{member: m.member && e.At > 0 && b.Text(e.Text) != trace.ShutDown}
+		case e.Kind == trace.Note && vocab.ReadConfigNote(b.Text(e.Text), &l.config):
 		case e.Kind == trace.Command:
 			l.links.Read(b.Text(e.Text), trace.EventID(l.seen), b.Nodes())
 		case e.Kind == trace.StepDown && e.Group == group:
@@ -62,7 +65,7 @@ func (l *leadership) catchUp(b Run) {
 		l.faulted = l.faulted || e.Kind == trace.Pause || e.Kind == trace.Crash || e.Kind == trace.Command
 		last := len(l.gaps) - 1
 		open := last >= 0 && l.gaps[last].to == stillOpen
-		works := l.leader == 0 || l.works()
+		works := l.leader == 0 || l.works(b.Nodes())
 		if open && works {
 			l.gaps[last].to = e.At
 		} else if !open && !works {
@@ -84,9 +87,12 @@ func (l *leadership) elect(e *trace.Event, id trace.EventID) {
 	l.masters[e.Node].leads = true
 }
 
-func (l *leadership) works() bool {
+func (l *leadership) works(nodes []trace.Node) bool {
 	group := quorum.Group{Leader: l.leader, Blocked: l.links.Blocked}
 	for i, m := range l.masters {
+		if i > 0 && l.config.Index > 0 {
+			m.member = l.config.Votes(nodes[i-1].ID)
+		}
 		if !m.member {
 			continue
 		}

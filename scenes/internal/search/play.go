@@ -6,6 +6,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/quorum"
+	"tabletop/engine/trace/vocab"
 )
 
 // Run is a cluster that has reached the end of its scene's script. scenes.Sequel implements it.
@@ -167,10 +168,19 @@ func (p *Player) Finish(end trace.Time, enough func() bool) {
 	}
 }
 
-// members returns the nodes of the main raft group.
-func members(c *engine.Cluster) (all []trace.NodeID) {
-	for i := range c.Record().Nodes() {
-		if id := trace.NodeID(i + 1); c.Group() != 0 && c.Record().Node(id).In(c.Group()) != nil {
+// voters returns the voters of the main raft group.
+func voters(c *engine.Cluster) (all []trace.NodeID) {
+	record := c.Record()
+	var changed vocab.Config
+	for _, e := range record.Events() {
+		if e.Kind == trace.Note {
+			vocab.ReadConfigNote(record.Text(e.Text), &changed)
+		}
+	}
+	for i, node := range record.Nodes() {
+		id := trace.NodeID(i + 1)
+		isFounder := c.Group() != 0 && record.Node(id).In(c.Group()) != nil
+		if changed.Votes(node.ID) || changed.Index == 0 && isFounder {
 			all = append(all, id)
 		}
 	}
@@ -180,7 +190,7 @@ func members(c *engine.Cluster) (all []trace.NodeID) {
 // connectedMajority returns a majority of the members that run without a fault and all reach each other, nil if there is none.
 func (p *Player) connectedMajority() []trace.NodeID {
 	c := p.Cluster()
-	all := members(c)
+	all := voters(c)
 	group := quorum.Group{Voters: len(all), Mutual: true, Blocked: func(a, b trace.NodeID) bool { return !c.Connected(a, b) }}
 	group.Running = slices.DeleteFunc(all, func(id trace.NodeID) bool {
 		for _, node := range p.impaired {

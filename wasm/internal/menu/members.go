@@ -24,7 +24,7 @@ func (t Table) waysToJoin(id string) []protocol.Shortcut {
 	}
 	asVoter := shortcut(add, "Add as a voter")
 	asVoter.Help = "It counts towards the majority at once, even before it runs."
-	add.Args = append(add.Args, protocol.Argument{Value: label.AsLearner})
+	choose(add, label.AsLearner)
 	asLearner := shortcut(add, "Add as a learner")
 	asLearner.Help = "It gets the log, but has no vote until you promote it."
 	return []protocol.Shortcut{asLearner, asVoter}

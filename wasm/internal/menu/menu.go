@@ -68,6 +68,11 @@ func (p parameter) prefix() string {
 	return p.key + "="
 }
 
+// isFlag reports whether the parameter is a word that is given or left out, such as [learner].
+func (p parameter) isFlag() bool {
+	return p.optional && p.key == "" && p.kind == strings.ToLower(p.kind)
+}
+
 // accepts reports whether the parameter takes a node of a kind.
 func (p parameter) accepts(kind trace.NodeKind) bool {
 	return p.kind == "NODE" || p.kind == "SENDER" || p.kind == "RECEIVER" || p.kind == strings.ToUpper(kind.String())
@@ -102,7 +107,7 @@ func (t Table) For(target protocol.Target) []protocol.Action {
 				continue
 			}
 			arg := t.argument(o, p, target.Node)
-			offersOption := len(arg.Choices) > 0 && p.kind != "CLIENT" && fixed[0] == ""
+			offersOption := len(arg.Choices) > 0 && p.kind != "CLIENT" && (fixed[0] == "" || p.isFlag())
 			if !p.optional || offersOption {
 				a.Args = append(a.Args, arg)
 			}
@@ -204,8 +209,7 @@ func (t Table) argument(o engine.Offer, p parameter, except string) protocol.Arg
 	arg := protocol.Argument{
 		Label: sentenceCase(cmp.Or(p.key, p.kind)), Prefix: p.prefix(), Optional: p.optional, Choices: []protocol.Choice{},
 	}
-	isFlag := p.optional && p.key == "" && p.kind == strings.ToLower(p.kind)
-	if isFlag {
+	if p.isFlag() {
 		arg.Closed, arg.Choices = true, []protocol.Choice{{Label: "no"}, {Value: p.kind, Label: "yes"}}
 		if o.Suggest != nil && slices.Contains(o.Suggest(t.Cursor, p.kind), p.kind) {
 			arg.Value = p.kind

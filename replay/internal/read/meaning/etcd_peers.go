@@ -131,6 +131,24 @@ var etcdPeerRows = []Row{
 		Source:  "etcd 3.5.16, server/embed/config_logging.go",
 	},
 
+	// These are about snapshots.
+	{
+		Phrases: []string{"sending database snapshot"},
+		Says:    "That peer needs entries that this leader has dropped, so it gets the whole database instead.",
+		Fields:  []string{"remote-peer-id", "snapshot-index", "size"},
+		Source:  "etcd 3.7.4, server/etcdserver/api/rafthttp/snapshot_sender.go",
+		Lesson:  "raft-snapshot",
+		Stop:    "snapshot",
+	},
+	{
+		Phrases: []string{"failed to send database snapshot"},
+		Says:    "One transfer of the database to that peer failed. The leader tries again when the peer answers it.",
+		Fields:  []string{"remote-peer-id", "size", "error"},
+		Source:  "etcd 3.7.4, server/etcdserver/api/rafthttp/snapshot_sender.go",
+		Lesson:  "raft-snapshot",
+		Stop:    "snapshot",
+	},
+
 	// These are about gRPC, which clients use. Raft messages do not.
 	{
 		Phrases: []string{"failed to write status … transport is closing"},

@@ -18,7 +18,8 @@ func (c *Client) Followed() bool {
 	return !f.Unscripted() && !f.Finding() && !c.Stranger() && f.Focus.Theme.Follows(f.Trace().Node(c.ID))
 }
 
-// Failed reports whether the client's latest request has ended with a wrong answer, with none, or with a refusal to change a table.
+// Failed reports whether the client's latest request has ended with a wrong answer, with none, or with a refusal to change a
+// table or the members.
 func (c *Client) Failed() bool { return c.Return != trace.NoEvent && c.Frame.isFailure(c.Return) }
 
 func (f *Frame) isFailure(end trace.EventID) bool {
@@ -26,7 +27,7 @@ func (f *Frame) isFailure(end trace.EventID) bool {
 	result := t.Text(t.Events[end].Text)
 	isUnanswered := result == vocab.ResultTimedOut || result == vocab.ResultUnavailable
 	isRefused := result != vocab.ResultOK && label.OperationOf(t, t.Events[end].Cause).Verb.ChangesTable()
-	return f.Illegal[end] || isUnanswered || isRefused
+	return f.Illegal[end] || isUnanswered || isRefused || vocab.IsMemberRefusal(result)
 }
 
 // FailedTries counts how often in a row the client's latest request has been tried and has failed. It also returns the first

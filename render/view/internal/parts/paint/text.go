@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
+	"tabletop/engine/trace/vocab"
 )
 
 // Clip shortens text to a number of runes, the last of them an ellipsis.
@@ -83,6 +84,18 @@ func Asked(o label.Operation) string {
 		return "add a column to " + o.Object
 	}
 	return o.String()
+}
+
+// MemberRefusals has short words for etcd's errors about members.
+var MemberRefusals = map[string]string{
+	vocab.ResultUnhealthy:        "unhealthy cluster",
+	vocab.ResultNotEnoughStarted: "too few have started",
+	vocab.ResultAddressInUse:     "a member already",
+	vocab.ResultNoSuchMember:     "not a member",
+	vocab.ResultNotLearner:       "not a learner",
+	vocab.ResultLearnerBehind:    "not caught up",
+	vocab.ResultTooManyLearners:  "too many learners",
+	vocab.ResultNotForLearner:    "not for a learner",
 }
 
 const Unstarted = "not started"

@@ -143,7 +143,7 @@ func (g *painter) drawLinks() {
 	for i := range nodes {
 		for j := range i {
 			isFaulty := func(cut route.Cut) bool { return cut.Links(nodes[i].ID, nodes[j].ID) }
-			isAbsent := nodes[i].JoinsLater() || nodes[j].JoinsLater()
+			isAbsent := nodes[i].JoinsLater() || nodes[j].JoinsLater() || g.isOutside(&nodes[i]) || g.isOutside(&nodes[j])
 			if isAbsent || g.Frame.Lens && !believesLinked(&nodes[i], &nodes[j]) || slices.ContainsFunc(g.Routes.Cuts, isFaulty) {
 				continue
 			}

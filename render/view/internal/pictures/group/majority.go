@@ -51,10 +51,11 @@ func (g *painter) holdersOf(n trace.NodeID, name string) (holders []trace.NodeID
 	return nil, 0
 }
 
-// votersFor returns n and the running members that n can reach.
+// votersFor returns n and the running voters that n can reach.
 func (g *painter) votersFor(n trace.NodeID) (voters []trace.NodeID) {
 	for _, member := range g.Frame.Nodes {
-		if member.ID == n || member.Runs() && !g.Frame.Severed(n, member.ID) {
+		votes := member.Role != trace.Learner && !g.isOutside(&member)
+		if member.ID == n || votes && member.Runs() && !g.Frame.Severed(n, member.ID) {
 			voters = append(voters, member.ID)
 		}
 	}
@@ -75,7 +76,7 @@ func (g *painter) drawLoop(s query.Subject, members []trace.NodeID, term uint64,
 		hull[i].X = max(g.pen.Area.Min.X, at.X)
 		box = paint.Union(box, paint.Around(hull[i], 1, 1))
 	}
-	isMinority := s.Kind == query.VotersSubject && len(members) < g.Frame.State.LatestConfig(g.Frame.Group).Majority()
+	isMinority := len(members) < g.Frame.State.LatestConfig(g.Frame.Group).Majority()
 	g.pen.Loop(hull, part.Data(term), !isMinority)
 	g.Board.Drew(s, part.Shape{Box: box, Loud: true})
 	if g.loopEnds == nil {

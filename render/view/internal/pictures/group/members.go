@@ -36,9 +36,9 @@ func (g *painter) memberAnnotations(n *viewmodel.Node) (all []annotation.Annotat
 	}
 	const manyEntries = 5 // Fewer can be counted in the picture.
 	switch behind, isStuck := g.Frame.Behind(n.ID); {
-	case g.Frame.Focus.Diagram != query.LogDiagram || !g.states.HasLog(n.ID):
+	case g.Frame.Focus.Diagram != query.LogDiagram || !g.states.HasLog(n.ID) || !n.Started:
 	case isStuck && n.Kind == trace.Member:
-		all = append(all, alarming("needs a snapshot", "too far behind"))
+		all = append(all, alarming("too far behind"))
 	case isStuck:
 		all = append(all, alarming("cannot catch up from the log", "too far behind"))
 	case behind >= manyEntries:
@@ -68,10 +68,16 @@ func (g *painter) absenceAnnotation(n *viewmodel.Node) []annotation.Annotation {
 	return nil
 }
 
+// isOutside reports whether a store's node is not a member, so that it has no links to the members.
+func (g *painter) isOutside(n *viewmodel.Node) bool {
+	isNode := func(m vocab.Member) bool { return m.Node == g.Frame.Trace().Node(n.ID).ID }
+	return g.membersVary() && !slices.ContainsFunc(g.states.Roll.Config.Members(), isNode)
+}
+
 // countVoters says how many voters run, and how many are needed.
 func (g *painter) countVoters() {
 	roll := &g.states.Roll
-	if len(roll.Config.Voters) == 0 {
+	if len(roll.Config.Voters) == 0 || g.membersVary() && g.drawSeats() {
 		return
 	}
 	voters, tone := roll.Count(roll.Config.Voters), part.Plain
@@ -93,14 +99,13 @@ func (g *painter) countVoters() {
 }
 
 // countsBesideLogs is true if the stop points at the voters without a label of its own. It is also true if they are too
-// few, unless a lesson's stop is about something more specific than nodes and answers. A store whose members have changed
-// always has the count, because its majority can no longer be told from the number of nodes.
+// few, unless a lesson's stop is about something more specific than nodes and answers. A store whose members vary always has
+// the count.
 func (g *painter) countsBesideLogs(voters viewmodel.Voters) bool {
 	isAboutVoters := func(s query.Subject) bool { return s.Kind == query.VotersSubject && s.Words == "" }
 	isSpecific := func(s query.Subject) bool { return s.Kind != query.NodeSubject && s.Kind != query.AnswerSubject }
 	subjects := g.Frame.Focus.Subjects
-	hasChanged := g.states.Roll.Config.Index > 0 || len(g.Frame.Nodes) > voters.All
-	return slices.ContainsFunc(subjects, isAboutVoters) || hasChanged && g.Frame.Has(trace.Member) ||
+	return slices.ContainsFunc(subjects, isAboutVoters) || g.membersVary() ||
 		voters.AreTooFew() && (g.Frame.Unscripted() || !slices.ContainsFunc(subjects, isSpecific))
 }
 

@@ -13,6 +13,12 @@ import (
 // false if the system's traits do not declare the operation, or if the result is not one that such an operation
 // normally has.
 func Conclusion(traits *trace.Traits, o label.Operation, result string) (string, bool) {
+	if why, isRefused := paint.MemberRefusals[result]; isRefused {
+		return "Refused: " + why + ".", true
+	}
+	if o.Verb.ChangesMembers() {
+		return changeOfMembers(o, result)
+	}
 	i := slices.IndexFunc(traits.Operations, func(m trace.OperationModel) bool { return m.Verb == string(o.Verb) })
 	if i < 0 || o.Object == "" || slices.Contains(traits.Operations[i].Refusals, result) {
 		return "", false
@@ -37,4 +43,18 @@ func Conclusion(traits *trace.Traits, o label.Operation, result string) (string,
 		return key + " is not changed.", true
 	}
 	return "", false
+}
+
+func changeOfMembers(o label.Operation, result string) (string, bool) {
+	switch {
+	case result == vocab.ResultTimedOut:
+		return "No answer in time.", true
+	case result != vocab.ResultOK:
+		return "", false
+	case o.Verb == label.MemberRemove:
+		return o.Object + " is removed.", true
+	case o.AddsLearner():
+		return o.Object + " is a learner.", true
+	}
+	return o.Object + " is a voter.", true
 }

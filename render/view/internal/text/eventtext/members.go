@@ -55,3 +55,16 @@ func Voters(v viewmodel.Voters) []string {
 		fmt.Sprintf("voters: need %d", v.Needed),
 	}
 }
+
+// Margin says how many voters are available, and how many more the group can lose.
+func Margin(v viewmodel.Voters) string {
+	available := strconv.Itoa(v.Running) + " available: "
+	switch spare := v.Running - v.Needed; {
+	case spare < 0:
+		return available + "too few"
+	case spare == 0:
+		return available + "none may fail"
+	default:
+		return available + strconv.Itoa(spare) + " may fail"
+	}
+}

@@ -184,11 +184,15 @@ func (p *Painter) blockOf(log query.Log, c column) (part.Value, bool) {
 		return block
 	}
 	switch {
+	case c.last <= log.Compacted && log.Compacted == log.Restored:
+		block := labelled("snapshot", indexRange(c.first, c.last), part.Held)
+		block.Tone = part.Accent // It has the colour of the message that brought it.
+		return block, true
 	case c.last <= log.Compacted:
 		return labelled("compacted", indexRange(c.first, c.last), part.Held), true
 	case !c.isRange || !log.Known:
 	case c.first <= log.Last:
-		return unseen(indexRange(c.first, min(c.last, log.Last))), true
+		return keptBlock(log, c.first, min(c.last, log.Last)), true
 	case c.first <= p.committed:
 		return labelled("lacks", indexRange(c.first, min(c.last, p.committed)), part.Absent), true
 	}
@@ -211,8 +215,20 @@ func (p *Painter) drawBlocks(s grouplayout.Spot, log query.Log, columns []column
 			if _, isStuck := p.Frame.Behind(s.Node); isStuck && block.State == part.Absent {
 				block.Tone, block.Words, block.Short = part.Alarm, block.Words+": too far behind", block.Words
 			}
-			p.Pen.Value(box, block)
+			p.markIndexesIn(p.Pen.Value(box, block), whole)
 			p.DrewIn(shelf(s.Node, trace.Disk), box)
+		}
+	}
+}
+
+// markIndexesIn marks a block if the stop points at one of its indexes.
+func (p *Painter) markIndexesIn(block part.Shape, indexes column) {
+	for _, s := range p.Subjects {
+		if indexes.isRange && s.Kind == query.IndexSubject && indexes.first <= s.Index && s.Index <= indexes.last {
+			if p.AtStop {
+				p.Pen.Emphasize(block)
+			}
+			p.Drew(s, part.Shape{Box: block.Box, Loud: true})
 		}
 	}
 }
@@ -240,6 +256,19 @@ func (p *Painter) drawCommitBar(s grouplayout.Spot, log query.Log, columns []col
 // unseen returns the place of entries that are not drawn one by one.
 func unseen(words string) part.Value {
 	return part.Value{Words: words, Short: "…", Tone: part.Quiet, State: part.Held, Tight: true}
+}
+
+// keptBlock returns the place of entries that a log has, but that have no room. Beside a compacted block they would seem to be
+// dropped too, so a few of one term get that term's colour.
+func keptBlock(log query.Log, first, last uint64) part.Value {
+	block := unseen(indexRange(first, last))
+	if log.Compacted == 0 || log.Last-first > mostEntries {
+		return block
+	}
+	if entries := log.Entries(first); len(entries) > int(last-first) && entries[0].Term == entries[last-first].Term {
+		block.Tone = part.Data(entries[0].Term)
+	}
+	return block
 }
 
 func indexRange(first, last uint64) string {

@@ -155,17 +155,22 @@ func (p *Painter) ranges(first, last uint64, logs []query.Log) (all []column) {
 		ends = append(ends, min(log.Last, last), min(log.Compacted, last))
 	}
 	slices.Sort(ends)
+	var used float32
 	for _, end := range ends {
 		if end < first {
 			continue
 		}
 		c := column{first: first, last: end, isRange: true, box: draw.Box(0, 0, narrowest, lowEntry)}
 		for _, log := range logs {
-			// A compacted block gets its width from its last column.
-			if block, _ := p.blockOf(log, c); end >= log.Compacted {
-				c.box.Max.X = max(c.box.Max.X, block.Width()+padding)
+			block, _ := p.blockOf(log, c)
+			switch needed := block.Width() + padding; {
+			case end == log.Compacted: // A compacted block also covers the columns before its last one.
+				c.box.Max.X = max(c.box.Max.X, needed-used)
+			case end > log.Compacted:
+				c.box.Max.X = max(c.box.Max.X, needed)
 			}
 		}
+		used += c.box.Dx()
 		all, first = append(all, c), end+1
 	}
 	return all

@@ -162,18 +162,14 @@ var plainWords = map[string]string{
 	vocab.ResultAlreadyPresent: "exists already",
 	vocab.ResultTooFewServers:  "too few servers",
 	vocab.HandshakeLabel:       "connect",
-
-	vocab.ResultNotEnoughStarted: "too few have started",
-	vocab.ResultAddressInUse:     "a member already",
-	vocab.ResultNotLearner:       "not a learner",
-	vocab.ResultLearnerBehind:    "learner not in sync",
-	vocab.ResultTooManyLearners:  "too many learners",
-	vocab.ResultNotForLearner:    "not for a learner",
 }
 
 // PlainLabel replaces the technical name of an operation, result or error by plain words.
 func PlainLabel(text string) string {
 	if words, known := plainWords[text]; known {
+		return words
+	}
+	if words, known := paint.MemberRefusals[text]; known {
 		return words
 	}
 	switch refusal := label.ParseRefusal(text); refusal.Reason {
