@@ -65,7 +65,7 @@ func TestALessonsRecordingIsOneAndTellsItsStory(t *testing.T) {
 			assert.True(t, runOrPlay(t, logs, "").AsDocumented, logs.ID)
 		}
 	}
-	assert.Equal(t, 3, linked)
+	assert.Equal(t, 5, linked)
 }
 
 // Each case plays what a lesson says would happen, and counts the seeds in which it does.

@@ -38,7 +38,7 @@ func TestRecordedScenesAreAsDocumented(t *testing.T) {
 			played++
 		}
 	}
-	require.Equal(t, 10, played)
+	require.Equal(t, 12, played)
 }
 
 // Only a simulation has simulated time.
