@@ -25,7 +25,8 @@ func EndpointStatus(s query.State, answers func(trace.NodeID) bool) Output {
 	for _, n := range members {
 		endpoint := c.name(n) + clientPort
 		if !answers(n) {
-			failures.Lines = append(failures.Lines, complaint("Failed to get the status of endpoint "+endpoint+" (context deadline exceeded)"))
+			text := "Failed to get the status of endpoint " + endpoint + " (context deadline exceeded)"
+			failures.Lines = append(failures.Lines, complaint(text))
 			continue
 		}
 		role, term, _ := s.Role(n, c.group)
@@ -40,7 +41,8 @@ func EndpointStatus(s query.State, answers func(trace.NodeID) bool) Output {
 	if s.LatestConfig(c.group).Index == 0 { // The founders all vote, and the panel is narrow.
 		table.dropColumn(learnerColumn)
 	}
-	v := Output{Command: "etcdctl endpoint status --endpoints=" + c.addresses(members, clientPort) + " -w table", Sections: []Section{table}}
+	command := "etcdctl endpoint status --endpoints=" + c.addresses(members, clientPort) + " -w table"
+	v := Output{Command: command, Sections: []Section{table}}
 	if failures.Lines != nil {
 		v.Sections = []Section{failures, table}
 	}

@@ -90,7 +90,8 @@ func (c cluster) consensusOf(n trace.NodeID, g trace.GroupID) consensus {
 	_, term, _ := c.Role(n, g)
 	leader, _ := c.BelievedLeader(n, g)
 	// Kudu's replica forgets its leader only with its term. The raft library of the model does so when it asks for pre-votes.
-	if in := c.Node(n).In(g); leader == 0 && in != nil && in.Leader.Source >= 0 && c.Trace().Events[in.Leader.Source].Kind == trace.PreCampaign {
+	in := c.Node(n).In(g)
+	if leader == 0 && in != nil && in.Leader.Source >= 0 && c.Trace().Events[in.Leader.Source].Kind == trace.PreCampaign {
 		leader = c.ElectedIn(g, term)
 	}
 	var names []string
@@ -163,7 +164,8 @@ func (r *report) checkTables(leader trace.NodeID, servers []trace.NodeID) {
 			continue
 		}
 		cells := []string{table, healthWords[worst]}
-		for _, count := range []int{counts[healthy], counts[recovering], counts[underReplicated], counts[consensusMismatch] + counts[unavailable]} {
+		stopped := counts[consensusMismatch] + counts[unavailable]
+		for _, count := range []int{counts[healthy], counts[recovering], counts[underReplicated], stopped} {
 			cells = append(cells, strconv.Itoa(count))
 		}
 		if summary.Rows = append(summary.Rows, Row{Cells: cells, Bad: worst != healthy}); worst != healthy {

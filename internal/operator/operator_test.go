@@ -114,7 +114,8 @@ func either(names []string, a, b string) (all []string) {
 func TestEndpointStatusAgreesWithRealEtcd(t *testing.T) {
 	eachRecorded(t, "etcdctl.txt", etcd, "6s", func(t *testing.T, real, model string) {
 		model = strings.ReplaceAll(model, ":2379", "")
-		for _, pattern := range []string{`^\|? +([ABC]) +\|`, `(Failed to get the status of endpoint .*)`, `^\|? +([ABC]) .*(etcdserver: no leader)`} {
+		patterns := []string{`^\|? +([ABC]) +\|`, `(Failed to get the status of endpoint .*)`, `^\|? +([ABC]) .*(etcdserver: no leader)`}
+		for _, pattern := range patterns {
 			assert.Equal(t, matches(real, pattern), matches(model, pattern), pattern)
 		}
 		const leader = `^\|? +([ABC]) .*\| +true \|`

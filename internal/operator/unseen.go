@@ -35,7 +35,8 @@ func (c cluster) unseenByEtcdctl(members []trace.NodeID, answers func(trace.Node
 		silence = "The table does not show why " + c.name(n) + " gives no answer: a crash, a pause and a cut look the same."
 	}
 	if n := first(members, func(n trace.NodeID) bool { _, started := c.Process(n); return !started }); n != 0 {
-		silence = "The table does not show that " + c.name(n) + " has never run, or whether it votes. etcdctl member list does, given a majority."
+		silence = "The table does not show that " + c.name(n) + " has never run, or whether it votes. " +
+			"etcdctl member list does, given a majority."
 	}
 	return cmp.Or(c.staleLeader(tool, members), c.faultyLink(tool), c.slowDisk(tool), silence,
 		"The table does not show links or disks: each member answers by itself, without asking another.")
@@ -49,9 +50,11 @@ func (c cluster) unseenByKsck(masters []trace.NodeID, leader trace.NodeID, isOK 
 	case leader == 0:
 		return "ksck does not show the tablets, because it learns of them from a leading master. They may still take writes."
 	case len(answering) < quorum.Majority(len(masters)):
-		return "ksck does not show that the catalog cannot change: " + c.name(leader) + " has no majority, but still calls itself the leader."
+		return "ksck does not show that the catalog cannot change: " + c.name(leader) +
+			" has no majority, but still calls itself the leader."
 	case len(answering) < len(masters):
-		lastly = "ksck does not show that the other masters work: it says “Corruption” for one that gives no answer, although no data is damaged."
+		lastly = "ksck does not show that the other masters work: it says “Corruption” for one that gives no answer, " +
+			"although no data is damaged."
 	case !isOK:
 		lastly = "ksck does not show what clients suffer: a tablet takes writes as long as a majority of its replicas are in touch."
 	}
@@ -78,7 +81,8 @@ func (c cluster) faultyLink(tool string) string {
 	server := first([]trace.NodeID{l.A, l.B}, func(n trace.NodeID) bool { return n != c.machine && c.isCut(c.machine, n) })
 	switch process, _ := c.Process(cmp.Or(server, l.A)); {
 	case server != 0 && process == trace.Running:
-		return fmt.Sprintf("%s does not show that %s runs: the command is given on the client's machine, which cannot reach it.", tool, c.name(server))
+		return fmt.Sprintf("%s does not show that %s runs: the command is given on the client's machine, which cannot reach it.",
+			tool, c.name(server))
 	case l.AroundNode && c.Trace().Node(l.A).Kind != trace.Client:
 		return fmt.Sprintf("%s does not show that %s is cut off from the other servers.", tool, c.name(l.A))
 	}
