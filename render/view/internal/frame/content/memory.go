@@ -134,11 +134,14 @@ func (r masterReader) server(s query.Server) Server {
 	if !server.Known {
 		return server
 	}
-	opinion, _ := f.State.Opinion(r.ID, s.Node, 0, f.Now())
-	process, _ := f.State.Process(r.ID)
+	// A paused master cannot notice that a server is silent, so it keeps the opinion that it had when it was paused.
+	at := f.Now()
+	if process := r.State.Process; trace.Process(process.V) == trace.Paused {
+		at = f.Trace().TimeOf(process.Source)
+	}
+	opinion, _ := f.State.Opinion(r.ID, s.Node, 0, at)
 	cell, _ := query.Find(f.Trace(), r.State, trace.Memory, vocab.Server.Key(server.Name))
-	// A paused master cannot notice that a server is silent.
-	server.PresumedDown = opinion == query.PresumedDown && process == trace.Running
+	server.PresumedDown = opinion == query.PresumedDown
 	server.HasReported = cell.Text == vocab.ReportedAll
 	if r.Leads() && r.rebuild.UnderWay() {
 		server.HasReported = slices.Contains(r.rebuild.Reported, s.Node)

@@ -168,3 +168,13 @@ func frameAfter(t testing.TB, script ...string) *viewmodel.Frame {
 	t.Helper()
 	return frametest.End(kudurun.After(t, script...))
 }
+
+func TestAPausedMasterKeepsItsOpinionOfTheServers(t *testing.T) {
+	var down []string
+	for _, s := range worldOf(frameAfter(t, "crash ts-1", "wait 70s", "pause M1", "wait 70s")).Masters[0].Memory.Servers {
+		if s.PresumedDown {
+			down = append(down, s.Name)
+		}
+	}
+	assert.Equal(t, []string{"ts-1"}, down)
+}
