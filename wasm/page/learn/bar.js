@@ -57,9 +57,9 @@ export class LearnBar {
   }
 
   openMenu() {
-    const { right, bottom } = element("more").getBoundingClientRect();
+    const { right, top, bottom } = element("more").getBoundingClientRect();
     this.menu.open((/** @type {State} */ state) => ({ label: "More", name: "More", items: this.items(state) }),
-      (/** @type {DOMRect} */ { width }) => [right - width, bottom + 4]);
+      (/** @type {DOMRect} */ { width, height }) => [right - width, top > innerHeight / 2 ? top - height - 4 : bottom + 4]);
   }
 
   /**

@@ -20,10 +20,10 @@ export class Menu {
     this.box.hidden = false;
     this.shown = undefined;
     this.render(this.simulator.query("shortState"));
-    const [left, top] = place(this.box.getBoundingClientRect());
+    const size = this.box.getBoundingClientRect(), [left, top] = place(size);
     const zoom = this.box.currentCSSZoom ?? 1; // a room sees it larger
     this.box.style.left = `${Math.max(8, left) / zoom}px`;
-    this.box.style.top = `${Math.max(8, top) / zoom}px`;
+    this.box.style.top = `${Math.max(8, Math.min(top, innerHeight - size.height - 8)) / zoom}px`;
     this.box.querySelector("button:not(:disabled)")?.focus();
   }
 
