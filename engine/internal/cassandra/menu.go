@@ -94,7 +94,7 @@ func withStatus(want vocab.RingStatus, otherwise string, next condition) conditi
 func suggest(c *trace.Cursor, word string) []string {
 	keys, values := usersRequests(c)
 	// A quorum is drawn in the colour of its value, and a red one would look like a failure.
-	colours := []string{"blue", "green", "yellow", "purple", "orange"}
+	colours := []string{"blue", "green", "yellow", "pink", "orange"}
 	switch word {
 	case "KEY":
 		return distinct(append(keys, "0", "1", "3"))

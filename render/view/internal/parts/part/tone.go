@@ -36,9 +36,9 @@ func OfValue(value string) Tone {
 		return Plain
 	}
 	// By their last letters, the two buyers in the lessons would be hard to tell apart without red and green.
-	buyers := map[string]string{"alice": "orange", "bob": "blue"}
-	named := []string{"blue", "orange", "green", "red", "yellow", "purple"}
-	if i := slices.Index(named, cmp.Or(buyers[value], value)); i >= 0 {
+	nearest := map[string]string{"alice": "orange", "bob": "blue", "red": "pink", "purple": "pink"}
+	named := []string{"blue", "orange", "green", "pink", "yellow"}
+	if i := slices.Index(named, cmp.Or(nearest[value], value)); i >= 0 {
 		return Data(i)
 	}
 	// The last digit distinguishes values such as v1=1 and v1=2, or the proposals of node1 and node4.
