@@ -38,7 +38,9 @@ func recordedLogs(t *testing.T) (all [][]byte) {
 }
 
 func TestEachLessonOnAFailureSaysHowItLooksAtWork(t *testing.T) {
-	const onlyReads = `^(etcdctl (endpoint (status|health)|member list)|kudu (cluster ksck|master list|tserver list|table list|table describe)) [^;|&]*$`
+	const onlyReads = `^(etcdctl (endpoint (status|health)|member list)|` +
+		`kudu (cluster ksck|master list|tserver list|table list|table describe)) [^;|&]*$` +
+		`|^curl -s http://MEMBER:2379/metrics$`
 	withoutFailure := []string{"kudu-tablets", "one-to-three"}
 	logs := recordedLogs(t)
 	for _, sc := range scenes.Catalogue() {
