@@ -44,6 +44,9 @@ func (v Verb) ChangesTable() bool { return v == Create || v == Delete || v == Re
 // ChangesMembers reports whether the verb is one of etcd's commands for members.
 func (v Verb) ChangesMembers() bool { return v == MemberAdd || v == MemberPromote || v == MemberRemove }
 
+// ChangesCluster reports whether the verb is an operator's change of who belongs to the cluster, in any system.
+func (v Verb) ChangesCluster() bool { return v.ChangesMembers() || v == AddMaster || v == RemoveMaster }
+
 // Operation is what a client asks for, such as "rename orders sales" or "put k = v". The request that carries it and
 // the log entry that stores it have labels of the same form.
 type Operation struct {

@@ -29,6 +29,8 @@ type Log struct {
 type Kind struct {
 	Routine bool // Routine is true if a workload makes the requests, and false if a user does.
 	Reads   bool
+	// OfOperator is true for changes of the cluster's members, which are no service to an application.
+	OfOperator bool
 
 	// The fields below are set only for a workload's requests.
 	Client trace.NodeID
@@ -80,9 +82,9 @@ func (l *Log) begin(invoke trace.EventID) {
 	if l.Assumed != nil {
 		workload, routine = *l.Assumed, true
 	}
-	kind := Kind{Routine: routine, Reads: trace.ParseOperation(text).Reads()}
+	operation := label.ParseOperation(text)
+	kind := Kind{Routine: routine, Reads: trace.ParseOperation(text).Reads(), OfOperator: operation.Verb.ChangesCluster()}
 	if routine {
-		operation := label.ParseOperation(text)
 		kind.Client, kind.Verb = e.Node, operation.Verb
 		if kind.Verb == label.Insert { // A workload of conditional writes inserts while it knows of no row.
 			kind.Verb = label.CompareAndSet

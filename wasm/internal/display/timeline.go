@@ -3,6 +3,7 @@ package display
 import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view"
@@ -45,8 +46,7 @@ func (d *Display) currentTimeline() *view.Timeline {
 		// The timeline omits the commands that only set the cluster up. But it marks faults among them, because a saved
 		// sandbox has the user's faults in its script.
 		onlySetsUp := i < d.run.SetUp.Actions && fault.Named(command.Verb) == nil
-		changesMasters := command.Verb == "add-master" || command.Verb == "remove-master"
-		if !onlySetsUp && (changesMasters || !isRequest(d.run.Trace, action)) {
+		if !onlySetsUp && (label.Verb(command.Verb).ChangesCluster() || !isRequest(d.run.Trace, action)) {
 			run.Actions = append(run.Actions, view.TimelineAction{At: action.At, Verb: command.Verb, Args: command.Args})
 		}
 	}

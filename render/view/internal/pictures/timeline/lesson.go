@@ -22,7 +22,7 @@ func (t *Timeline) ShowWrites(tr *trace.Trace, now service.Instant) {
 // ShowWhole is like ShowWrites, for a timeline that fills the stage. It also shows other kinds of requests, wrong
 // answers and network faults. It compresses no time, so that two runs can be compared by the lengths of their bars.
 func (t *Timeline) ShowWhole(tr *trace.Trace, now service.Instant, wrong map[trace.EventID]bool) {
-	t.showUpTo(Run{Trace: tr, Wrong: wrong}, now, func(service.Kind) bool { return true })
+	t.showUpTo(Run{Trace: tr, Wrong: wrong}, now, func(kind service.Kind) bool { return !kind.OfOperator })
 	t.fillsStage, t.isEven = true, true
 	t.run.SetUpUntil = 0
 	// If the run has a workload, keep only its rows. The other requests then merely set the cluster up.

@@ -54,21 +54,55 @@ func (f *frame) drawRows(rows []placedRow) {
 		f.pen.Write(draw.Box(2*paint.Edge, f.plot.Min.Y-6, f.size.X/2, 18), part.Label(part.Quiet), f.title)
 	}
 	if hidden := len(f.rows) - len(rows); hidden > 0 {
-		box := draw.Box(paint.Edge, f.plot.Max.Y, f.plot.Min.X-paint.Edge, clockHeight)
-		f.pen.Write(box, part.Label(part.Quiet), fmt.Sprintf("and %d more", hidden))
+		f.drawHidden(hidden, rows)
 	}
 }
 
-// rowsThatFit returns as many rows as fit into the plot. It first drops a workload's rows in which nothing went wrong.
-func (f *frame) rowsThatFit() []row {
-	rows, most := slices.Clone(f.rows), max(1, int(f.plot.Dy()/leastPitch))
-	for i := len(rows) - 1; i >= 0 && len(rows) > most; i-- {
-		uneventful := rows[i].Routine && len(rows[i].troubles)+len(rows[i].wrong) == 0
-		if uneventful {
-			rows = slices.Delete(rows, i, i+1)
+// drawHidden says how many rows have no room, and what their requests have suffered, so that the figures still add up.
+func (f *frame) drawHidden(hidden int, shown []placedRow) {
+	var cost service.Cost
+	for _, r := range f.rows {
+		if !slices.ContainsFunc(shown, func(p placedRow) bool { return p.Kind == r.Kind }) {
+			cost = cost.Plus(r.cost())
 		}
 	}
-	return rows[max(0, len(rows)-most):]
+	box, more := draw.Box(paint.Edge, f.plot.Max.Y, f.plot.Min.X-paint.Edge, clockHeight), fmt.Sprintf("%d more", hidden)
+	figure := lengthOf(cost)
+	if cost.Failed > 0 {
+		figure = cost.Failures()
+	}
+	if figure == "" {
+		f.pen.Write(box, part.Label(part.Quiet), "and "+more)
+		return
+	}
+	f.pen.Write(box, part.Label(part.Alarm), more+": "+figure, "+ "+figure)
+}
+
+func (r row) cost() (sum service.Cost) {
+	for _, trouble := range r.troubles {
+		sum = sum.Plus(trouble.Cost)
+	}
+	return sum
+}
+
+// rowsThatFit returns as many rows as fit into the plot. It drops those first whose requests have suffered least, and among
+// equals a workload's before the user's own.
+func (f *frame) rowsThatFit() []row {
+	rows, most := slices.Clone(f.rows), max(1, int(f.plot.Dy()/leastPitch))
+	bySuffering := func(a, b row) int {
+		ca, cb := a.cost(), b.cost()
+		return cmp.Or(cmp.Compare(len(a.wrong), len(b.wrong)), cmp.Compare(ca.Failed, cb.Failed), cmp.Compare(ca.Waited, cb.Waited))
+	}
+	for len(rows) > most {
+		least := 0
+		for i, r := range rows {
+			if order := bySuffering(r, rows[least]); order < 0 || order == 0 && r.Routine {
+				least = i
+			}
+		}
+		rows = slices.Delete(rows, least, least+1)
+	}
+	return rows
 }
 
 func (f *frame) drawName(r row, band draw.Rect) {
@@ -154,11 +188,45 @@ func (f *frame) drawTroubles(r row, band draw.Rect) {
 			f.labelOutage(trouble.Outages[0], bar, free)
 			continue
 		}
-		// The bars are too narrow for words, so the label covers the last of them. The first ones show the pattern.
-		const uncovered = 40
-		free.Min.X, free.Max.X = f.x(trouble.From)+uncovered, min(free.Max.X, f.x(trouble.To))
-		f.writeIfFits(free, draw.Right, f.troubleText().Fit(free.Dx()-8, troubleWords(trouble.Cost)...))
+		f.labelDisturbance(trouble, band, free)
 	}
+}
+
+// labelDisturbance writes what several outages have cost together: in the free space after them, or in a bar that makes up
+// much of them. Failing that, it covers the narrow bars before the first wide one, which only repeat a pattern.
+func (f *frame) labelDisturbance(trouble service.Disturbance, band, after draw.Rect) {
+	const uncovered, narrow = 40, 24
+	over := after
+	over.Min.X, over.Max.X = f.x(trouble.From)+uncovered, min(after.Max.X, f.x(trouble.To))
+	var widest draw.Rect
+	var state part.State
+	for _, outage := range trouble.Outages {
+		bar := f.troubleBar(outage, band)
+		if bar.Dx() > widest.Dx() {
+			widest, state = bar, stateOf(outage.Cost)
+		}
+		switch {
+		case bar.Dx() <= narrow:
+		case bar.Min.X < over.Min.X:
+			over.Min.X = max(over.Min.X, bar.Max.X+1)
+		default:
+			over.Max.X = min(over.Max.X, bar.Min.X-1)
+		}
+	}
+	style, wordings := f.troubleText(), troubleWords(trouble.Cost)
+	isMain := 4*widest.Dx() >= f.x(trouble.To)-f.x(trouble.From)
+	for _, words := range wordings[:len(wordings)-1] {
+		if f.writeIfFits(after, draw.Left, words) {
+			return
+		}
+		// Without these words the count would be taken for that of the one bar.
+		words = strings.Replace(words, service.FailedWords, service.FailedWords+" in all", 1)
+		if isMain && style.Width(words) <= widest.Dx()-4 {
+			f.pen.Write(widest, style.On(part.Alarm, state), words)
+			return
+		}
+	}
+	f.writeIfFits(over, draw.Right, style.Fit(over.Dx()-8, wordings...))
 }
 
 func stateOf(c service.Cost) part.State {

@@ -8,7 +8,6 @@ import (
 	"sort"
 
 	"tabletop/engine/trace"
-	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/service"
 )
 
@@ -63,17 +62,11 @@ func (t *Timeline) Show(run Run) {
 	beginning := t.beginning()
 	for _, series := range t.log.Series {
 		requests := series.Requests[firstCalledFrom(series.Requests, beginning):]
-		if slices.ContainsFunc(requests, t.isAboutData) {
+		if len(requests) > 0 && !series.OfOperator { // An operator's change is marked as an action, and needs no row.
 			t.rows = append(t.rows, t.newRow(series, requests))
 		}
 	}
 	t.sortRows()
-}
-
-// isAboutData is false for an operator's change of the masters, which is marked as an action and needs no row.
-func (t *Timeline) isAboutData(r service.Request) bool {
-	verb := label.OperationOf(t.run.Trace, r.Invoke).Verb
-	return verb != label.AddMaster && verb != label.RemoveMaster
 }
 
 // newRow builds a row from the given requests of a series.

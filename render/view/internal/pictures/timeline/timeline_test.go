@@ -262,3 +262,31 @@ func TestANarrowBarOfFailuresHasItsLengthBesideIt(t *testing.T) {
 	assert.Contains(t, s.labels(), "✗ | "+service.Figure(writes.Stopped))
 	assert.Contains(t, s.labels(), "keep writing x |")
 }
+
+func TestRowsWithoutRoomAreThoseThatSufferedLeastAndTheirFailuresAreCounted(t *testing.T) {
+	s := openSandbox(t, "kudu-live")
+	s.try("open-table orders", second)
+	s.try("crash ts-2 ts-3 ts-4", 11*second)
+	var words []string
+	for _, op := range s.picture(draw.Box(0, 0, laptop.Dx(), actionsHeight+clockHeight+5+2*leastPitch)).Ops {
+		words = append(words, op.String)
+	}
+	assert.NotContains(t, words, "your reads")
+	assert.Contains(t, words, "3 more: 2 failed")
+}
+
+func TestALabelLeavesALongOutageAfterShortOnesInSight(t *testing.T) {
+	s := openSandbox(t, "sandbox-etcd")
+	s.try("lead A", second)
+	s.try("workload x steady within=5s", 3*second)
+	s.try("split B", 15*second)
+	s.try("crash C", 12*second)
+	assert.Regexp(t, `\d+ failed in all`, s.labels())
+}
+
+func TestAChangeOfMembersIsNoWrite(t *testing.T) {
+	s := openSandbox(t, "sandbox-etcd")
+	s.try("member-remove C", 2*second)
+	require.Len(t, s.log.Series, 1)
+	assert.Empty(t, s.rows)
+}
