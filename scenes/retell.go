@@ -59,7 +59,7 @@ func (t Retelling) request(scene *Scene) scriptwriter.Request {
 	case len(scene.Servers) > 0:
 		r.Show = "show map"
 	case scene.system().Traits.Ring:
-		r.Show = "show ring"
+		r.Show = "show ring close-up"
 	case scene.system().Traits.Raft:
 		r.Show = "show log"
 	}

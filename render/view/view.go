@@ -156,7 +156,10 @@ func (m *Model) request() *viewmodel.Request {
 		f.Diagram, f.Tablet, f.View, f.CloseUp = query.NoDiagram, "", "", false
 	}
 	r.Narrated = viewmodel.NarratedAt(r.State, orNone(m.Narrated))
-	if m.OneRequest && !r.Lens {
+	if r.Focus.FollowsRequest() && !r.Unscripted() {
+		r.OneRequest, r.Narrated = true, viewmodel.NarratedAt(r.State, r.RequestOfStop())
+	}
+	if r.OneRequest && !r.Lens {
 		r.Coordinated = r.ReadCoordinated()
 	}
 	return r

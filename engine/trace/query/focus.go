@@ -60,7 +60,8 @@ type Focus struct {
 	ValuesStyle
 	View TabletsView // View applies only to a TabletsDiagram.
 	// CloseUp draws the Kudu masters among Nodes large, and folds the others to a line each. Only a MapDiagram then
-	// shows their memories. A TimelineDiagram compresses its quiet times instead, to leave room for the outages.
+	// shows their memories. A TimelineDiagram compresses its quiet times instead, to leave room for the outages, and a
+	// RingDiagram follows one request.
 	CloseUp bool
 	// The remaining fields cannot be written in the text form of a focus (see Show).
 	Subjects []Subject
@@ -91,6 +92,10 @@ type ValuesStyle struct {
 	Only       bool // Only hides a node if the focus names other nodes of its kind, but not the node itself.
 	WithLeader bool // WithLeader marks the leader, without its term.
 }
+
+// FollowsRequest reports whether the focus asks for a ring as a sandbox draws it: with the coordinator and quorum of
+// the stop's request, and with the hints that the nodes keep.
+func (f Focus) FollowsRequest() bool { return f.CloseUp && f.Diagram == RingDiagram }
 
 // ListsOnlyTheme reports whether the focus is a lesson's close-up of Kudu's masters, and the lesson points at some of their
 // cells. The disk and the memory then list only the kinds of cell that the lesson points at.
@@ -145,8 +150,9 @@ func ParseShow(text string) (Show, error) {
 			return s, fmt.Errorf("%q: want masters after close-up, as in: map close-up M1", text)
 		}
 	}
-	if s.Diagram == TimelineDiagram && slices.Equal(names, []string{"close-up"}) {
-		s.CloseUp, names = true, nil
+	isWholeTimeline := s.Diagram == TimelineDiagram && len(names) == 1
+	if (isWholeTimeline || s.Diagram == RingDiagram) && len(names) > 0 && names[0] == "close-up" {
+		s.CloseUp, names = true, names[1:]
 	}
 	if s.Diagram == ValuesDiagram {
 		s.WithLeader = slices.Equal(names[max(0, len(names)-2):], []string{"with", "leader"})

@@ -58,6 +58,20 @@ func TestAFaultEndsTheQuorumOfAnEarlierRequest(t *testing.T) {
 	assert.NotContains(t, picture, "The request for")
 }
 
+func TestTheClientsCardSaysWhenItsRequestsDoNotSucceed(t *testing.T) {
+	v := viewer{inLearn(t, "cassandra-live"), t}
+	v.Arrange(draw.Point{X: 1280, Y: 340}, draw.Rect{}, 0)
+	for _, step := range [][]string{
+		{"keeps asking", "2s"},
+		{"1 request stuck", "pause node2 node3", "1500ms"},
+		{"requests fail", "5s"},
+		{"keeps asking", "resume node2 node3", "5s"},
+	} {
+		v.script(step[1:]...)
+		assert.Contains(t, drawnWords(v.Navigator), step[0])
+	}
+}
+
 func TestChangesToARingShowWhatTheyCost(t *testing.T) {
 	s := sandboxAfter(t, "cassandra-live", "10s crash node2")
 	assert.Contains(t, triedChange(t, s, "replication-factor", "2").Sentence, "writes stopped for at least")

@@ -54,16 +54,18 @@ func (f *Frame) readClient(id trace.NodeID) Client {
 // the stop points at this client's answer, and in any lesson in which no client keeps writing to tablets.
 func (r *Request) callsShown(client trace.NodeID) Topic {
 	isAnswer := func(s query.Subject) bool { return s.Kind == query.AnswerSubject && s.Node == client }
-	if !r.Unscripted() && (slices.ContainsFunc(r.Focus.Subjects, isAnswer) || !r.History.HasWriters()) {
+	if !r.AsSandbox() && (slices.ContainsFunc(r.Focus.Subjects, isAnswer) || !r.History.HasWriters()) {
 		return Calls
 	}
 	return UserCalls
 }
 
+// longestRest is how long a workload may make no request, and still count as running.
+const longestRest = 2_500_000
+
 // HasWorkload reports whether the client is running a workload: one of the workload's operations is open, or has just
 // ended.
 func (c *Client) HasWorkload() bool {
-	const longestRest = 2_500_000
 	f, t := c.Frame, c.Frame.Trace()
 	if c.Process != trace.Running || len(f.History.events[c.ID][Calls]) == len(f.History.events[c.ID][UserCalls]) {
 		return false
@@ -75,6 +77,31 @@ func (c *Client) HasWorkload() bool {
 		}
 	}
 	return false
+}
+
+// Unserved counts the workload's requests that are stuck, and those that have failed, since its last success of each kind.
+func (c *Client) Unserved() (stuck, failed int) {
+	f := c.Frame
+	log, now := &f.History.requests, service.Instant{Event: f.State.Event(), At: f.Now()}
+	log.Read(f.Trace())
+	started := f.History.Last(c.ID, Lifecycle, now.Event)
+	for _, series := range log.Series {
+		if series.Client != c.ID {
+			continue
+		}
+		for _, r := range slices.Backward(series.MadeBy(now)) {
+			outcome := r.OutcomeAt(now)
+			if outcome == service.Succeeded || outcome == service.Slow || r.Invoke < started {
+				break
+			}
+			if outcome == service.Waiting {
+				stuck++
+			} else if outcome == service.Failed && now.At-r.Return < longestRest {
+				failed++
+			}
+		}
+	}
+	return stuck, failed
 }
 
 // OpensAreStuck reports whether a workload's latest request to open a table has waited for service.SlowFrom, or has timed

@@ -24,7 +24,7 @@ type Coordinated struct {
 }
 
 // ReadCoordinated returns the narrated request of a simulated ring, or else its latest one. It returns nil if there is
-// none, or if the viewer has asked for another key.
+// none, or if the viewer has asked for another key. A stop that follows requests gets that key, without a request.
 func (r *Request) ReadCoordinated() *Coordinated {
 	t, here := r.Trace(), r.State.Event()
 	made, _ := slices.BinarySearch(t.Invokes(), here+1)
@@ -49,6 +49,9 @@ func (r *Request) ReadCoordinated() *Coordinated {
 	} else {
 		c.Progress, found = coordination.ProgressOf(t, invoke, here)
 	}
+	if key := r.Focus.Tablet; r.Focus.FollowsRequest() && key != "" && key != c.Key {
+		return &Coordinated{Progress: coordination.Progress{Key: key}, Past: true}
+	}
 	if !found || cmp.Or(r.Focus.Tablet, c.Key) != c.Key {
 		return nil
 	}
@@ -61,7 +64,8 @@ func (r *Request) ReadCoordinated() *Coordinated {
 		}
 	}
 	client, _ := r.State.Process(c.Client)
-	isOver := client == trace.Crashed || c.Ended && r.isOutdated(end)
+	// A stop that is about no request would be read together with the quorum of whichever came last.
+	isOver := r.Focus.FollowsRequest() || client == trace.Crashed || c.Ended && r.isOutdated(end)
 	c.Past = !isNarrated && isOver || r.isBrokenUp(c)
 	return c
 }
@@ -97,8 +101,10 @@ func (c *Coordinated) Ring(state query.State, focus query.Focus, now trace.Time)
 	if c == nil {
 		return focus.Names.InRing(state.Ring(viewer, focus.Tablet, now))
 	}
-	if process, _ := state.Process(c.Coordinator); viewer == 0 && process != trace.Crashed {
-		viewer = c.Coordinator
+	if viewer == 0 && c.Coordinator != 0 {
+		if process, _ := state.Process(c.Coordinator); process != trace.Crashed {
+			viewer = c.Coordinator
+		}
 	}
 	ring := state.Ring(viewer, c.Key, now)
 	switch {

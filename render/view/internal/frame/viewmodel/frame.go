@@ -84,6 +84,9 @@ func (r *Request) Now() trace.Time { return min(r.At, r.Trace().End()) }
 // to emphasize.
 func (r *Request) Unscripted() bool { return r.About == trace.NoEvent }
 
+// AsSandbox reports whether the picture follows the user's requests, and only sums up those of a workload.
+func (r *Request) AsSandbox() bool { return r.Unscripted() || r.Focus.FollowsRequest() }
+
 // Finding reports whether the nodes' state is hidden from the viewer, as it is in the questions of a drill.
 func (r *Request) Finding() bool { return r.Focus.Omit&query.OmitState != 0 && !r.Lens }
 

@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
+	"tabletop/engine/trace/service"
 	"tabletop/engine/trace/vocab"
 )
 
@@ -31,6 +32,7 @@ type History struct {
 
 	annotations int // annotations counts the trace's annotations that have been read.
 	writers     []*writerHistory
+	requests    service.Log // requests is read only when a frame asks for it, which no frame of imported logs does.
 
 	// Altered says that a client alters a table anywhere in the trace, other than in a workload.
 	Altered bool

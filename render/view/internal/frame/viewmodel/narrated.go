@@ -4,6 +4,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 )
 
 // Narrated is the client's request that the viewer reads about, in a run without stops. The zero value is none.
@@ -29,6 +30,21 @@ func NarratedAt(state query.State, id trace.EventID) Narrated {
 	}
 	n.Operation = label.OperationOf(state.Trace(), n.Invoke)
 	return n
+}
+
+// RequestOfStop returns the Invoke or Return event of the user's request that the stop's event is part of, or NoEvent.
+func (r *Request) RequestOfStop() trace.EventID {
+	t := r.Trace()
+	invoke := query.InvokeBehind(t, r.About)
+	if invoke == trace.NoEvent || invoke > r.State.Event() || vocab.FromWorkload(t, invoke) {
+		return trace.NoEvent
+	}
+	for _, id := range r.History.Between(t.Events[invoke].Node, UserCalls, invoke, r.State.Event()) {
+		if t.Events[id].Kind == trace.Return && t.Events[id].Cause == invoke {
+			return id
+		}
+	}
+	return invoke
 }
 
 // FollowsChange reports whether the picture follows a change of a table to the masters' disks and the replicas.

@@ -57,8 +57,8 @@ func (g *painter) drawClient(c *viewmodel.Client) {
 			rows = nil
 		}
 		rows = append(clientcard.OfWriters(c, writers), rows...)
-	} else if !c.Stranger() && g.Frame.Unscripted() && c.HasWorkload() && !c.HasNews() {
-		rows = []clientcard.Row{clientcard.Remark(g.workloadWords(c), part.Quiet)}
+	} else if !c.Stranger() && g.Frame.AsSandbox() && c.HasWorkload() && !c.HasNews() {
+		rows = clientcard.OfWorkload(c, g.workloadWords(c))
 	}
 	if g.Plan.Gliding {
 		rows = nil

@@ -2,6 +2,7 @@ package group
 
 import (
 	"slices"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -113,7 +114,7 @@ func inRingOrder(r *viewmodel.Request, members []trace.NodeID) (ordered []trace.
 	t := r.Trace()
 	hidesSpares := r.OneRequest && len(t.Invokes()) > 0 && t.TimeOf(t.Invokes()[0]) == 0 && vocab.FromWorkload(t, t.Invokes()[0])
 	for _, n := range r.State.Ring(0, r.Focus.Tablet, r.At).Nodes {
-		isSpare := hidesSpares && (n.Own == vocab.StatusNew || n.Own == vocab.StatusLeft)
+		isSpare := hidesSpares && (n.Own == vocab.StatusNew && !isNamedByCommand(r, n.Node) || n.Own == vocab.StatusLeft)
 		if _, found := slices.BinarySearch(members, n.Node); found && !isSpare {
 			ordered = append(ordered, n.Node)
 		}
@@ -122,4 +123,12 @@ func inRingOrder(r *viewmodel.Request, members []trace.NodeID) (ordered []trace.
 		return members
 	}
 	return ordered
+}
+
+// isNamedByCommand reports whether a fault has been aimed at a node, so that the sentences about that fault name it.
+func isNamedByCommand(r *viewmodel.Request, n trace.NodeID) bool {
+	t := r.Trace()
+	return slices.ContainsFunc(t.Commands(), func(id trace.EventID) bool {
+		return id <= r.State.Event() && slices.Contains(strings.Fields(t.Text(t.Events[id].Text)), t.Node(n).ID)
+	})
 }

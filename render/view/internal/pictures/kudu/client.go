@@ -28,7 +28,7 @@ func (k *painter) drawClient(c content.Client) {
 		}
 		rows = append(clientcard.OfWriters(c.Client, c.Writers), rows...)
 	case c.Invoke == trace.NoEvent && c.HasWorkload():
-		rows = []clientcard.Row{clientcard.Remark(eventtext.KeepsWorking, part.Quiet)}
+		rows = clientcard.OfWorkload(c.Client, eventtext.KeepsWorking)
 	case c.Locations != nil:
 		rows = k.withLocations(c, rows)
 	}

@@ -106,9 +106,20 @@ func refusedFor(result string) string {
 	return row
 }
 
-// KeepsWorking is the label of a client that runs a workload, shown instead of each single answer. It is worded to be
-// true even when the requests fail.
+// KeepsWorking is the label of a client that runs a workload, shown instead of each single answer. Unserved takes its
+// place while the requests do not succeed.
 const KeepsWorking = "keeps asking"
+
+// Unserved is the label of a client whose workload's latest requests have not succeeded. It is empty for any other client.
+func Unserved(c *viewmodel.Client) string {
+	switch stuck, failed := c.Unserved(); {
+	case failed > 0:
+		return "requests fail"
+	case stuck > 0:
+		return trace.Counted(stuck, "request") + " stuck"
+	}
+	return ""
+}
 
 // OpensAreStuck is the label of a client whose workload gets no answer from the masters.
 const OpensAreStuck = "opens are stuck"

@@ -126,6 +126,10 @@ func (p *Painter) drawKey(r query.Ring) {
 	shown := slices.DeleteFunc(slices.Clone(r.Nodes), func(n query.RingNode) bool { return p.Plan.Spot(n.Node) == nil })
 	place := float32(max(0, slices.IndexFunc(shown, func(n query.RingNode) bool { return n.Token >= r.Token }))) - 0.5
 	at, words := p.Plan.OnRing(place), "key "+paint.Clip(r.Key, 8)
+	tone := part.Plain
+	if p.showsUsersKey() {
+		words, tone = "your "+words, part.Accent
+	}
 	wide := part.Strong(part.Plain).Width(words) + 14
 	box := draw.Box(paint.Round(at.X-wide/2), paint.Round(at.Y-part.ValueHeight/2), wide, part.ValueHeight)
 	// Move the label inwards. The inside of the ring is free until a ballot begins.
@@ -136,13 +140,21 @@ func (p *Painter) drawKey(r query.Ring) {
 	if !p.Pen.Free(box) {
 		return
 	}
-	p.Pen.Tag(box, part.Fact(words, part.Plain))
+	p.Pen.Tag(box, part.Fact(words, tone))
 	for ahead := place; ahead < place+0.4; ahead += 0.02 {
 		if tip := p.Plan.OnRing(ahead); p.Pen.Free(draw.Box(tip.X-12, tip.Y-12, 24, 24)) {
 			p.Pen.Head(tip, paint.Direction(p.Plan.OnRing(ahead-0.04), tip), part.Quiet)
 			return
 		}
 	}
+}
+
+// showsUsersKey reports whether the cards have turned from a workload's key to that of the user's request. All their figures
+// change then, so the key's name must catch the eye.
+func (p *Painter) showsUsersKey() bool {
+	f := p.Frame
+	hasWorkload := func(c viewmodel.Client) bool { return c.HasWorkload() }
+	return f.Coordinated != nil && f.Narrated.Object == f.Coordinated.Key && slices.ContainsFunc(f.Clients, hasWorkload)
 }
 
 // DrewAcceptor reports whether the box with a node's Paxos state was drawn in this frame.
@@ -168,7 +180,11 @@ func (p *Painter) drawAcceptor(s grouplayout.Spot, n query.RingNode, key string)
 	for i, family := range []vocab.Family{vocab.Promised, vocab.Accepted, vocab.Committed} {
 		line := draw.Box(box.Min.X+8, box.Min.Y+3+float32(i)*row, box.Dx()-10, row)
 		p.DrewIn(cell(s.Node, trace.Disk, family.Key(key)), draw.Box(line.Min.X, line.Min.Y+2, line.Dx()-6, row-4))
-		named := p.Pen.Write(line, part.Label(part.Quiet), [...]string{"promised", "accepted", p.rowName()}[i])
+		style := part.Label(part.Quiet)
+		if family == vocab.Committed && p.showsUsersKey() {
+			style = part.Strong(part.Accent)
+		}
+		named := p.Pen.Write(line, style, [...]string{"promised", "accepted", p.rowName()}[i])
 		hasTwoRows := family == vocab.Committed && p.Frame.Coordinated != nil && p.Frame.Coordinated.UsersKey != ""
 		if hasTwoRows {
 			line.Min.X += named + 4

@@ -20,3 +20,11 @@ func OfWriters(c *viewmodel.Client, writers []viewmodel.Writer) (rows []Row) {
 	}
 	return rows
 }
+
+// OfWorkload returns the row of a client with any other workload: its trouble, or else some words on its progress.
+func OfWorkload(c *viewmodel.Client, progress string) []Row {
+	if trouble := eventtext.Unserved(c); trouble != "" {
+		return []Row{Remark(trouble, part.Alarm)}
+	}
+	return []Row{Remark(progress, part.Quiet)}
+}
