@@ -331,11 +331,14 @@ func (r request) claim() string {
 	return ""
 }
 
+// MayHaveHappened ends the sentence about a write whose client cannot know whether it has taken effect.
+const MayHaveHappened = ", so it may or may not have happened"
+
 // failure says why a request has no answer about the data, or "" if it has one.
 func (r request) failure(w wording) string {
 	open := ""
 	if w.done != "" {
-		open = ", so it may or may not have happened"
+		open = MayHaveHappened
 	}
 	exception, failed := vocab.ParseException(r.Result)
 	timeouts := []vocab.Exception{vocab.CASWriteTimeout, vocab.WriteTimeout, vocab.ReadTimeout}

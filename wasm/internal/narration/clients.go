@@ -60,6 +60,28 @@ type workloadState struct {
 	// atSilentMember has the requests that went to a member which could not answer, if the client takes the members in turn.
 	atSilentMember map[trace.EventID]bool
 	countedEnd     trace.Time // the end of the last outage that was announced with all its results
+	repeated       repetition
+}
+
+// repetition adds up the outages that one lasting fault causes again and again.
+type repetition struct {
+	cause cause
+	cost  cost
+	from  trace.Time // when the last of them began
+}
+
+// add counts an outage. Unless it has another cause than the last, or all troubles have ended in between, it is added to
+// the earlier ones. Told alone, the last of them would be taken for the cost of the whole fault.
+func (r *repetition) add(next repetition, to, calmSince trace.Time) {
+	// The fault was repaired before the request became slow, which is when a cause is sought.
+	if next.from < calmSince && calmSince <= to {
+		next.cause = cmp.Or(next.cause, r.cause)
+	}
+	wasCalm := r.from < calmSince && calmSince <= next.from
+	if why := next.cause; why == r.cause && why.what != noCause && why.what != slowLink && !wasCalm {
+		next.cost.Cost, next.cost.occasions = next.cost.Plus(r.cost.Cost), max(1, r.cost.occasions)+1
+	}
+	*r = next
 }
 
 func (c *clients) callOf(invoke trace.EventID) *call {
@@ -464,8 +486,12 @@ func (n *Narrator) announceEndOfOutage(g *group, series *service.Series, ended s
 			return
 		}
 	}
-	f := fact{topic: topic{kind: served, series: series}, event: series.Requests[ended.Last].End, costs: []cost{price}}
 	workload := n.clients.workloads[series]
+	if !price.isUncounted {
+		workload.repeated.add(repetition{cause: workload.cause, cost: price, from: ended.From}, ended.To, n.news.calmSince)
+		price, workload.cause = workload.repeated.cost, workload.repeated.cause
+	}
+	f := fact{topic: topic{kind: served, series: series}, event: series.Requests[ended.Last].End, costs: []cost{price}}
 	f.causes = known(workload.cause)
 	// Over a slow link every request counts as a short outage. So if no request failed, this news stays even when the
 	// next outage begins. Otherwise the headline would flicker.

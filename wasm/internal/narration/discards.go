@@ -18,7 +18,7 @@ func (n *Narrator) noteTruncation(g *group, id trace.EventID) {
 	if g != n.cluster.main || isBySnapshot {
 		return
 	}
-	f := fact{topic: topic{kind: truncated, node: e.Node}, event: id}
+	f := fact{topic: topic{kind: truncated, node: e.Node}, event: id, droppedAt: e.Index}
 	next := uint64(0) // An entry may have been written more than once, and only the last version was dropped.
 	for _, earlier := range slices.Backward(n.trace.Events[:id]) {
 		isDropped := earlier.Kind == trace.Append && earlier.Node == e.Node && earlier.Group == e.Group
@@ -27,7 +27,7 @@ func (n *Narrator) noteTruncation(g *group, id trace.EventID) {
 		}
 		name := n.nameOfEntry(e.Group, vocab.EntryID{Term: uint64(earlier.Term), Index: earlier.Index})
 		if name != "" && name != vocab.NoOp && earlier.Index >= e.Index {
-			f.dropped = slices.Insert(f.dropped, 0, name)
+			f.dropped, f.droppedAt = slices.Insert(f.dropped, 0, name), earlier.Index
 		}
 		if next = earlier.Index; next <= e.Index {
 			break

@@ -57,7 +57,7 @@ const (
 	cannotWin
 	rebuilding
 	reported
-	allWell // the last trouble is over, and the costs are those of all since the first
+	allWell // the last trouble is over, and the costs are those of the whole run, in which count of the user's requests failed
 
 	kinds // how many kinds there are
 )
@@ -94,9 +94,10 @@ type fact struct {
 	obstacle  obstacle
 	referrer  trace.NodeID // the master that sends a client back to a former leader
 	outbids   outbidding
-	lostWork  bool    // whether the node is a client whose workload has ended with its crash
-	joining   joining // what a start of one of etcd's processes has to do with its membership
-	emptyDisk bool    // whether the node has lost its disk since it last ran
+	finished  *unsureWrite // set if the request has failed, and another has made it take effect
+	lostWork  bool         // whether the node is a client whose workload has ended with its crash
+	joining   joining      // what a start of one of etcd's processes has to do with its membership
+	emptyDisk bool         // whether the node has lost its disk since it last ran
 	// again says that the elected node was also the last leader, that the started node has run before, or that the
 	// replica has recently got other hints.
 	again bool
@@ -106,6 +107,7 @@ type fact struct {
 	wasStale    bool           // whether the node still believed that it led when a fault hit it
 	forgotten   []trace.NodeID // the servers that a master knew before its restart, and has not heard from since
 	dropped     []string       // the names of the entries that a node has dropped
+	droppedAt   uint64         // the index of the first of them
 	led, held   []groupName    // the groups that the node led, and those it followed, when a fault hit it
 }
 
@@ -168,7 +170,10 @@ type cost struct {
 	// isUncounted says that the outage is over, but that requests are left over from it, or go on hanging. Only the time for
 	// which all requests stopped is then final.
 	isUncounted bool
+	occasions   int // how many outages with one cause the figures add up, if that is more than one
 }
+
+func (c cost) isOfTablet() bool { return c.series.Tablet != 0 }
 
 // obstacle is what keeps a replica from being replaced, or a request from being answered.
 type obstacle uint8

@@ -61,10 +61,12 @@ func talliesOf(series *service.Series, now service.Instant) (all []tally) {
 }
 
 var (
-	stoppedFigure = regexp.MustCompile(`stopped for (?:up to )?(\d[\d.]* (?:min \d+ s|min|m?s))`)
-	waitedFigure  = regexp.MustCompile(`waited (?:up to )?(\d[\d.]* (?:min \d+ s|min|m?s))`)
-	failedFigure  = regexp.MustCompile(`(\d+|none)(?: of them)? failed`)
-	sentenceEnd   = regexp.MustCompile(`\. `)
+	stoppedFigure   = regexp.MustCompile(`stopped for (?:up to )?(\d[\d.]* (?:min \d+ s|min|m?s))`)
+	waitedFigure    = regexp.MustCompile(`waited (?:up to )?(\d[\d.]* (?:min \d+ s|min|m?s))`)
+	failedFigure    = regexp.MustCompile(`(\d+|none)(?: of them)? failed`)
+	occasionsFigure = regexp.MustCompile(`on (\d+) occasions`)
+	ownFigure       = regexp.MustCompile(`(\d+) of your own requests failed`)
+	sentenceEnd     = regexp.MustCompile(`\. `)
 )
 
 func figureIn(text string, pattern *regexp.Regexp) string {
@@ -75,40 +77,78 @@ func figureIn(text string, pattern *regexp.Regexp) string {
 }
 
 // wrongFigures returns the sentences whose figures the workloads' requests do not bear out. A count must be that of whole
-// tallies, one for each kind of request at most. The sentence that all is well must have the sums since a time.
+// tallies, one for each kind of request at most, unless the sentence says that it counts several occasions.
 func (j *judge) wrongFigures(text string, since trace.Time) (all []string) {
-	if !failedFigure.MatchString(text) && !stoppedFigure.MatchString(text) && !strings.Contains(text, "All is well again") {
-		return nil
-	}
-	stops, waits, counts, sum := []string{""}, []string{""}, []int{0}, tally{}
-	for _, series := range j.log.Series {
-		before := counts
-		for _, t := range talliesOf(series, j.now()) {
-			for _, stopped := range t.stops {
-				stops = append(stops, service.Figure(stopped))
-			}
-			for _, count := range before {
-				if t.open == 0 && series.Routine {
-					waits, counts = append(waits, service.Figure(t.waited)), appendNew(counts, count+t.failed)
-				}
-			}
-			if series.Routine && t.to > since {
-				sum.stopped, sum.waited, sum.failed = max(sum.stopped, t.stopped), max(sum.waited, t.waited), sum.failed+t.failed
-			}
-		}
+	text, total, isWell := strings.Cut(text, "All is well again.")
+	if isWell && !j.bearsOutTotal(total, since) {
+		all = append(all, "wrong total:"+total)
 	}
 	for _, sentence := range sentenceEnd.Split(text, -1) {
-		count, _ := strconv.Atoi(figureIn(sentence, failedFigure))
-		isTrue := slices.Contains(stops, figureIn(sentence, stoppedFigure)) &&
-			slices.Contains(waits, figureIn(sentence, waitedFigure)) && slices.Contains(counts, count)
-		if strings.HasPrefix(sentence, "All is well again") {
-			isTrue = sum.agreesWith(text[strings.Index(text, sentence):])
-		}
-		if !isTrue && !strings.HasPrefix(sentence, "In all") {
-			all = append(all, fmt.Sprintf("wrong figures: %s (in all %+v)", sentence, sum))
+		if (failedFigure.MatchString(sentence) || stoppedFigure.MatchString(sentence)) && !j.bearsOut(sentence) {
+			all = append(all, "wrong figures: "+sentence)
 		}
 	}
 	return all
+}
+
+func (j *judge) bearsOut(sentence string) bool {
+	stops, waits, counts := []string{""}, []string{""}, []int{0}
+	occasions, _ := strconv.Atoi(figureIn(sentence, occasionsFigure))
+	for _, series := range j.log.Series {
+		before, tallies := counts, talliesOf(series, j.now())
+		for i, t := range tallies {
+			for _, stopped := range t.stops {
+				stops = append(stops, service.Figure(stopped))
+			}
+			if t.open > 0 || !series.Routine {
+				continue
+			}
+			waits = append(waits, service.Figure(t.waited))
+			failed := 0
+			for _, counted := range slices.Backward(tallies[max(0, i+1-max(1, occasions)) : i+1]) {
+				failed += counted.failed
+				for _, count := range before {
+					counts = appendNew(counts, count+failed)
+				}
+			}
+		}
+	}
+	count, _ := strconv.Atoi(figureIn(sentence, failedFigure))
+	return slices.Contains(stops, figureIn(sentence, stoppedFigure)) && slices.Contains(waits, figureIn(sentence, waitedFigure)) &&
+		slices.Contains(counts, count)
+}
+
+// bearsOutTotal reports whether the words after "All is well again" have the sums of the whole run, with the tablets' apart from
+// the others. They may be missing only if no workload has suffered since a time.
+func (j *judge) bearsOutTotal(text string, since trace.Time) bool {
+	var sums [2]tally
+	own, wasFelt := 0, false
+	for _, series := range j.log.Series {
+		sum := &sums[map[bool]int{true: 1}[series.Tablet == 0]]
+		for _, t := range talliesOf(series, j.now()) {
+			if series.Routine {
+				sum.stopped, sum.waited, sum.failed = max(sum.stopped, t.stopped), max(sum.waited, t.waited), sum.failed+t.failed
+				wasFelt = wasFelt || t.to > since
+			} else if !series.OfOperator {
+				own += t.failed
+			}
+		}
+	}
+	if !strings.HasPrefix(text, " In the whole run, ") {
+		return !wasFelt
+	}
+	sentences := append(sentenceEnd.Split(text, -1), "")
+	for _, sum := range sums {
+		if sum.failed == 0 && sum.waited == 0 {
+			continue
+		}
+		if !sum.agreesWith(sentences[0]) {
+			return false
+		}
+		sentences = sentences[1:]
+	}
+	told, _ := strconv.Atoi(figureIn(text, ownFigure))
+	return told == own
 }
 
 // agreesWith reports whether a text has exactly a tally's figures.
@@ -154,9 +194,25 @@ func TestTheCheckOfFiguresCatchesTheCountOfOneOutageAmongMany(t *testing.T) {
 			timedOut++
 		}
 	}
-	assert.Equal(t, fmt.Sprintf("All is well again. In all, reads and writes stopped for up to 1.7 s and waited up to 5 s, and %d failed.",
-		timedOut), s.headline().Text)
+	const total = "All is well again. In the whole run, reads and writes stopped for up to 1.7 s and waited up to 5 s, and %d failed."
+	assert.Equal(t, fmt.Sprintf(total, timedOut), s.headline().Text)
 	assert.Empty(t, newJudge(s).wrongFigures(s.headline().Text, 0))
 	assert.NotEmpty(t, newJudge(s).wrongFigures(strings.Replace(s.headline().Text, "5 s", "1.7 s", 1), 0))
 	assert.Empty(t, wrongLabels(s))
+}
+
+func TestTheTotalIsOfTheWholeRunAndNamesWrongAnswers(t *testing.T) {
+	s := openSandbox(t, "kudu-live")
+	s.play("pause M1", "3s", "create-table t", "3s", "open-table t first=M1", "10ms", "resume M1 first=client", "25s")
+	s.play("pause ts-2", "12s", "resume ts-2", "25s")
+	text := s.NewsAt(s.step.last, s.run.Check().Findings).Main.Text
+	assert.Regexp(t, `^All is well again. In the whole run, writes to [^.]*\d.* failed. Table opens stopped .* 1 answer was wrong.$`, text)
+	assert.Empty(t, newJudge(s).wrongFigures(text, 0))
+}
+
+func TestOutagesOfOneCauseAreAddedUp(t *testing.T) {
+	s := openSandbox(t, "cassandra-live")
+	s.play("split node4", "11s", "heal", "2s")
+	assert.Regexp(t, `on 3 occasions, because their coordinator could not reach a quorum, and 3 failed`, s.transcript())
+	assert.NotContains(t, s.captions(), "and 1 failed")
 }

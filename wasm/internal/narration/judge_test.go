@@ -220,7 +220,8 @@ func (j *judge) claims() (all []claim) {
 	add(`NODES (?:hears of a later term, and stops leading|stops leading|steps down as the leader of) GROUPS`,
 		func(w []string, g id) bool { return !j.believesItLeads(w[1], g) })
 	add(`NODES hears of term \d+ from \S+ and steps down`, func(w []string, g id) bool { return !j.believesItLeads(w[1], g) })
-	add(`(?:sends it|follows) the leader NODES|the leader NODES sends`, func(w []string, g id) bool { return j.believesItLeads(w[1]+w[2], g) })
+	add(`(?:sends it|follows) the leader NODES|the leader NODES sends`,
+		func(w []string, g id) bool { return j.believesItLeads(w[1]+w[2], g) })
 	add(`GROUPS, but the others still hear from NODES`, func(w []string, g id) bool { return j.leads(w[2], g) })
 	add(`NODES campaigns to lead GROUPS, but cannot`, func(w []string, g id) bool {
 		return j.is(w[1], trace.Running) && !j.hasQuorum(w[1], g)
@@ -354,7 +355,8 @@ func nameOfSeries(series *service.Series) string {
 }
 
 var explainedOutage = regexp.MustCompile(
-	`(?:no majority|no quorum|a new leader|no election will come)[^.]*\.[^.]* are (?:waiting|failing)|[^.]* are (?:stuck at|[a-z ]+(?:, because|:))`)
+	`(?:no majority|no quorum|a new leader|no election will come)[^.]*\.[^.]* are (?:waiting|failing)|` +
+		`[^.]* are (?:stuck at|[a-z ]+(?:, because|:))`)
 
 // neglectedOutages returns the present outages that no grave trouble names, and those whose cause no line gives.
 func (j *judge) neglectedOutages(shown told) (all []string) {
@@ -407,8 +409,9 @@ func (j *judge) misplacedHeadline(shown told) (all []string) {
 		// One election ends the outages of several tablets, some milliseconds apart.
 		isOfLastOutage = isOfLastOutage || strings.Contains(main.Text, "now leads tablets")
 		hasLasted := now-outages[len(outages)-1].From > lastingTime+second
-		// The answer to a user's own request comes first, as long as the second line tells of the harm.
-		if aside := shown.news.Aside; aside != nil && strings.HasPrefix(main.Text, "Client ") {
+		// The answer to a user's own request and a regained majority come first, as long as the second line tells of the harm.
+		isRepair := strings.Contains(main.Text, " a majority again") || strings.Contains(main.Text, " a quorum again")
+		if aside := shown.news.Aside; aside != nil && (isRepair || strings.HasPrefix(main.Text, "Client ")) {
 			isOfHarm = sufferingIn(aside.Text) != "" || tellsOfGrave(aside.Text)
 		}
 		if !isOfHarm && (hasLasted || ofSuccess.MatchString(main.Text) && !isOfLastOutage) {

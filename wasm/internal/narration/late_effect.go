@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/coordination"
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
@@ -82,6 +83,68 @@ func (n *Narrator) noteProposal(invoke trace.EventID, entry entryID) {
 	if isWholeRequest && n.clients.callOf(invoke) != nil {
 		n.proposals = append(n.proposals, &proposal{invoke: invoke, entry: entry})
 	}
+}
+
+// unsureWrite is a user's write to a ring that has no answer yet, or one that leaves open whether it has happened.
+type unsureWrite struct {
+	invoke, end trace.EventID // end is 0 while the request is open.
+	key, value  string
+	finisher    trace.NodeID // the coordinator that has committed the value, or 0
+}
+
+func (n *Narrator) followUnsureWrites(id trace.EventID) {
+	e := &n.trace.Events[id]
+	if e.Kind == trace.Invoke && len(n.cluster.keys) > 0 && !vocab.FromWorkload(n.trace, id) {
+		if _, value := vocab.CarriedValue(n.trace.Text(e.Text)); value != "" {
+			n.unsure = append(n.unsure, &unsureWrite{invoke: id, key: label.OperationOf(n.trace, id).Object, value: value})
+		}
+	}
+	if e.Kind != trace.Return {
+		return
+	}
+	n.unsure = slices.DeleteFunc(n.unsure, func(u *unsureWrite) bool {
+		if u.invoke != e.Cause {
+			return false
+		}
+		u.end = id
+		exception, failed := vocab.ParseException(n.trace.Text(e.Text))
+		isUnsure := failed && !exception.NoEffect() || n.trace.Text(e.Text) == vocab.ResultTimedOut
+		return !isUnsure || n.announceFinish(u)
+	})
+}
+
+// noteFinish notices that a request has committed the value of another, which had been accepted by too few replicas.
+func (n *Narrator) noteFinish(p coordination.Progress) {
+	n.unsure = slices.DeleteFunc(n.unsure, func(u *unsureWrite) bool {
+		if u.key == p.Key && u.value == p.Completed && u.invoke != p.Invoke {
+			// A later request of the user's keeps the headline, and its own sentence says what it has completed.
+			if u.end != 0 && p.Invoke > u.end && !vocab.FromWorkload(n.trace, p.Invoke) {
+				return true
+			}
+			u.finisher = p.Coordinator
+		}
+		return n.announceFinish(u)
+	})
+}
+
+// announceFinish gives the headline to a write that has failed and has taken effect, and reports whether it is such a write.
+func (n *Narrator) announceFinish(u *unsureWrite) bool {
+	if u.end == 0 || u.finisher == 0 {
+		return false
+	}
+	f := fact{topic: topic{kind: request, request: u.invoke}, event: u.end, finished: u}
+	n.announce(f, always)
+	if it := n.news.find(f.topic); it != nil {
+		n.news.headline = it
+	}
+	return true
+}
+
+func (w wording) finish(u *unsureWrite) string {
+	if u == nil {
+		return ""
+	}
+	return fmt.Sprintf("Yet %s has won: %s has finished that write.", u.value, w.name(u.finisher))
 }
 
 func (w wording) lateEffect(f *fact) string {

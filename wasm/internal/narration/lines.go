@@ -21,6 +21,7 @@ type wording struct {
 	// keepsSecrets leaves out the troubles that stop no request, because they could give a challenge away.
 	keepsSecrets bool
 	plainRaft    bool // see Options.PlainRaft
+	isAside      bool // whether the words are for the second line, which leaves out a request's extra work
 }
 
 // speaksOfMasters reports whether the main group is called the masters, and what it stores the catalog.
@@ -203,6 +204,24 @@ func (b *bulletin) ownRequest() *fact {
 	return nil
 }
 
+// addRegainedMajority puts a repair before the requests that have yet to notice it, which would make it look like a failure.
+func (w wording) addRegainedMajority(l *layout, b *bulletin) {
+	if b.headline == nil || b.headline.kind != majorityBack || l.first.text != "" {
+		return
+	}
+	comesFirst := b.isHeld
+	if len(b.troubles) > 0 && b.troubles[0].isGrave() {
+		t, ended := b.troubles[0], storyOf(b.headline, b.facts).costs()
+		isNewOutage := func(f *fact) bool {
+			return slices.ContainsFunc(ended, func(c cost) bool { return c.series == f.series })
+		}
+		comesFirst = t.effect == requestsWait && (b.isHeld || t.outlook == passes && !slices.ContainsFunc(t.waits, isNewOutage))
+	}
+	if comesFirst {
+		w.addFact(l, b, b.headline)
+	}
+}
+
 func (w wording) addGravestTrouble(l *layout, b *bulletin) {
 	if len(b.troubles) > 0 && b.troubles[0].isGrave() {
 		w.addTrouble(l, b, b.troubles[0])
@@ -210,8 +229,8 @@ func (w wording) addGravestTrouble(l *layout, b *bulletin) {
 }
 
 func (w wording) addAwaitedHeadline(l *layout, b *bulletin) {
-	// Users look for what they have just done and for who has won, and the second line still says who waits. Over a slow link one short outage
-	// follows another, and the first line would flicker if each took the place of the last one's end.
+	// Users look for what they have just done and for who has won, and the second line still says who waits. Over a slow link one
+	// short outage follows another, and the first line would flicker if each took the place of the last one's end.
 	isAwaited := func(f *fact) bool { return f.kind.isMove() || f.kind == elected && len(f.costs) == 0 }
 	if b.headline != nil && (b.isHeld && isAwaited(b.headline) || recurs(b.headline, b.facts)) {
 		w.addFact(l, b, b.headline)
@@ -288,6 +307,7 @@ func (w wording) addLesserNews(l *layout, b *bulletin) {
 // addFact adds a fact to the caption. It does nothing if f is nil, the caption is full, or it already mentions f.
 func (w wording) addFact(l *layout, b *bulletin, f *fact) {
 	if f != nil && l.second.text == "" && !l.mentions(f) {
+		w.isAside = l.first.text != ""
 		l.add(w.lineOf(f, b))
 	}
 }

@@ -61,7 +61,8 @@ func (n *Narrator) Moments(alarms []check.Finding) (all []scenes.Moment) {
 		return cmp.Or(cmp.Compare(a.Event, b.Event), cmp.Compare(rows[a.about.kind], rows[b.about.kind]))
 	})
 	if first := slices.IndexFunc(told, func(m moment) bool { return m.about.kind.isMove() }); first >= 0 {
-		opening := scenes.Moment{Event: told[first].move - 1, Caption: "This is the cluster before the first action.", Opens: true, OfState: true}
+		const caption = "This is the cluster before the first action."
+		opening := scenes.Moment{Event: told[first].move - 1, Caption: caption, Opens: true, OfState: true}
 		if told = told[first:]; opening.Event > query.Started(n.trace) {
 			all = append(all, opening)
 		}
@@ -77,21 +78,46 @@ func (n *Narrator) Moments(alarms []check.Finding) (all []scenes.Moment) {
 func (n *Narrator) headlineMoments(alarms []check.Finding) (all []moment) {
 	for _, o := range n.occasions {
 		m := n.momentOf(o, alarms)
+		if o.kind == allWell {
+			if m.Event = n.calmAfter(o); m.Event == trace.NoEvent {
+				continue
+			}
+		}
 		i := slices.IndexFunc(all, func(old moment) bool {
-			isSameRequest := o.kind != request || old.about.event == o.event && old.about.peer == o.peer
+			isSameRequest := o.kind != request || old.about.event == o.event && old.about.peer == o.peer && old.about.finished == o.finished
 			return old.move == m.move && old.isCost == m.isCost && shareSentence(old.about, o.fact) && isSameRequest
 		})
 		switch {
 		case i < 0:
 			all = append(all, m)
+		case o.kind == hintsDelivered && n.trace.TimeOf(m.Event) < n.trace.TimeOf(all[i].Event)+second/2:
+			all[i].Caption = m.Caption
 		// A sentence grows as other tablets follow the first, and as the requests of an outage get their results.
-		case m.isCost && o.kind != served, o.kind == allWell, n.trace.TimeOf(m.Event) < n.trace.TimeOf(all[i].Event)+second/2:
+		case m.isCost && (o.kind != served || o.costs[0].occasions > 1), o.kind == allWell,
+			n.trace.TimeOf(m.Event) < n.trace.TimeOf(all[i].Event)+second/2:
 			all[i] = m
 		case !slices.ContainsFunc(all, func(old moment) bool { return old.move == m.move && old.about.topic == o.topic }):
 			all = append(all, m)
 		}
 	}
 	return all
+}
+
+// calmAfter returns the event for the stop that says that all is well. That is a little after the recovery, so that the
+// timeline has some successes to show. It returns NoEvent if the user acted again before the sentence had its turn.
+func (n *Narrator) calmAfter(o occasion) trace.EventID {
+	const calm = 3 * second
+	last, wasTold := n.trace.At(n.trace.TimeOf(o.last)+calm), false
+	for _, b := range n.bulletins[max(0, n.Edition(o.last)):] {
+		if b.move != o.move || len(b.troubles) > 0 && b.since > o.last || slices.ContainsFunc(b.facts, (*fact).isHarm) {
+			if !wasTold {
+				return trace.NoEvent
+			}
+			return max(o.last, min(last, b.since-1))
+		}
+		wasTold = wasTold || b.headline == o.fact
+	}
+	return last
 }
 
 func (n *Narrator) momentOf(o occasion, alarms []check.Finding) moment {
@@ -103,6 +129,12 @@ func (n *Narrator) momentOf(o occasion, alarms []check.Finding) moment {
 	// Most facts are states, which the picture shows only once the step is over.
 	if m.OfState = o.event < o.first || m.isCost || !o.kind.hasOwnEvent(); m.OfState {
 		m.Event = o.last
+	}
+	if o.finished != nil && o.event < o.first { // The picture has the other request, and an earlier stop has told of the failure.
+		m.Caption = w.finish(o.finished)
+	}
+	if o.kind == hintsDelivered { // The step deletes the hints, which the picture is to show.
+		m.Event = o.first - 1
 	}
 	if m.isCost && o.kind != served {
 		m.Caption = w.cost(o.story.costs())
@@ -129,15 +161,15 @@ func (n *Narrator) viewOf(f *fact) string {
 	case len(f.costs) > 0 && f.kind != noMajority, f.kind == inTurn:
 		return "timeline close-up"
 	case isRing && f.kind == request:
-		return "ring of " + label.OperationOf(n.trace, f.request).Object
+		return "ring close-up of " + label.OperationOf(n.trace, f.request).Object
 	case f.kind == countedDown, f.kind == countedUp:
-		return "ring " + n.trace.Node(f.peer).ID
+		return "ring close-up " + n.trace.Node(f.peer).ID
 	case f.kind == presumedDead:
 		return "map " + n.trace.Node(f.peer).ID
 	case f.kind == rebuilt:
 		return "map " + n.trace.Node(f.node).ID
 	case f.group.isKey():
-		return "ring of " + f.group.key
+		return "ring close-up of " + f.group.key
 	}
 	return ""
 }
@@ -152,6 +184,8 @@ func (w wording) points(s story) (all []string) {
 		case query.MessageSubject:
 			name, _, _ := strings.Cut(w.trace.Text(w.trace.Events[subject.Event].Text), " ")
 			all = append(all, phrase+"message "+id(subject.Node)+" "+id(subject.Peer)+" "+name)
+		case query.DroppedSubject:
+			all = append(all, phrase+"index "+strconv.FormatUint(s[0].droppedAt, 10))
 		case query.ShelfSubject:
 			all = append(all, phrase+subject.Shelf.String()+" "+id(subject.Node))
 		}

@@ -87,7 +87,8 @@ func TestAQuestionHasTheHeadlineAndThenTheRecoveryHasIt(t *testing.T) {
 	s := openSandbox(t, "kudu-live")
 	s.play("pause M1", "3s", "create-table t", "3s", "open-table t first=M1", "10ms", "resume M1 first=client", "25s")
 	_, sinceQuestion, _ := strings.Cut(s.headlines(), "Client asks M1 whether t exists")
-	assert.Regexp(t, `^[^\n]*\nClient asked M1 [^\n]* no t.\nM1 hears of term 2[^\n]*\nM1 catches up[^\n]*\nAll is well again[^\n]*$`, sinceQuestion)
+	const story = `^[^\n]*\nClient asked M1 [^\n]* no t.\nM1 hears of term 2[^\n]*\nM1 catches up[^\n]*\nAll is well again[^\n]*$`
+	assert.Regexp(t, story, sinceQuestion)
 }
 
 func TestASentenceThatWaitsForItsTurnHasItsStop(t *testing.T) {
@@ -95,4 +96,21 @@ func TestASentenceThatWaitsForItsTurnHasItsStop(t *testing.T) {
 	s.play("lead A", "3s", "workload x steady within=5s", "3s", "pause A", "8s", "resume A", "300ms")
 	require.NotContains(t, s.headlines(), "catches up")
 	assert.Contains(t, s.captions(), "A catches up")
+}
+
+func TestAllIsWellHasOneStopWithSuccessesBeforeIt(t *testing.T) {
+	s := openSandbox(t, "cassandra-live")
+	s.play("pause node3", "5s", "resume node3", "6500ms", "put 0 blue", "read 0", "20s")
+	assert.Equal(t, 1, strings.Count(s.captions(), "All is well again"))
+	all := s.Moments(nil)
+	last := all[len(all)-1]
+	assert.Contains(t, last.Caption, "All is well again")
+	assert.Greater(t, s.trace.TimeOf(last.Event), s.trace.TimeOf(all[len(all)-2].Event)+2*second)
+}
+
+func TestAWriteThatTimesOutAndWinsIsToldAsSuch(t *testing.T) {
+	s := openSandbox(t, "cassandra-live")
+	s.play("put 0 blue", "12331ms", "cas 0 blue yellow at=node1", "cas 0 blue pink at=node2", "1s")
+	assert.Contains(t, s.headline().Text, "was told of a timeout. Yet pink has won: node1 has finished that write.")
+	assert.Contains(t, s.captions(), "Yet pink has won")
 }

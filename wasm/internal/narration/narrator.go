@@ -63,6 +63,7 @@ type Narrator struct {
 	clients   clients
 	news      news
 	proposals []*proposal
+	unsure    []*unsureWrite
 
 	bulletins     []bulletin
 	occasions     []occasion
@@ -172,6 +173,7 @@ func (n *Narrator) readStep() {
 		n.noteEvent(id)
 		n.followRequests(id)
 		n.followProposals(id)
+		n.followUnsureWrites(id)
 		n.followReturns(id)
 		n.lastChanges = 0
 		n.readEffects(id)

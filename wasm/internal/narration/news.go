@@ -18,6 +18,7 @@ type news struct {
 	// recovers says that there have been troubles since troubledSince, and that their end has not been the headline.
 	recovers      bool
 	troubledSince trace.Time
+	calmSince     trace.Time    // when the list of troubles last became empty
 	hasBegun      bool          // whether there has ever been a headline
 	move          trace.EventID // the first event of the user's last action
 	due           trace.Time    // when judge must run again, even if nothing in the cluster has changed
@@ -170,7 +171,8 @@ func (n *Narrator) lasts(it *item) bool {
 		return false
 	}
 	// A user's action is kept, because a later check may find that the answer to a request was wrong.
-	return n.news.isInHeadline(it) || it.kind.isMove() || it.kind == allWell || n.isYoungerThan(cmp.Or(it.kind.rank().lasts, recentTime), it)
+	isKept := n.news.isInHeadline(it) || it.kind.isMove() || it.kind == allWell
+	return isKept || n.isYoungerThan(cmp.Or(it.kind.rank().lasts, recentTime), it)
 }
 
 func (n *Narrator) isYoungerThan(age trace.Time, it *item) bool {

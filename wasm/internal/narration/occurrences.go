@@ -22,7 +22,8 @@ func (n *Narrator) noteAction() {
 	n.cluster.isReplacing = n.cluster.isReplacing || n.step.action.Command.Verb == vocab.ReplaceMember
 	id := n.step.first
 	for other := id; other <= n.step.last; other++ {
-		if e := &n.trace.Events[other]; e.Kind == trace.Wipe && e.Group == 0 && !n.cluster.changesByCommand() { // A wipe may begin with a crash.
+		// A wipe may begin with a crash.
+		if e := &n.trace.Events[other]; e.Kind == trace.Wipe && e.Group == 0 && !n.cluster.changesByCommand() {
 			id = other
 		}
 	}

@@ -190,14 +190,18 @@ func presentCost(costs []cost) string {
 // pastCost returns a clause such as "stopped for 11 s, and 3 failed". Because goes between the times and the count.
 func pastCost(costs []cost, because string) string {
 	var sum service.Cost
+	occasions := 0
 	for _, c := range costs {
-		sum = sum.Plus(c.Cost)
+		sum, occasions = sum.Plus(c.Cost), max(occasions, c.occasions)
 	}
 	isUncounted := slices.ContainsFunc(costs, func(c cost) bool { return c.isUncounted })
 	if isUncounted {
 		sum.Waited = 0
 	}
 	times := cmp.Or(prose.And(sum.Clauses()), "were interrupted")
+	if occasions > 1 {
+		times += fmt.Sprintf(" on %d occasions", occasions)
+	}
 	if isUncounted {
 		return times + because
 	}

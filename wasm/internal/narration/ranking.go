@@ -102,6 +102,7 @@ var ranking = []rank{
 // claims lists what may stand in the caption. The first two that have something to say get its two lines.
 var claims = []func(wording, *layout, *bulletin){
 	wording.addOwnRequest,
+	wording.addRegainedMajority,
 	wording.addGravestTrouble,
 	wording.addAwaitedHeadline,
 	wording.addYoungOutages,

@@ -1,10 +1,13 @@
 package narration
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
+	"tabletop/engine/trace"
 	"tabletop/engine/trace/service"
+	"tabletop/wasm/internal/inspect"
 )
 
 // This file ends the story of some faults, by saying that all is well and what they have cost in all.
@@ -15,6 +18,14 @@ func (n *Narrator) judgeRecovery(troubles []trouble) {
 	if len(troubles) > 0 && !w.recovers {
 		w.recovers, w.troubledSince = true, n.step.at
 	}
+	if len(troubles) == 0 && len(n.bulletinAt(n.step.last).troubles) > 0 {
+		w.calmSince = n.step.at
+	}
+	if len(troubles) > 0 && len(n.bulletinAt(n.step.last).troubles) == 0 {
+		for _, workload := range n.clients.workloads {
+			workload.repeated = repetition{}
+		}
+	}
 	it := w.find(topic{kind: allWell})
 	switch {
 	case !w.recovers && it == nil:
@@ -24,7 +35,7 @@ func (n *Narrator) judgeRecovery(troubles []trouble) {
 	case n.isScripted() || n.options.OutcomesOnly:
 		w.recovers = false
 	case it == nil:
-		n.announce(fact{topic: topic{kind: allWell}, costs: n.totalCosts()}, always)
+		n.announce(n.total(), always)
 	}
 }
 
@@ -38,21 +49,59 @@ func (n *Narrator) isSettled() bool {
 		!slices.ContainsFunc(n.clients.calls, hangs) && n.nextTimer().kind == noTimer
 }
 
-// totalCosts returns what the workloads' requests have suffered since the troubles began.
-func (n *Narrator) totalCosts() (all []cost) {
+// total returns the fact that all is well. If the last troubles have cost anything, it has what the requests have suffered in
+// the whole run, because the timeline beside the sentence shows the whole run too.
+func (n *Narrator) total() fact {
+	f, wasFelt := fact{topic: topic{kind: allWell}}, false
+	hasSuffered := func(c service.Cost) bool { return c.Failed > 0 || c.Waited > 0 }
 	for _, series := range n.clients.log.Series {
-		if sum := series.CostSince(n.news.troubledSince, n.now()); series.Routine && (sum.Failed > 0 || sum.Waited > 0) {
-			all = append(all, cost{Cost: sum, series: series, over: true})
+		switch sum := series.CostSince(0, n.now()); {
+		case series.OfOperator:
+		case !series.Routine:
+			f.count += sum.Failed
+		case hasSuffered(sum):
+			f.costs = append(f.costs, cost{Cost: sum, series: series, over: true})
+			wasFelt = wasFelt || hasSuffered(series.CostSince(n.news.troubledSince, n.now()))
 		}
 	}
-	return all
+	if !wasFelt {
+		f.costs, f.count = nil, 0
+	}
+	return f
 }
 
 func (w wording) recovery(f *fact) string {
-	const text = "All is well again."
-	if len(f.costs) == 0 {
-		return text
+	sentences := []string{"All is well again."}
+	// The masters and the tablets fail apart from each other, so a time of one says nothing about the other.
+	for _, ofTablets := range []bool{true, false} {
+		costs := slices.DeleteFunc(slices.Clone(f.costs), func(c cost) bool { return c.isOfTablet() != ofTablets })
+		total := w.cost(costs)
+		if total != "" && len(sentences) == 1 {
+			total = "In the whole run, " + strings.ToLower(total[:1]) + total[1:]
+		}
+		if total != "" {
+			sentences = append(sentences, total)
+		}
 	}
-	total := w.cost(f.costs)
-	return text + " In all, " + strings.ToLower(total[:1]) + total[1:]
+	var others []string
+	if f.count > 0 {
+		others = append(others, fmt.Sprintf("%d of your own requests failed", f.count))
+	}
+	if wrong := w.wrongAnswersUpTo(f.event); wrong > 0 {
+		others = append(others, trace.Counted(wrong, "answer")+inflect(wrong > 1, " was wrong", " were wrong"))
+	}
+	if len(others) > 0 {
+		sentences = append(sentences, inflect(len(f.costs) > 0, "Earlier, ", "Besides, ")+strings.Join(others, ", and ")+".")
+	}
+	return strings.Join(sentences, " ")
+}
+
+func (w wording) wrongAnswersUpTo(last trace.EventID) int {
+	var answers []trace.EventID
+	for _, finding := range w.alarms {
+		if event, _ := inspect.Alarm(w.trace, finding, w.alarms); event <= last && w.trace.Events[event].Kind == trace.Return {
+			answers = appendNew(answers, event)
+		}
+	}
+	return len(answers)
 }

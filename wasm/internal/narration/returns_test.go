@@ -51,7 +51,8 @@ func untoldReturns(s sandbox, lines func(at trace.Time) string) (untold []string
 				continue
 			}
 			if checked++; !regexp.MustCompile(words).MatchString(told) {
-				untold = appendNew(untold, fmt.Sprintf("%s at %s: %s of %s", a.Command, trace.Duration(a.At), e.Kind, s.trace.Node(e.Node).Name))
+				name := s.trace.Node(e.Node).Name
+				untold = appendNew(untold, fmt.Sprintf("%s at %s: %s of %s", a.Command, trace.Duration(a.At), e.Kind, name))
 			}
 		}
 	}
@@ -94,7 +95,8 @@ func TestALastingStateHasItsReason(t *testing.T) {
 		{"sandbox-etcd", []string{"3s", "workload x steady within=5s", "pause C", "40s"}, "1 in 3 requests hangs at C"},
 		{"kudu-live", []string{"500ms", "split M1", "7806927us", "create-table t replicas=3 by=client", "3s"}, "It waits at M1"},
 		{"kudu-live", []string{"crash M2 M3", "1s", "create-table t replicas=3 by=client", "35s", "restart M2 M3", "5s"}, "taken effect"},
-		{"kudu-live", []string{"crash ts-1", "310s", "restart ts-1", "10s", "crash ts-2", "8s", "create-table t replicas=3 by=client", "1s"},
+		{"kudu-live", []string{"crash ts-1", "310s", "restart ts-1", "10s", "crash ts-2", "8s",
+			"create-table t replicas=3 by=client", "1s"},
 			"on ts-2, because it presumes a server dead only after 60 s"},
 	} {
 		s := openSandbox(t, c.scene)

@@ -47,6 +47,7 @@ func (n *Narrator) noteRingAnnotation(a *trace.Annotation) {
 	c := &n.cluster
 	switch value := a.Value.(type) {
 	case coordination.Progress:
+		n.noteFinish(value)
 		if value.Step == coordination.Sent && vocab.FromWorkload(n.trace, value.Invoke) {
 			c.nodes[a.Node].workloadKey, c.nodes[a.Node].keepsCoordinator = value.Key, value.Named
 			n.hadWorkload = true

@@ -96,7 +96,13 @@ func (w wording) ownRequest(f *fact) string {
 		return inspect.RetrySentence(w.trace, f.event, f.peer)
 	}
 	text, _ := inspect.RequestSentence(w.trace, f.event, w.alarms)
-	more := cmp.Or(w.newMajority(f), w.outbidding(f.outbids), w.whyItWaits(f), w.detours(f.event))
+	more := cmp.Or(w.finish(f.finished), w.newMajority(f), w.outbidding(f.outbids), w.whyItWaits(f))
+	if f.finished != nil {
+		text = strings.Replace(text, inspect.MayHaveHappened, "", 1)
+	}
+	if more == "" && !w.isAside {
+		more = w.detours(f.event)
+	}
 	return strings.TrimSpace(w.request(text) + " " + more)
 }
 

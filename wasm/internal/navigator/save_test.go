@@ -133,6 +133,7 @@ func TestASavedSceneCanGoOnAsASandbox(t *testing.T) {
 func (v viewer) missingSubjects() (missing []string) {
 	node, figure := regexp.MustCompile(`\b(?:ts-\d|M\d|node\d|[ABC])\b`), regexp.MustCompile(`\d (m?s|failed)|✗`)
 	key, healthy := regexp.MustCompile(`^Client ask\w+ .* key (\d)`), regexp.MustCompile(`[Tt]ablets? (\d).* healthy again`)
+	dropped := regexp.MustCompile(`drops “(.*?)”`)
 	v.do(script{Type: "learn", On: true})
 	v.Arrange(draw.Point{X: 1280, Y: 468}, draw.Rect{}, 0)
 	for i, position := range v.Session().Data().Path() {
@@ -150,11 +151,16 @@ func (v viewer) missingSubjects() (missing []string) {
 				missing = append(missing, fmt.Sprintf("%q lacks %s: %s", stop.Caption, what, picture))
 			}
 		}
-		if strings.Contains(stop.Caption, "stopped for") || strings.Contains(stop.Caption, "In all") || m.Focus.Diagram == query.TimelineDiagram {
+		if strings.Contains(stop.Caption, "stopped for") || m.Focus.Diagram == query.TimelineDiagram {
 			check(figure.MatchString(picture), "the timeline")
 			continue
 		}
 		check(strings.Contains(picture, node.FindString(stop.Caption)), "its node")
+		if words := dropped.FindStringSubmatch(stop.Caption); words != nil && m.Focus.Diagram == query.LogDiagram {
+			check(strings.Contains(picture, words[1]), "the dropped entry")
+		}
+		check(!strings.Contains(stop.Caption, " had kept ") || strings.Contains(picture, " hint"), "the hints")
+		check(!strings.Contains(stop.Caption, " no quorum ") || !slices.Contains(drawn, "a quorum"), "the lack of a quorum")
 		if words := key.FindStringSubmatch(stop.Caption); words != nil {
 			call := m.Cursor.Event()
 			for events := m.Cursor.Trace().Events; events[call].Kind != trace.Invoke && events[call].Kind != trace.Return; {
@@ -179,7 +185,7 @@ func TestEveryStopOfASavedSceneHasItsSubjectInItsPicture(t *testing.T) {
 	for scene, opening := range map[string][]string{
 		"kudu-live":      {"crash ts-2", "305s"},
 		"sandbox-etcd":   slices.Concat(steadyEtcd, []string{"pause A", "8s", "resume A", "1s"}),
-		"cassandra-live": {"crash node2 node3", "3s", "insert 0 red", "4s", "restart node2 node3", "1s"},
+		"cassandra-live": {"crash node2 node3", "3s", "insert 0 red", "4s", "restart node2 node3", "12s"},
 	} {
 		for seed := range testsize.Seeds(testsize.Choose[uint64](1, 2), 20) {
 			v, random := viewer{inLearn(t, scene), t}, rand.New(rand.NewPCG(seed, 2))

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 )
 
@@ -35,7 +36,7 @@ func TestAPauseOfEtcdIsSeenByTheClientAndByTheOperator(t *testing.T) {
 	p.accessible()
 	p.shot("operator etcd paused")
 	p.after("resume A", 12)
-	p.sees("#caption", "All is well again. In all, reads and writes stopped for up to")
+	p.sees("#caption", "All is well again. In the whole run, reads and writes stopped for up to")
 	p.sees("#timeline-text", "waited up to 5 s")
 	p.holds(`!document.querySelector("#operator .bad")`)
 	p.after("partition B C", 3)
@@ -54,6 +55,10 @@ func TestPresentGivesTheClusterThreeFifthsAndKsckRoom(t *testing.T) {
 	p.holds(hasItsShare)
 	p.holds(`(text => text.scrollHeight <= text.clientHeight + 1)(document.querySelector("#text"))`)
 	p.shot("present kudu")
+	p.press("#more")
+	p.holds(`(({top, bottom}) => 0 <= top && top < bottom && bottom <= innerHeight)
+		(document.querySelector("#menu").getBoundingClientRect())`)
+	p.run(chromedp.KeyEvent(kb.Escape))
 	p.run(chromedp.KeyEvent("j"))
 	p.after("crash ts-2", 3)
 	p.sees("#operator", "master consensus conflicts")
