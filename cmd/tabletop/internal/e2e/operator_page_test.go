@@ -33,6 +33,8 @@ func TestAPauseOfEtcdIsSeenByTheClientAndByTheOperator(t *testing.T) {
 	p.after("pause A", 15)
 	p.sees("#operator .bad", "Failed to get the status of endpoint A:2379")
 	p.holds(fitsBesideTheStage)
+	p.holds(`(([pace, button]) => pace.width > 0 && pace.right <= button.left)
+		(["tempo-now", "operator-switch"].map((id) => document.getElementById(id).getBoundingClientRect()))`)
 	p.accessible()
 	p.shot("operator etcd paused")
 	p.after("resume A", 12)
