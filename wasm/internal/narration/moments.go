@@ -133,6 +133,9 @@ func (n *Narrator) momentOf(o occasion, alarms []check.Finding) moment {
 	if o.finished != nil && o.event < o.first { // The picture has the other request, and an earlier stop has told of the failure.
 		m.Caption = w.finish(o.finished)
 	}
+	if promise := n.firstPromise(o); promise != trace.NoEvent {
+		m.Event, m.Node, m.OfState = promise, n.trace.Events[promise].Peer, true
+	}
 	if o.kind == hintsDelivered { // The step deletes the hints, which the picture is to show.
 		m.Event = o.first - 1
 	}
@@ -149,6 +152,21 @@ func (n *Narrator) momentOf(o occasion, alarms []check.Finding) moment {
 		m.Points = w.points(o.story)
 	}
 	return m
+}
+
+// firstPromise returns the first answer to the higher ballot that a sentence names, or NoEvent. No card has that ballot before.
+func (n *Narrator) firstPromise(o occasion) trace.EventID {
+	if o.outbids.rival == 0 {
+		return trace.NoEvent
+	}
+	for id, end := o.last, n.trace.At(n.trace.TimeOf(o.last)+second/4); id <= end; id++ {
+		if e := &n.trace.Events[id]; e.Kind == trace.Answer && query.InvokeBehind(n.trace, id) == o.request {
+			if asked := query.MessageOf(n.trace, e.Cause); asked >= 0 && n.trace.Events[asked].Term == o.outbids.ballot {
+				return id
+			}
+		}
+	}
+	return trace.NoEvent
 }
 
 // hasOwnEvent reports whether a kind of fact is shown by one event, and not by the state that a step leaves behind.

@@ -112,7 +112,7 @@ func (g *painter) ringAnnotations(n *viewmodel.Node, ring query.Ring, hints []an
 	if alarm {
 		all = append(all, alarming(words, cmp.Or(short, words)))
 	} else if hasRoom := all == nil || hints == nil; words != "" && hasRoom {
-		all = append(all, muted(words))
+		return slices.Concat(all, hints, []annotation.Annotation{muted(words)}) // What comes last gives way first.
 	}
 	return append(all, hints...)
 }

@@ -24,6 +24,8 @@ const (
 	// leastStageWidth limits the magnification of a timeline that replaces the cluster's picture. Such a timeline is
 	// magnified only as far as leaves it this wide in unmagnified pixels.
 	leastStageWidth = 560
+	// leastCloseUpWidth is the same for a close-up, which has a whole session of faults to show.
+	leastCloseUpWidth = 800
 )
 
 // frame is one picture of a timeline. It is drawn at the origin, and then magnified and moved into its area.
@@ -45,7 +47,11 @@ func (t *Timeline) frameIn(area draw.Rect) *frame {
 	f := &frame{Timeline: t, magnification: max(1, area.Dy()/usualHeight), textSize: 14}
 	if t.fillsStage {
 		needed := actionsHeight + clockHeight + 2 + mostPitch*float32(max(1, len(t.rows)))
-		f.magnification = max(1, min(area.Dy()/needed, area.Dx()/leastStageWidth))
+		width := float32(leastCloseUpWidth)
+		if t.isEven {
+			width = leastStageWidth
+		}
+		f.magnification = max(1, min(area.Dy()/needed, area.Dx()/width))
 	}
 	f.size = draw.Point{X: area.Dx() / f.magnification, Y: area.Dy() / f.magnification}
 	var names, margin float32 = 136, clockWidth/2 + 6

@@ -21,15 +21,21 @@ func (t *Timeline) ShowWrites(tr *trace.Trace, now service.Instant) {
 
 // ShowWhole is like ShowWrites, for a timeline that fills the stage. It also shows other kinds of requests, wrong
 // answers and network faults. It compresses no time, so that two runs can be compared by the lengths of their bars.
-func (t *Timeline) ShowWhole(tr *trace.Trace, now service.Instant, wrong map[trace.EventID]bool) {
+// A close-up is like the sandbox's timeline instead: it compresses quiet times, and has the user's requests beside a workload's.
+func (t *Timeline) ShowWhole(tr *trace.Trace, now service.Instant, wrong map[trace.EventID]bool, isCloseUp bool) {
 	t.showUpTo(Run{Trace: tr, Wrong: wrong}, now, func(kind service.Kind) bool { return !kind.OfOperator })
-	t.fillsStage, t.isEven = true, true
+	t.fillsStage, t.isEven = true, !isCloseUp
 	t.run.SetUpUntil = 0
-	// If the run has a workload, keep only its rows. The other requests then merely set the cluster up.
+	// If the run has a workload, the other requests merely set the cluster up, except for the later ones in a close-up.
 	if len(t.rows) > 0 && t.rows[0].Routine {
-		t.rows = slices.DeleteFunc(t.rows, func(r row) bool { return !r.Routine })
+		began := t.rows[0].requests[0].Call
+		for i, r := range t.rows {
+			t.rows[i].requests = r.requests[firstCalledFrom(r.requests, began):]
+		}
+		t.rows = slices.DeleteFunc(t.rows, func(r row) bool { return !r.Routine && (!isCloseUp || len(r.requests) == 0) })
 		t.run.SetUpUntil = now.At
 		slices.SortStableFunc(t.rows, func(a, b row) int { return cmp.Compare(a.Client, b.Client) })
+		t.sortRows()
 	}
 	for _, id := range tr.Commands() {
 		words := strings.Fields(tr.Text(tr.Events[id].Text))

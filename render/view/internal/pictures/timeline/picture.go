@@ -38,8 +38,7 @@ func (l *wholeStage) Paint(d *pictures.Drawing) {
 func (l *wholeStage) Sentences(d *pictures.Drawing) []string { return l.read(d.Frame).Sentences() }
 
 func (l *wholeStage) read(f *viewmodel.Frame) *Timeline {
-	l.soFar.ShowWhole(f.Trace(), service.Instant{Event: f.State.Event(), At: f.Now()}, f.Illegal)
-	l.soFar.isEven = !f.Focus.CloseUp
+	l.soFar.ShowWhole(f.Trace(), service.Instant{Event: f.State.Event(), At: f.Now()}, f.Illegal, f.Focus.CloseUp)
 	return l.soFar
 }
 

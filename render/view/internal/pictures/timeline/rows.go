@@ -181,8 +181,8 @@ func (f *frame) drawTroubles(r row, band draw.Rect) {
 		free := draw.Rect{Min: draw.Point{X: bar.Max.X + 1, Y: bar.Min.Y}, Max: draw.Point{X: f.x(f.present.At), Y: bar.Max.Y}}
 		if i+1 < len(r.troubles) {
 			free.Max.X = f.x(r.troubles[i+1].From)
-		} else if f.fillsStage { // A stop may be at the very end of its outage, and no clock is in the way.
-			free.Max.X = f.size.X
+		} else if f.fillsStage {
+			free = f.roomForLastLabel(free, r)
 		}
 		if len(trouble.Outages) == 1 {
 			f.labelOutage(trouble.Outages[0], bar, free)
@@ -190,6 +190,18 @@ func (f *frame) drawTroubles(r row, band draw.Rect) {
 		}
 		f.labelDisturbance(trouble, band, free)
 	}
+}
+
+// roomForLastLabel returns where a stop labels a row's last trouble, given the room up to the clock's line. The label goes
+// beyond that line if the trouble ends there, or if it would hide the successes that show a recovery.
+func (f *frame) roomForLastLabel(free draw.Rect, r row) draw.Rect {
+	const successes = 6 * tickWidth
+	if free.Dx() < 2*tickWidth || r.Routine && f.size.X-free.Max.X > 2*clockWidth {
+		free.Min.X, free.Max.X = max(free.Min.X, free.Max.X+tickWidth), f.size.X
+	} else if r.Routine {
+		free.Max.X -= successes
+	}
+	return free
 }
 
 // labelDisturbance writes what several outages have cost together: in the free space after them, or in a bar that makes up
