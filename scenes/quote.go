@@ -31,11 +31,25 @@ func (p *parser) quote(text string) error {
 	return nil
 }
 
+func (s *Stop) setQuotes(of *stop) {
+	if len(of.quotes) > 0 {
+		s.quotes = &of.quotes
+	}
+}
+
 // Quotes returns the lines of a real log that the scene quotes at the stop. Each line has only an excerpt, not its full
 // text.
 func (s Stop) Quotes() []trace.LogLine {
 	if s.quotes == nil {
 		return nil
+	}
+	return *s.quotes
+}
+
+// QuotesOr returns the lines that the scene quotes at the stop or, if it has none, those that were found in a recording.
+func (s Stop) QuotesOr(found []trace.LogLine) []trace.LogLine {
+	if s.quotes == nil {
+		return found
 	}
 	return *s.quotes
 }

@@ -138,6 +138,7 @@ func (r *reel) stop(s *stop) error {
 	r.reached = r.cursor.Event()
 	stop := Stop{Line: s.at, Event: r.cursor.Event(), Caption: s.caption, Occurred: ok}
 	stop.Note, stop.Watch = told(s.note, r.variant), told(s.watch, r.variant)
+	stop.setQuotes(s)
 	stop.Preview = ok && s.previewIn(r.variant)
 	stop.Skipped = ok && s.skippedIn(r.variant)
 	stop.setFocus(r.scene.focus(s, r.variant, r.Resolve))

@@ -456,9 +456,7 @@ func (r *runner) describeStop(s *stop, at trace.EventID) Stop {
 	out := Stop{Name: s.name, Added: s.isAdded, Line: s.at, Event: at, Caption: s.caption}
 	out.Note, out.Watch = told(s.note, r.variant.ID), told(s.watch, r.variant.ID)
 	out.setFocus(r.scene.focus(s, r.variant.ID, r.resolve))
-	if len(s.quotes) > 0 {
-		out.quotes = &s.quotes
-	}
+	out.setQuotes(s)
 	return out
 }
 

@@ -92,7 +92,7 @@ func TestCommandsForMembersGetEtcdsAnswers(t *testing.T) {
 		{"a removed node comes back as another member", "A B C", "",
 			"put x 1 ; member-remove C ; member-add C learner ; restart C ; member-promote C ; crash B ; get x at=C",
 			[]string{ok, ok, ok, ok, "1"}},
-		{"a dead member is replaced", "A B C", "", "crash C ; member-replace C\nwait 10s\ncrash B ; put x 1 at=X", []string{ok, ok, ok, ok}},
+		{"a dead member is replaced", "A B C", "", "crash C ; member-replace C\nwait 10s\ncrash B ; put x 1 at=C", []string{ok, ok, ok, ok}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()

@@ -2,7 +2,6 @@ package etcd
 
 import (
 	"fmt"
-	"slices"
 
 	"tabletop/engine/internal/client"
 	"tabletop/engine/raftnode"
@@ -74,7 +73,7 @@ func (s *System) memberVerbs(resolve sim.Resolver) []sim.Verb {
 				c.ask(removeVerb, raftnode.Remove, m, cause, nil)
 			}),
 		verb(sim.Verb{Name: replaceVerb, Usage: "MEMBER", Args: one,
-			Help: "an operator removes a member, adds a spare process or else the same one as a learner, starts it, and promotes it; " +
+			Help: "an operator removes a member, adds it again as a learner, starts it on an empty disk, and promotes it; " +
 				"an error ends that"},
 			func(c memberCommand, m *member, _ bool, cause trace.EventID) { c.replace(m, cause) }),
 	}
@@ -103,19 +102,16 @@ func (c memberCommand) next(step func(cause trace.EventID)) func(string, trace.E
 	}
 }
 
-// replace follows etcd's manual: it removes first, so that the majority does not grow while a voter is missing.
-func (c memberCommand) replace(old *member, cause trace.EventID) {
-	c.ask(removeVerb, raftnode.Remove, old, cause, c.next(func(cause trace.EventID) {
-		successor := old
-		if i := slices.IndexFunc(c.system.members, c.system.isSpare); i >= 0 {
-			successor = c.system.members[i]
-		}
-		c.ask(addVerb, raftnode.AddNonVoter, successor, cause, c.next(func(cause trace.EventID) {
-			if successor == old && old.identity() != old.latestIdentity() {
-				old.process.Exit(cause) // It may have been paused or cut off, and so have missed its removal.
+// replace follows etcd's manual: it removes first, so that the majority does not grow while a voter is missing. The new member
+// takes the old one's name even if there is a spare process, so that adding a spare to a sandbox does not change its past.
+func (c memberCommand) replace(m *member, cause trace.EventID) {
+	c.ask(removeVerb, raftnode.Remove, m, cause, c.next(func(cause trace.EventID) {
+		c.ask(addVerb, raftnode.AddNonVoter, m, cause, c.next(func(cause trace.EventID) {
+			if m.identity() != m.latestIdentity() {
+				m.process.Exit(cause) // It may have been paused or cut off, and so have missed its removal.
 			}
-			successor.process.Restart(cause)
-			c.client.After(betweenSteps, func() { c.promote(successor, mostPromotions, cause) })
+			m.process.Restart(cause)
+			c.client.After(betweenSteps, func() { c.promote(m, mostPromotions, cause) })
 		}))
 	}))
 }
@@ -126,10 +122,4 @@ func (c memberCommand) promote(learner *member, tries int, cause trace.EventID) 
 			c.client.After(betweenSteps, func() { c.promote(learner, tries-1, end) })
 		}
 	})
-}
-
-// isSpare reports whether a process has never joined, and no member lists it.
-func (s *System) isSpare(m *member) bool {
-	lists := func(other *member) bool { return other.disk != nil && other.disk.Members().Has(m.latestIdentity()) }
-	return m.disk == nil && !slices.ContainsFunc(s.members, lists)
 }

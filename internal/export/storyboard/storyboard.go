@@ -69,8 +69,8 @@ func playRecorded(sc *scenes.Scene, variant string) (*Lesson, error) {
 	for _, stop := range run.Stops {
 		events = append(events, stop.Event)
 	}
-	for _, lines := range imported.Quotes(run.Variant.Cluster(), events) {
-		story.Grounds = append(story.Grounds, slide.Grounds{Lines: lines})
+	for i, lines := range imported.Quotes(run.Variant.Cluster(), events) {
+		story.Grounds = append(story.Grounds, slide.Grounds{Lines: run.Stops[i].QuotesOr(lines)})
 	}
 	return &Lesson{run, story, imported}, nil
 }

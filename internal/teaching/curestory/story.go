@@ -45,7 +45,24 @@ func New(original, changed *scenes.Run) Story {
 		}
 	}
 	s.fillGaps()
+	s.addEnding(original)
 	return s
+}
+
+// addEnding adds the later stops that were written for the change alone, if all of them fit. A cure that takes several commands
+// is then played to its end.
+func (s *Story) addEnding(original *scenes.Run) {
+	var ending []int
+	for _, position := range s.Run.Path() {
+		stop := s.Run.Stops[position-1]
+		isShared := slices.ContainsFunc(original.Stops, func(other scenes.Stop) bool { return other.Line == stop.Line })
+		if position > s.Stops[len(s.Stops)-1] && stop.Occurred && !isShared {
+			ending = append(ending, position)
+		}
+	}
+	if len(s.Stops)+len(ending) <= MostStops {
+		s.Stops = append(s.Stops, ending...)
+	}
 }
 
 // fillGaps adds the stops that lie between the chosen ones while there is room. The picture would otherwise jump over what

@@ -38,6 +38,8 @@ type pair struct {
 	choice  cureChoice
 	session *session.Session // of the changed run
 	isRace  bool
+	// isSeen is true if the learner's own decision has led to the changed run, so that it need not be played again.
+	isSeen bool
 
 	toldWithout, toldWith curestory.Told // They are empty until the outcomes are shown.
 }
@@ -53,8 +55,11 @@ type cureChoice struct {
 
 // steps returns how many screens come before the outcomes.
 func (c *pair) steps() int {
-	if c.isRace {
+	switch {
+	case c.isRace:
 		return 1
+	case c.isSeen:
+		return 0
 	}
 	return max(1, len(c.Stops))
 }
@@ -124,7 +129,8 @@ func (l Lesson) run(choice cureChoice) (*pair, error) {
 		return nil, err
 	}
 	story, isRace := curestory.New(original, changed.Run), curestory.IsRace(l.Scene(), choice.variant)
-	return &pair{Story: story, choice: choice, session: session.New(l.Shared, changed, with, cues), isRace: isRace}, nil
+	isSeen := original != l.main() && reflect.DeepEqual(l.main().Trace.Events, changed.Run.Trace.Events)
+	return &pair{Story: story, choice: choice, session: session.New(l.Shared, changed, with, cues), isRace: isRace, isSeen: isSeen}, nil
 }
 
 // isOfLesson reports whether some options give the lesson's own run.
@@ -172,7 +178,7 @@ func (c Cure) Next(unit string) activity.Move {
 
 func (c Cure) Previous(unit string) activity.Move {
 	switch {
-	case c.shown.Outcomes:
+	case c.shown.Outcomes && c.steps() > 0:
 		return c.toScreen(c.steps() - 1)
 	case c.shown.Step > 0:
 		return c.toScreen(c.shown.Step - 1)

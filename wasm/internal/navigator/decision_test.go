@@ -148,3 +148,18 @@ func TestALinkToTheChangesOfALessonWithOneCureOpensThatCure(t *testing.T) {
 		assert.Contains(t, pressAll(t, n, "next"), "remember")
 	}
 }
+
+func TestACureIsPlayedToItsEndUnlessTheLearnersWayHasShownIt(t *testing.T) {
+	captionsOfCure := func(n *Navigator) (captions []string) {
+		mustDo(t, n, script{Type: "cure", Variant: "learner"})
+		for cure := n.State().Cure; cure.Step < cure.Steps; cure = n.State().Cure {
+			captions = append(captions, cure.Caption)
+			mustDo(t, n, script{Type: "step", Unit: "stop"})
+		}
+		return captions
+	}
+	played := captionsOfCure(learning(t, "etcd-add-member"))
+	require.Len(t, played, 4)
+	assert.Contains(t, played[3], "catches up")
+	assert.Empty(t, captionsOfCure(learning(t, "etcd-add-member&variant=as-learner")))
+}

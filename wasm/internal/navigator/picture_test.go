@@ -265,3 +265,16 @@ func layoutOf(p *display.Pane) view.Layout {
 func watch(s *Navigator, incident int) error {
 	return s.try(script{Type: "watch", Step: &incident})
 }
+
+func TestAddingASpareKeepsAnEarlierReplacement(t *testing.T) {
+	n := inLearn(t, "sandbox-etcd")
+	mustDo(t, n, script{Type: "seek", AtUs: new(trace.Time(10e6))}, script{Type: "act", Text: "crash C"},
+		script{Type: "seek", AtUs: new(trace.Time(13e6))}, script{Type: "act", Text: "member-replace C"},
+		script{Type: "seek", AtUs: new(trace.Time(40e6))}, script{Type: "add-node"})
+	processes := map[string]string{}
+	for _, node := range n.State().Nodes {
+		processes[node.Name] = node.Process
+	}
+	assert.Equal(t, "running", processes["C"])
+	assert.NotEqual(t, "running", processes["D"])
+}

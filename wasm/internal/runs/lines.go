@@ -61,7 +61,7 @@ func (r *Content) quoteStops(quotes map[trace.EventID][]trace.LogLine) {
 	r.Grounds = make([]slide.Grounds, len(r.Stops))
 	for i, stop := range r.Stops {
 		if stop.Occurred {
-			r.Grounds[i].Lines = quotes[stop.Event]
+			r.Grounds[i].Lines = stop.QuotesOr(quotes[stop.Event])
 		}
 	}
 }

@@ -105,6 +105,20 @@ func (roll Roll) Of(member vocab.Member) Attendance {
 	return Present
 }
 
+// HasLeft reports whether the data of a node that is down belongs to a member that a store has removed. It is deleted if the
+// node is added again and starts.
+func (roll Roll) HasLeft(n trace.NodeID) bool {
+	r := roll.r
+	if len(roll.Config.Voters) == 0 || r.Logged || r.Trace().Node(n).Kind != trace.Member {
+		return false
+	}
+	if process, _ := r.State.Process(n); process != trace.Crashed || r.State.Log(n, r.Group).Last == 0 {
+		return false
+	}
+	isNode := func(m vocab.Member) bool { return m.Node == r.Trace().Node(n).ID && !r.hasNeverJoined(n, m) }
+	return !slices.ContainsFunc(roll.Config.Members(), isNode)
+}
+
 // hasNeverJoined reports whether a node's process has run only as an earlier member of a store, or has exited for not being
 // one.
 func (r *Request) hasNeverJoined(n trace.NodeID, member vocab.Member) bool {

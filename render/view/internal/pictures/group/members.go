@@ -36,7 +36,7 @@ func (g *painter) memberAnnotations(n *viewmodel.Node) (all []annotation.Annotat
 	}
 	const manyEntries = 5 // Fewer can be counted in the picture.
 	switch behind, isStuck := g.Frame.Behind(n.ID); {
-	case g.Frame.Focus.Diagram != query.LogDiagram || !g.states.HasLog(n.ID) || !n.Started:
+	case g.Frame.Focus.Diagram != query.LogDiagram || !g.states.HasLog(n.ID) || !n.Started || roll.HasLeft(n.ID):
 	case isStuck && n.Kind == trace.Member:
 		all = append(all, alarming("too far behind"))
 	case isStuck:

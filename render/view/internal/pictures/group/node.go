@@ -18,6 +18,7 @@ func (g *painter) drawNode(n *viewmodel.Node) {
 		return
 	}
 	spot, disc := g.Plan.Spot(n.ID), depict.Node(n)
+	disc.Crashed = disc.Crashed && !g.states.Roll.HasLeft(n.ID)
 	if g.Plan.Small {
 		disc.Name = depict.InDisc(n.Name, spot.Radius)
 	}

@@ -47,8 +47,12 @@ func Conclusion(traits *trace.Traits, o label.Operation, result string) (string,
 
 func changeOfMembers(o label.Operation, result string) (string, bool) {
 	switch {
+	case result == vocab.ResultTimedOut && o.Verb == label.MemberRemove:
+		return "Removing " + o.Object + " timed out.", true
+	case result == vocab.ResultTimedOut && o.Verb == label.MemberPromote:
+		return "Promoting " + o.Object + " timed out.", true
 	case result == vocab.ResultTimedOut:
-		return "No answer in time.", true
+		return "Adding " + o.Object + " timed out.", true
 	case result != vocab.ResultOK:
 		return "", false
 	case o.Verb == label.MemberRemove:

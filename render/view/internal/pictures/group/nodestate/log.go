@@ -25,7 +25,7 @@ func (p *Painter) drawLogs() {
 	room, logs := draw.Point{X: spots[0].Panel.Dx(), Y: spots[0].Panel.Dy()}, make([]query.Log, len(spots))
 	for i, s := range spots {
 		room.Y = min(room.Y, s.Panel.Dy())
-		if p.HasLog(s.Node) {
+		if p.HasLog(s.Node) && !p.Roll.HasLeft(s.Node) {
 			logs[i] = p.Log(s.Node, group)
 		}
 	}
@@ -38,6 +38,9 @@ func (p *Painter) drawLogs() {
 	}
 	for _, log := range logs {
 		p.committed = max(p.committed, log.Commit)
+	}
+	if leader, _ := p.Frame.State.Leader(group); leader != 0 {
+		p.leaderCompacted = p.Log(leader, group).Compacted
 	}
 	p.termsInside = room.Y < twoLineEntry
 	columns := p.fitting(p.columnsOf(logs, room.X), logs, room)
@@ -111,6 +114,10 @@ func (p *Painter) drawLog(s grouplayout.Spot, log query.Log, columns []column) {
 	switch _, started := p.Process(s.Node); {
 	case !p.HasLog(s.Node):
 		p.write(line, part.Label(part.Quiet), p.withoutReplica(s.Node)...)
+		return
+	case p.Roll.HasLeft(s.Node):
+		p.write(line, part.Label(part.Quiet), "its old log is not used any more", "old log unused")
+		p.DrewIn(shelf(s.Node, trace.Disk), line)
 		return
 	case !log.Known && p.Trace().Header.OfCalls():
 		p.write(line, part.Label(part.Quiet), "no call shows an entry yet", "no entry seen")
@@ -205,14 +212,15 @@ func (p *Painter) drawBlocks(s grouplayout.Spot, log query.Log, columns []column
 		whole, box := columns[i], slotOf(s, columns[i], columns)
 		continues := func(next column) bool {
 			isCompacted, isLacked := whole.last <= log.Compacted, whole.first > log.Last
-			isAlike := next.isRange && whole.isRange && isLacked == (next.first > log.Last)
+			isAlike := next.isRange && whole.isRange && isLacked == (next.first > log.Last) &&
+				(!isLacked || whole.last != p.leaderCompacted)
 			return next.box.Min.Y == whole.box.Min.Y && (next.last <= log.Compacted || !isCompacted && isAlike)
 		}
 		for ; i+1 < len(columns) && continues(columns[i+1]); i++ {
 			whole.last, box = columns[i+1].last, paint.Union(box, slotOf(s, columns[i+1], columns))
 		}
 		if block, isDrawn := p.blockOf(log, whole); isDrawn {
-			if _, isStuck := p.Frame.Behind(s.Node); isStuck && block.State == part.Absent {
+			if _, isStuck := p.Frame.Behind(s.Node); isStuck && block.State == part.Absent && whole.last <= p.leaderCompacted {
 				block.Tone, block.Words, block.Short = part.Alarm, block.Words+": too far behind", block.Words
 			}
 			p.markIndexesIn(p.Pen.Value(box, block), whole)
@@ -258,11 +266,11 @@ func unseen(words string) part.Value {
 	return part.Value{Words: words, Short: "…", Tone: part.Quiet, State: part.Held, Tight: true}
 }
 
-// keptBlock returns the place of entries that a log has, but that have no room. Beside a compacted block they would seem to be
-// dropped too, so a few of one term get that term's colour.
+// keptBlock returns the place of entries that a log has, but that have no room. In grey they could be taken for dropped
+// ones, so a few of one term get that term's colour.
 func keptBlock(log query.Log, first, last uint64) part.Value {
 	block := unseen(indexRange(first, last))
-	if log.Compacted == 0 || log.Last-first > mostEntries {
+	if log.Last-first > mostEntries {
 		return block
 	}
 	if entries := log.Entries(first); len(entries) > int(last-first) && entries[0].Term == entries[last-first].Term {

@@ -25,9 +25,11 @@ type Painter struct {
 
 	// termsInside is true if log entries show their term after their name, because there is no space above it.
 	termsInside  bool
-	marksAbsence bool       // marksAbsence is true once a list of members has a cross.
-	committed    uint64     // committed is the highest commit index of any member.
-	ring         query.Ring // ring caches the result of ViewedRing.
+	marksAbsence bool   // marksAbsence is true once a list of members has a cross.
+	committed    uint64 // committed is the highest commit index of any member.
+	// leaderCompacted is the last entry that the leader has dropped from its log, and so cannot send any more.
+	leaderCompacted uint64
+	ring            query.Ring // ring caches the result of ViewedRing.
 }
 
 // Draw draws the state of all nodes.
