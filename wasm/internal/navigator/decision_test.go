@@ -150,16 +150,19 @@ func TestALinkToTheChangesOfALessonWithOneCureOpensThatCure(t *testing.T) {
 }
 
 func TestACureIsPlayedToItsEndUnlessTheLearnersWayHasShownIt(t *testing.T) {
-	captionsOfCure := func(n *Navigator) (captions []string) {
-		mustDo(t, n, script{Type: "cure", Variant: "learner"})
-		for cure := n.State().Cure; cure.Step < cure.Steps; cure = n.State().Cure {
-			captions = append(captions, cure.Caption)
-			mustDo(t, n, script{Type: "step", Unit: "stop"})
+	captionsOfCure := func(way string) (captions []string) {
+		n := learning(t, "etcd-add-member&at=3")
+		do(t, n, script{Type: "decide", Variant: way})
+		for n.ShortState().Screen != screen.Remember {
+			if cure := n.State().Cure; cure != nil && cure.Caption != "" {
+				captions = append(captions, cure.Caption)
+			}
+			require.True(t, goOn(t, n))
 		}
 		return captions
 	}
-	played := captionsOfCure(learning(t, "etcd-add-member"))
+	played := captionsOfCure("default")
 	require.Len(t, played, 4)
 	assert.Contains(t, played[3], "catches up")
-	assert.Empty(t, captionsOfCure(learning(t, "etcd-add-member&variant=as-learner")))
+	assert.Empty(t, captionsOfCure("as-learner"))
 }
