@@ -107,12 +107,12 @@ func isAlike(a, b Told) bool {
 	return x.words == y.words && 4*max(x.took, y.took) <= 5*min(x.took, y.took)
 }
 
-// comparedOperations returns the request whose answer ends the cure, and the same request in the original run. If that
+// comparedOperations returns the request whose answer shows the effect of the cure, and the same request in the original run. If that
 // run has no such request, its last one is taken. Either result is nil if no request has ended.
 func (s Story) comparedOperations() (original, changed *trace.Operation) {
 	theirs, ours := endedOperations(s.Original.Run), endedOperations(s.Run)
 	if len(s.Stops) > 0 {
-		end := eventOf(s.Run, slices.Max(s.Stops))
+		end := eventOf(s.Run, s.answered)
 		ours = slices.DeleteFunc(ours, func(o trace.Operation) bool { return o.End > end })
 	}
 	changed = lastOf(ours)

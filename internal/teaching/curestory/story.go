@@ -23,6 +23,8 @@ type Story struct {
 	Run *scenes.Run // the changed run
 	// Stops has the positions in Run.Stops that are played, counted from 1. It is empty if the run has no stops.
 	Stops []int
+	// answered is the stop whose answer to a client is compared with the original run.
+	answered int
 }
 
 // New chooses the stops of a cure. They begin with the first one that the change affects, and end when a client has got
@@ -35,6 +37,7 @@ func New(original, changed *scenes.Run) Story {
 	decisive := s.Changed.Stop
 	affected := s.affectedStops(original)
 	last := s.answeredStop(decisive, affected)
+	s.answered = last
 	isLater := func(position int) bool { return position > last }
 	s.Stops = append(slices.DeleteFunc(affected, isLater), decisive, last)
 	slices.Sort(s.Stops)

@@ -100,3 +100,11 @@ func TestAPhoneShowsTheEntriesInWhichFiveLogsDiffer(t *testing.T) {
 	l := etcdLesson(t, "five")
 	assert.Subset(t, pictureOf(l.toStop(l.model(), 2), draw.Point{X: 390, Y: 550}).words(), []string{"x = 2", "x = 3", "no-op"})
 }
+
+func TestALowPhoneKeepsTheValuesThatASnapshotReplaces(t *testing.T) {
+	l := lessonNamed(t, "raft-snapshot")
+	for _, height := range []float32{350, 380, 420} {
+		words := l.frame(l.stopSaying(t, "sends a snapshot"), draw.Point{X: 390, Y: height}).words()
+		assert.Contains(t, words, "jam = 6", height)
+	}
+}

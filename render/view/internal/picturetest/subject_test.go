@@ -131,7 +131,7 @@ func TestASubjectThatThePictureLacksIsNoticedAndTold(t *testing.T) {
 		m.Focus.Subjects = []query.Subject{{Kind: query.CellSubject, Node: l.Story.Trace.Lookup(node),
 			Shelf: trace.Memory, Name: key}}
 		assert.Equal(t, []string{key + " in the memory of " + node + ": not drawn"}, unmarked(m, desktop))
-		assert.Contains(t, strings.Join(pictureOf(m, desktop).words(), "\n"), key+": ")
+		assert.Contains(t, strings.Join(pictureOf(m, desktop).words(), " "), node+" has "+key+": ")
 	}
 }
 

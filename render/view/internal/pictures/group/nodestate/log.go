@@ -221,7 +221,7 @@ func (p *Painter) drawBlocks(s grouplayout.Spot, log query.Log, columns []column
 		}
 		if block, isDrawn := p.blockOf(log, whole); isDrawn {
 			if _, isStuck := p.Frame.Behind(s.Node); isStuck && block.State == part.Absent && whole.last <= p.leaderCompacted {
-				block.Tone, block.Words, block.Short = part.Alarm, block.Words+": too far behind", block.Words
+				block.Tone, block.Words, block.Short = part.Alarm, block.Words+": too far behind", indexRange(whole.first, whole.last)
 			}
 			p.markIndexesIn(p.Pen.Value(box, block), whole)
 			p.DrewIn(shelf(s.Node, trace.Disk), box)

@@ -54,7 +54,8 @@ func Text(t *trace.Trace, s query.Subject) string {
 func Tell(state query.State, s query.Subject) string {
 	switch s.Kind {
 	case query.CellSubject:
-		return paint.Clip(cellText(state, s), 44)
+		// A crowded picture may put the label beside another node.
+		return name(state.Trace(), s.Node) + " has " + paint.Clip(cellText(state, s), 44)
 	case query.RaceSubject:
 		return raceText(state, s.Node)
 	}
