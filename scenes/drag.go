@@ -96,7 +96,7 @@ func (p *parser) readDragSettings(k *Knob, text string) error {
 		return err
 	}
 	if variant.ID == k.Variant {
-		return fmt.Errorf("%s is the knob's own variant: want a change, or a line with", variant.ID)
+		return fmt.Errorf("%s is the knob's own variant: want another variant, or a line with", variant.ID)
 	}
 	settings, err := k.readSettings(words[1:])
 	if err != nil {

@@ -65,7 +65,7 @@ func groups() []group {
 			}, oneScene, sceneIDs},
 			{&exploreFlags{}, "explore SCENE|FILE", "Search for a failure, and shrink it to a lesson", []string{
 				aboutScenes + " FILE is a scene file. The search adds random faults at the end of its script, " +
-					"and clients' requests are always drawn.",
+					"and always adds random requests of clients too.",
 				`A condition may count from there with "since start". The exit status is 0 whether or not something is found.`,
 			}, oneScene, sceneIDs},
 		}},
@@ -99,7 +99,7 @@ var aboutForms = []string{
 	`ndjson: the trace, which "tabletop run" and the page can read.`,
 	"sheet: all stops of a lesson as one PNG, to look over before a class.",
 	"knob: a lesson's race, and the share of bad runs at each value of its knob, as a PNG; --set chooses the value that is drawn.",
-	"cure: the change --variant as a PNG. A cure for a race is drawn in the race's diagram. " +
+	"cure: the cure that --variant names, as a PNG. A cure for a race is drawn in the race's diagram. " +
 		"Any other is drawn beside the default run, with their shares of bad runs and the price.",
 	"ticket: the incident in logs as Markdown, with its evidence and what would have helped.",
 	"slides: a folder with a picture of each stop and an animation of each step. A .course file goes with html, handout and slides.",

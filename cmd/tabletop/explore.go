@@ -42,7 +42,7 @@ type exploreReport struct {
 	Find        string        `json:"find"`
 	Faults      []string      `json:"faults"`
 	Seed        uint64        `json:"seed,omitempty"` // The seed of the run that failed.
-	Aborted     uint64        `json:"aborted"`
+	Aborted     uint64        `json:"aborted"`        // The runs that a check of the raft library ended. They are not judged.
 	Interrupted bool          `json:"interrupted"`
 	Trials      []trialReport `json:"trials,omitempty"`
 	Undrawn     string        `json:"undrawn,omitempty"`
@@ -65,8 +65,8 @@ func (f *exploreFlags) define(set *pflag.FlagSet) {
 	variantOptions(set, &f.chosen)
 	set.StringVar(&f.Find, "find", explore.WrongAnswer,
 		"look for `TARGET`: wrong-answer, no-leader, or a condition as a scene's stop has it")
-	const faultsUsage = "draw only these faults, as `VERB,…`; each brings its recovery " +
-		"(default: all that the system draws unasked)"
+	const faultsUsage = "inject only these faults, as `VERB,…`, each with its recovery " +
+		"(default: the usual faults of the system)"
 	set.Func("faults", faultsUsage, func(text string) error {
 		for verb := range strings.SplitSeq(text, ",") {
 			f.Faults = append(f.Faults, strings.TrimSpace(verb))
@@ -74,7 +74,7 @@ func (f *exploreFlags) define(set *pflag.FlagSet) {
 		return nil
 	})
 	set.Uint64Var(&f.runs, "runs", 20_000, "give up after `N` runs")
-	set.Uint64Var(&f.from, "from", 1, "draw the first run from `SEED`, and each other from the next")
+	set.Uint64Var(&f.from, "from", 1, "give the first run this `SEED`, and each later run the next one")
 	set.StringVar(&f.out, "out", "", "write what is found to `FILE`, as a scene")
 	forceOption(set, &f.force)
 	set.BoolVar(&f.asJSON, "json", false, "print the report as JSON")

@@ -183,7 +183,7 @@ func (f *exportFlags) define(set *pflag.FlagSet) {
 	f.reading.Workers = runtime.NumCPU()
 	set.StringVar(&f.to, "to", "", "write this `FORMAT`: "+strings.Join(formNames(), ", ")+" (default: by the extension of --out)")
 	set.StringVar(&f.out, "out", "", "write to `FILE`, or to standard output if it is -; for slides, a folder (required)")
-	set.BoolVar(&f.noCaptions, "no-captions", false, "for slides, draw the stage alone")
+	set.BoolVar(&f.noCaptions, "no-captions", false, "for slides, draw only the pictures")
 	notesOption(set, &f.notes)
 	forceOption(set, &f.force)
 	set.StringVar(&f.at, "at", "", "for png, svg and html, show this `STEP`: a stop (4, or its name), an event (e123) or a time (12.345s) "+

@@ -121,7 +121,7 @@ func summarizeHunt(w io.Writer, sc *scenes.Scene, r scenes.HuntReport) {
 	}
 	m := r.Measures
 	distribution(w, "failover", m.FailoverUS)
-	distribution(w, "failover with burnt terms", m.BurntFailoverUS)
+	distribution(w, "failover with failed elections", m.BurntFailoverUS)
 	leaderless := "time without a working leader"
 	if len(sc.Servers) > 0 { // Tablets have leaders too, which this does not count.
 		leaderless += " among the masters"

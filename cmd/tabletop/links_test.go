@@ -18,7 +18,7 @@ import (
 )
 
 // Package advice checks the link of every next step. These tests check that the outputs add no other, and bring back
-// none from a stored file. Their unsafe twin is in package manualtest.
+// none from a stored file. Their negative control is in package manualtest.
 
 // linksInOutputs returns the links in every form of the report on an input, by the name of the form.
 func linksInOutputs(t *testing.T, input string) map[string][]string {

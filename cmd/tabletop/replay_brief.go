@@ -85,7 +85,7 @@ func watchCommand(paths []string) string {
 func briefOptions(set *pflag.FlagSet, f *replayFlags) {
 	set.BoolVar(&f.brief, "brief", false, "print only the brief, which is the default")
 	set.BoolVar(&f.full, "full", false, "print all findings, warnings and nodes after the brief")
-	set.Func("incident", "tell incident `N`, counted from 1 by time (default: the worst)", func(text string) (err error) {
+	set.Func("incident", "explain incident `N`, counted from 1 by time (default: the worst)", func(text string) (err error) {
 		f.incident, err = strconv.Atoi(text)
 		if err != nil || f.incident < 1 {
 			return errors.New("expected a number from 1")

@@ -222,7 +222,7 @@ func TestNothingIsFoundWhereItIsSafe(t *testing.T) {
 		}
 		if c.runs > 0 {
 			assert.NotZero(t, firstFailure(t, search(t, c.scene, options(c.find, c.faults, c.unsafe)), 1, c.runs),
-				"%s: the unsafe twin", name)
+				"%s: the negative control", name)
 			assert.Zero(t, firstFailure(t, search(t, c.scene, options(c.find, c.faults, c.safe)), 1, c.runs), name)
 		}
 	}

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
-// This is the unsafe twin of the tests that use the list. Releases gave all of these links but the last three.
+// This is the negative control of the tests that use the list. Releases gave all of these links but the last three.
 func TestLinksIntoRepairsAreCaughtInEveryFormat(t *testing.T) {
 	for _, link := range []string{
 		"https://etcd.io/docs/v3.5/op-guide/data_corruption/#restoring-a-corrupted-member",

@@ -133,7 +133,7 @@ func TestEveryCommandOfEtcdctlRunsAndChangesNothing(t *testing.T) {
 	}
 	assert.Greater(t, tried, 10)
 
-	// These are the unsafe twins.
+	// These are the negative controls.
 	c.runAsPrinted("`etcdctl del KEY --endpoints=ENDPOINT`", m1)
 	assert.NotEqual(t, before.Revisions, c.state().Revisions)
 	c.runAsPrinted("`etcdctl alarm disarm --endpoints=ENDPOINTS`", m1)

@@ -19,7 +19,7 @@ func (l Lesson) decide(x intent.Decide, animate bool) (activity.Activity, error)
 	case d == nil:
 		return nil, errors.New("decide: there is nothing to decide here")
 	case !d.Has(x.Variant):
-		return nil, fmt.Errorf("decide: there is no way %.40q", x.Variant)
+		return nil, fmt.Errorf("decide: the decision has no variant %.40q", x.Variant)
 	case x.Variant != l.run.Variant.ID && l.run.Bad && reached >= l.run.DecisiveStop():
 		l.answers.SawFailure = session.LinkToStop(l.run, reached)
 	}

@@ -103,7 +103,7 @@ func (l Lesson) withAnswers(p place.Place) (_ Lesson, err error) {
 		err = cmp.Or(err, l.placeHandle(a.Handle))
 	}
 	if d, _ := l.run.Decision(); a.Decided != "" && (d == nil || !d.Has(a.Decided)) {
-		err = cmp.Or(err, fmt.Errorf("there is no way %.40q", a.Decided))
+		err = cmp.Or(err, fmt.Errorf("the decision has no variant %.40q", a.Decided))
 	}
 	l.answers.Decided, l.answers.SawFailure = a.Decided, a.SawFailure
 	for _, g := range a.Guesses {

@@ -56,7 +56,7 @@ func TestTheOtherWayIsOneIntentAwayAndKeepsEarlierGuesses(t *testing.T) {
 	do(t, n, script{Type: "decide", Variant: "news-first", On: true})
 	assert.Equal(t, 8, n.State().Step)
 	assert.Equal(t, map[int]int{4: 1}, n.View().Guesses)
-	assert.Contains(t, n.Do(script{Type: "decide", Variant: "retry"}).Error, "no way")
+	assert.Contains(t, n.Do(script{Type: "decide", Variant: "retry"}).Error, "has no variant")
 	assert.Contains(t, learning(t, "keeping-copies").Do(script{Type: "decide"}).Error, "nothing to decide")
 }
 

@@ -35,7 +35,7 @@ export function feed({ act, inspect }, state, lesson) {
     state.branch === "main" && !state.challenge && el("ul", { class: "hints" }, ...[
       "Play runs the cluster; Step runs to the next thing that happens.",
       "Click a node, a link or a message. Requests are in the client's menu.",
-      "Drag a line across the stage to partition the servers.",
+      "Drag a line across the picture to partition the servers.",
       setupHint(lesson),
     ].map((hint) => el("li", {}, hint))),
     el("ol", { class: "steps", "aria-label": "What has happened, latest first" }, ...stops.map((s) => el("li", {},

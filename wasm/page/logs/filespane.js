@@ -33,7 +33,7 @@ export class FilesPane {
     const here = new Set(report.nodes.filter((n) => n.cluster === lesson.cluster).map((n) => n.id));
     fill(this.pane, el("h2", {}, "Files"), ...this.lines(report), ...this.files(report.files, name),
       el("h3", {}, "Clocks"), ...this.clocks(report.nodes.filter((n) => here.has(n.id))),
-      this.choice(!report.raw_clocks, "Correct the clocks", (on) => this.correctClocks(on).then((done) => done || this.again()), "on stage and lanes; the log's own text never changes"),
+      this.choice(!report.raw_clocks, "Correct the clocks", (on) => this.correctClocks(on).then((done) => done || this.again()), "in the picture and timeline; the log's text never changes"),
       ...this.marks(state, lesson),
       ...(lesson.trace ? [] : accidents(this.goTo, lesson, report)), // else the summary has them
       el("p", { class: "faults" },

@@ -148,7 +148,7 @@ export class Stage {
 
   /** The browser has taken the graphics away. The address has the place, so the viewer may reload when it suits them. */
   lost() {
-    this.notice("The browser has dropped the stage's graphics. Text and controls still work; reload to see the stage again.");
+    this.notice("The browser has dropped the picture's graphics. Text and controls still work; reload to see the picture.");
   }
 
   /** @param {string} text */

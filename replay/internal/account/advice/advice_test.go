@@ -120,7 +120,7 @@ func TestNoStepChangesAnything(t *testing.T) {
 	}
 }
 
-// This is the unsafe twin of the test above. Releases gave each of these instructions.
+// This is the negative control of the test above. Releases gave each of these instructions.
 func TestEarlierProceduresCountAsChanges(t *testing.T) {
 	for _, text := range []string{
 		"Bring it back, or add a tablet server.",
@@ -145,7 +145,7 @@ func TestEachStepBeginsWithACommandAndHasALink(t *testing.T) {
 	}
 }
 
-// The unsafe twin of this test is in package manualtest.
+// The negative control of this test is in package manualtest.
 func TestEveryLinkIsOnTheListOfHarmlessSections(t *testing.T) {
 	for _, step := range allSteps(t) {
 		assert.True(t, manualtest.IsHarmless(step.Link), step.Link)

@@ -116,7 +116,7 @@ func TestEveryStepFitsEveryRoleMajorityAndVersion(t *testing.T) {
 	assert.Len(t, titles, len(needsByTitle), "each procedure is named where it fits")
 }
 
-// This is the unsafe twin of the test above. Each step is right for its own situation, and is judged in another.
+// This is the negative control of the test above. Each step is right for its own situation, and is judged in another.
 func TestAStepForAnotherSituationIsCaught(t *testing.T) {
 	ofTabletServer := situationKey{problem: claim.NeedsMetadata, role: claim.RoleTabletServer}
 	ofMaster := situationKey{problem: claim.NeedsMetadata, role: claim.RoleMaster}
