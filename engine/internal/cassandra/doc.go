@@ -30,4 +30,20 @@
 //     connection breaks, or a heartbeat on it fails.
 //   - A joining node exits if a node whose range it takes over is down. A dead one stays pending for five minutes.
 //   - A crash keeps Paxos state, rows, hints and peers. In real Cassandra a promise may not survive a power loss.
+//
+// # Smaller differences from Cassandra
+//
+// docs/models.md has the differences that matter most. These are the others that are known:
+//
+//   - A quorum read compares whole rows instead of digests, and waits for its repairs without asking a further replica.
+//     The read within Paxos v1 repairs only rows that were written without Paxos.
+//   - A client sends a heartbeat only after a request has timed out, so an idle client finds a frozen node later than a
+//     real one.
+//   - Only a workload takes the nodes in turn, and probes those that it has left. Real drivers also prefer a key's
+//     replicas. A query goes to another node only after a refused connection, or during a workload once after
+//     UnavailableException.
+//   - A joining or leaving node streams with every member, and tries again after a failure. A real one needs only some
+//     members, and after a failure it needs an operator.
+//   - A new node refuses to join if its first gossip shows another node joining or leaving. Two that start at the same
+//     instant do not see each other.
 package cassandra

@@ -133,4 +133,33 @@
 // The list that "master-addresses" gives a master must match the one on its disk, except that Kudu 1.17 allows one
 // additional address. A wiped master exits instead of joining, until "remove-master" has removed its old identity. A
 // wiped master that is alone creates an empty catalog.
+//
+// # Smaller differences from Kudu
+//
+// docs/models.md has the differences that matter most. These are the others that are known:
+//
+//   - A Raft call between masters times out after 2 s. Kudu's default is 30 s (consensus_rpc_timeout_ms).
+//   - A group with one voter campaigns at once after a restart, but waits for up to one heartbeat interval at its first
+//     start. In Kudu it always campaigns at once.
+//   - A silent replica is always replaced by adding the new one before evicting the old one. Kudu also has an older
+//     scheme that evicts first.
+//   - A replica is always added as a non-voter, and promoted later. Kudu can also add a voter directly.
+//   - A tablet is copied in one message.
+//   - A leader sends the master an extra report only if a follower answers again while the tablet needs a replica added
+//     or evicted. Kudu's leader reports at once when a follower misses a call, and when it answers again.
+//   - Consecutive keys go to consecutive hash buckets. Kudu hashes them.
+//   - A table with too few live servers is always refused. Kudu can allow it with
+//     allow_creating_under_replicated_tables.
+//   - A master has one write to the catalog under way at a time. Kudu locks single rows.
+//   - A failed write to the catalog is refused in every "version", unless "write-failure=crash" is set. Kudu 0.7
+//     crashed if one of a delete's later writes failed.
+//   - A tablet server that finds no leading master asks again after a second. Kudu's asks again at once.
+//   - After "add-master", clients and the other masters learn the list of masters by themselves. In Kudu each must be
+//     configured with it, and the earlier masters restart.
+//   - A wiped tablet server keeps its name, and takes the old server's place in a master's memory. Kudu lists the two
+//     separately.
+//   - An operator's commands for replicas and maintenance send no message, so a cut link does not stop them. In Kudu
+//     they are remote calls.
+//   - A script can choose a tablet's servers with "on=". A client of Kudu cannot.
+//   - "rewrite-config" always keeps the node itself as a member. Kudu lets a master leave itself out.
 package kudu
