@@ -94,6 +94,9 @@ func (e *SettingError) Error() string { return "setting " + e.Key + ": " + e.Pro
 // Systems returns the built-in systems. The slice is shared, and must not be changed.
 func Systems() []System { return systems }
 
+// systems has the built-in systems. To add one, put its package below engine/internal, name it here, and list its lessons in
+// internal/chapter/chapter.go. To draw state that no other system has, declare its cells in engine/trace/vocab/cells.go, read
+// them in engine/trace/query, and draw them in render/view/internal/pictures/group/nodestate.
 var systems = []System{kuduSystem(), cassandraSystem(), etcdSystem()}
 
 // FindSystem returns the system with a name.

@@ -1,10 +1,6 @@
 package replay_test
 
 import (
-	"fmt"
-	"os"
-	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -35,17 +31,6 @@ func TestEachAnalyzerAloneFindsItsShare(t *testing.T) {
 		require.NotEmpty(t, together.Report.Findings, folder)
 		assert.ElementsMatch(t, together.Report.Findings, alone, folder)
 	}
-}
-
-func TestTheDocsListEveryAnalyzer(t *testing.T) {
-	var rows strings.Builder
-	for _, a := range analyze.All() {
-		fmt.Fprintf(&rows, "| %s | `%s` | %s |\n", a.Name, strings.Join(a.Kinds, "`, `"), a.Doc)
-	}
-	page, err := os.ReadFile(filepath.Join("..", "docs", "reference", "findings.md"))
-	require.NoError(t, err)
-	_, table, _ := strings.Cut(strings.ReplaceAll(string(page), "\r", ""), "|---|---|---|\n")
-	assert.Equal(t, rows.String(), table, "the table of docs/reference/findings.md should be:\n%s", rows.String())
 }
 
 func TestAnAnalyzerThatFailsCostsOnlyItsFindings(t *testing.T) {

@@ -128,7 +128,13 @@ func (t *Tally) Merge(o Tally) {
 	t.Measures.Add(o.Measures)
 }
 
-// HuntReport is a hunt as `tabletop hunt --json` prints it.
+// HuntReport is a hunt as `tabletop hunt --json` prints it. Its numbers count runs, unless a field says otherwise.
+//
+//   - Anomalies are the runs in which two answers contradict each other.
+//   - TimedOut are the runs in which an operation got no definite answer.
+//   - DeviatingSeeds are the first 100 seeds whose runs deviated from the scene. Deviations groups those runs by the
+//     first line or stop that went differently.
+//   - Counts has, for each line "count" of the script, the runs in which it holds.
 type HuntReport struct {
 	Scene              string            `json:"scene"`
 	Variant            string            `json:"variant"`
@@ -153,11 +159,12 @@ type HuntReport struct {
 	TimedOutOperations int               `json:"timed_out_operations"` // of all runs
 	WallUS             int64             `json:"wall_us"`
 	Measures           MeasuresReport    `json:"measures"`
-	// Durations are the system's own measures, by their keys.
+	// Durations are the system's own measures, by their keys. Cassandra has learn_to_alive_us and prepare_to_prepare_us.
 	Durations map[string]*Distribution `json:"durations,omitempty"`
 }
 
-// MeasuresReport are the measures of a hunt.
+// MeasuresReport are the measures of a hunt. The fields that begin with Burnt are about failovers in which an election
+// failed, so that a term had no leader.
 type MeasuresReport struct {
 	Failovers       int           `json:"failovers"`
 	FailoverUS      *Distribution `json:"failover_us,omitempty"`

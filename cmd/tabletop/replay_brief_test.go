@@ -55,6 +55,9 @@ func TestTheManualShowsTheBrief(t *testing.T) {
 	page, err := os.ReadFile("../../docs/incidents.md")
 	assert.NoError(t, err)
 	_, short, _ := call("replay", "../../scenes/recorded/kudu-3266-recorded", "--brief")
-	opening, _, _ := strings.Cut(short, "Watch it:")
-	assert.Contains(t, string(page), opening)
+	blocks := strings.Split(strings.ReplaceAll(string(page), "\r", ""), "```\n")
+	if assert.Len(t, blocks, 3) {
+		assert.Contains(t, blocks[1], "What the nodes logged")
+		assert.Equal(t, blocks[1], short[:min(len(blocks[1]), len(short))])
+	}
 }

@@ -38,12 +38,12 @@ type Place struct {
 // Lesson is what a learner has answered and done in a lesson.
 type Lesson struct {
 	Guesses []Guess
-	Tried   []string // the changes that were shown
-	Chosen  string   // the change that was picked under "Which change helps?"
+	Tried   []string // the cures that were shown
+	Chosen  string   // the cure that was picked under "Which change helps?"
 	Handle  string   // where the race's handle was dragged to; empty at its start
-	// Decided is the way that was chosen at the decision. After a harmless order, the run may be that of the other one.
+	// Decided is the variant that was chosen at the decision. If it was harmless, the run may be that of the other one.
 	Decided string
-	// SawFailure is the stop at which the learner left the failing way for another one, if they had seen it fail by then.
+	// SawFailure is the stop at which the learner left the failing variant for another one, if they had seen it fail by then.
 	SawFailure intent.Position
 	Task       intent.Position // the stop at which the learner caused Faults instead of the lesson's own
 	Faults     []string
@@ -84,6 +84,9 @@ type field struct {
 }
 
 // fields lists the fields that come before those of the screen, in the order in which they are written.
+//
+// Each "do" is one of the user's actions with its time, as in do=1.5s crash A. "from" is where they left the lesson's script,
+// and "until" is how far their own run has gone. "acts" has the actions that they added while the script kept running.
 func (p *Place) fields() []field {
 	o, l, d := &p.Open, &p.Lesson, &p.Drill
 	return []field{

@@ -1,6 +1,6 @@
 // Package incidents links each fault to its effects: outages, findings, changes of leader and failed client operations.
 // It groups the faults that earlier stages inferred, and infers none itself. An outage that no fault explains is an
-// incident of unknown cause. Planned work that did no harm is not an incident.
+// incident of unknown cause. Planned work that did no harm is not an incident, unless it is a series of changes of members.
 //
 // Several faults form one incident if together they cost the cluster or a tablet its majority. So do the same fault on
 // several nodes within 2 s, a stop of a whole Kudu cluster, and faults that overlap in a Cassandra ring.

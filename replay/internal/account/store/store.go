@@ -17,7 +17,8 @@ import (
 	"tabletop/replay/report"
 )
 
-// stored is the JSON form of a report in a trace's header. docs/reference/formats.md describes it.
+// stored is the JSON form of a report in a trace's header. A report of a higher version is ignored, and version1.go
+// converts one of version 1. Settings, GaveUp and Unlogged are what a rehearsal needs.
 type stored struct {
 	Version int `json:"version"`
 	// TraceHash identifies the events that the report is about. If they were cut or edited, the report is ignored.

@@ -10,8 +10,7 @@
 //   - Add the kind, with its title and rank, to engine/check/kind.go.
 //   - Add a claim.Kind, and its pattern in package words. Write a method of pass that queries the evidence and calls add
 //     with a claim. A claim that cites no log lines is dropped.
-//   - List the method in analyzers.go with a name, a sentence and its kinds.
-//   - Add its row to docs/reference/findings.md; "go test ./replay -run TheDocsList" prints the table.
+//   - List the method in analyzers.go with a name, a sentence and its kinds. The manual sends its readers there.
 //     replay.ReadWith runs one analyzer alone in the tests of package replay.
 //
 // If no statement carries what you need, add a Reason and have the dialect set it. Do not match a statement's Text.

@@ -13,7 +13,15 @@
 //
 // # Corner cases of Jepsen and Maelstrom
 //
-// All calls must fit the same row of the table in docs/reference/formats.md. Otherwise the test ran some other workload, and
+// The :value of a call has one of these forms. That of an answered :read is the same as that of a :write.
+//
+//	registers                            :write           :cas
+//	one, or one for each :key            V                [OLD NEW]
+//	jepsen.independent                   [K V]            [K [OLD NEW]]
+//	with versions, as in jepsen-io/etcd  [VERSION V]      [VERSION [OLD NEW]]
+//	both                                 [K [VERSION V]]  [K [VERSION [OLD NEW]]]
+//
+// All calls must fit the same row. Otherwise the test ran some other workload, and
 // the verdict is unknown. The signs of another workload are an unknown :f, a register value that is a pair, and a read
 // of a collection that nothing writes. A further sign is a history without :cas in which every read is invoked with a
 // value, as in a dirty-read test. In a test with several keys, a read must name its key when it is invoked.
