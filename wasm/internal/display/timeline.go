@@ -4,6 +4,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
 	"tabletop/engine/trace/label"
+	"tabletop/engine/trace/service"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view"
@@ -50,6 +51,9 @@ func (d *Display) currentTimeline() *view.Timeline {
 			run.Actions = append(run.Actions, view.TimelineAction{At: action.At, Verb: command.Verb, Args: command.Args})
 		}
 	}
+	if d.run.WhatIf == nil {
+		run.SeenUntil = d.seenUntil()
+	}
 	d.timeline.Show(run)
 	if trial := d.run.WhatIf; trial != nil {
 		run.Trace, run.Wrong = trial.Trace, trial.Wrong()
@@ -58,6 +62,18 @@ func (d *Display) currentTimeline() *view.Timeline {
 		d.timeline.Compare(&changed, trial.Kind, trial.Requests(), trial.Change.Label)
 	}
 	return d.timeline
+}
+
+// seenUntil returns where the timeline ends, or the zero value for the end of the trace. The engine runs a little ahead of the
+// picture, and the user's next action discards that future, so an outage that included it would shrink.
+func (d *Display) seenUntil() service.Instant {
+	const farthestAhead = 1_500_000
+	t, journal := d.run.Trace, d.run.Journal
+	hasActedSince := len(journal) > 0 && journal[len(journal)-1].At > d.seen
+	if ahead := t.End() - d.seen; ahead <= 0 || ahead > farthestAhead || hasActedSince {
+		return service.Instant{}
+	}
+	return service.Instant{Event: t.At(d.seen), At: d.seen}
 }
 
 // isRequest reports whether an action has made a single request, which the timeline shows in a row.

@@ -20,6 +20,7 @@ const (
 	clockWidth    = 88
 	mostPitch     = 24
 	leastPitch    = 12
+	figuresHeight = 22 // The line below a close-up's row, for what its troubles have cost.
 
 	// leastStageWidth limits the magnification of a timeline that replaces the cluster's picture. Such a timeline is
 	// magnified only as far as leaves it this wide in unmagnified pixels.
@@ -47,9 +48,9 @@ func (t *Timeline) frameIn(area draw.Rect) *frame {
 	f := &frame{Timeline: t, magnification: max(1, area.Dy()/usualHeight), textSize: 14}
 	if t.fillsStage {
 		needed := actionsHeight + clockHeight + 2 + mostPitch*float32(max(1, len(t.rows)))
-		width := float32(leastCloseUpWidth)
-		if t.isEven {
-			width = leastStageWidth
+		width := float32(leastStageWidth)
+		if t.isCloseUp() {
+			width, needed = leastCloseUpWidth, needed+(figuresHeight+1)*float32(len(t.rows))+3
 		}
 		f.magnification = max(1, min(area.Dy()/needed, area.Dx()/width))
 	}
@@ -62,13 +63,23 @@ func (t *Timeline) frameIn(area draw.Rect) *frame {
 		names = max(names, f.text(part.Plain).Width(t.rows[1].name)+2*paint.Edge+16)
 	}
 	f.plot = draw.Box(names, actionsHeight, f.size.X-names-margin, f.size.Y-actionsHeight-clockHeight-5)
-	spare := f.plot.Dy() - (mostPitch*float32(len(t.rows)) + 2*mostPitch)
+	spare := f.plot.Dy() - (t.widestPitch()*float32(len(t.rows)) + 2*mostPitch)
 	// Remove the spare height, so that the action labels above the rows and the clock below stay close to them.
 	if t.fillsStage && spare > 0 {
 		f.size.Y, f.plot.Max.Y, f.top = f.size.Y-spare, f.plot.Max.Y-spare, spare/2*f.magnification
 	}
 	f.axis, f.stretches = t.scale(f.plot.Min.X, f.plot.Max.X)
 	return f
+}
+
+func (t *Timeline) isCloseUp() bool { return t.fillsStage && !t.isEven }
+
+// widestPitch returns how far apart the rows are if there is enough room.
+func (t *Timeline) widestPitch() float32 {
+	if t.isCloseUp() {
+		return mostPitch + figuresHeight
+	}
+	return mostPitch
 }
 
 // TimeAt returns the time at an x coordinate of the canvas, for a timeline that is drawn into area.
@@ -95,7 +106,8 @@ func (f *frame) draw(pen *part.Pen) {
 	f.drawRows(rows)
 	f.drawClock()
 	for _, r := range rows {
-		// Draw wrong answers last. The run stops at a wrong answer, so the clock's line would otherwise hide it.
+		// The clock's line would otherwise cross these. The run stops at a wrong answer, for example.
+		f.drawFigures(r)
 		f.drawWrongAnswers(r.row, r.band)
 	}
 }
@@ -131,12 +143,13 @@ func (f *frame) drawShortened() {
 	}
 }
 
+// mostShift is how far the label of an action may end before the action's line.
+const mostShift = 16
+
 // drawActions draws a vertical line through the rows for each action, and labels the newest action first. Older labels
-// shift to the left, and are dropped if that would take them too far from their lines. If a label covers the lines of
-// older actions, it names those actions too.
+// shift to the left, and are dropped if that would take them too far from their lines.
 func (f *frame) drawActions() {
-	const gap, mostShift, labelHeight = 6, 16, part.TagHeight
-	style := part.Strong(part.Plain)
+	const gap, labelHeight = 6, part.TagHeight
 	freeUntil := f.size.X - paint.Edge
 	labelled := len(f.run.Actions) // the index of the oldest action that has been considered for a label
 	for i, action := range slices.Backward(f.run.Actions) {
@@ -146,26 +159,51 @@ func (f *frame) drawActions() {
 		if i >= labelled {
 			continue
 		}
-		labelled = i
-		label := func() string {
-			return style.Fit(freeUntil-4*paint.Edge, wordsOfActions(f.run.Actions[labelled:i+1])...)
-		}
-		for labelled > 0 && x-f.x(f.run.Actions[labelled-1].At) < style.Width(label())/2 {
-			labelled--
-		}
-		// A label that covers only a part of a series of crashes would leave no room to name the others.
-		for labelled > 0 && f.areOneSeries(f.run.Actions[labelled-1], f.run.Actions[labelled]) {
-			labelled--
-		}
-		tag := part.Fact(label(), part.Plain)
-		width := tag.Width()
-		right := min(max(x+width/2, width+paint.Edge+1), freeUntil)
+		label := f.labelOfActions(i, freeUntil)
+		labelled = label.first
+		width := label.tag.Width()
+		right := min(max(x+width/2, label.freeFrom+width), freeUntil)
 		if x-right > mostShift || right-width < paint.Edge {
 			continue
 		}
-		f.pen.Tag(draw.Box(right-width, 3, width, labelHeight), tag)
-		f.pen.Line(part.Wire, part.Quiet, top, draw.Point{X: min(x, right-gap), Y: labelHeight + 3})
+		f.pen.Tag(draw.Box(right-width, 3, width, labelHeight), label.tag)
+		f.pen.Line(part.Wire, part.Quiet, top, draw.Point{X: max(right-width+gap, min(x, right-gap)), Y: labelHeight + 3})
 		freeUntil = right - width - gap
+	}
+}
+
+// actionsLabel is the label of one action, or of several in a row.
+type actionsLabel struct {
+	tag      part.Tag
+	first    int     // the index of the oldest of them
+	freeFrom float32 // the leftmost place at which the label should begin
+}
+
+// labelOfActions returns the label for an action, and for the older ones whose lines it would cover. A fault and a repair
+// would read as one action there, so the label keeps clear of an action of the other sort if it has room for that.
+func (f *frame) labelOfActions(last int, freeUntil float32) actionsLabel {
+	const clearance = 8
+	style, actions := part.Strong(part.Plain), f.run.Actions
+	for first := last; ; first-- {
+		wordings := wordsOfActions(actions[first : last+1])
+		words := style.Fit(freeUntil-4*paint.Edge, wordings...)
+		label := actionsLabel{tag: part.Fact(words, part.Plain), first: first, freeFrom: paint.Edge + 1}
+		if first == 0 {
+			return label
+		}
+		older, olderX := actions[first-1], f.x(actions[first-1].At)
+		// A label that covers only a part of a series of crashes would leave no room to name the others.
+		if f.x(actions[last].At)-olderX >= style.Width(words)/2 && !f.areOneSeries(older, actions[first]) {
+			return label
+		}
+		if older.repairs() == actions[first].repairs() {
+			continue
+		}
+		for _, words := range wordings {
+			if tag := part.Fact(words, part.Plain); tag.Width() <= freeUntil-olderX+mostShift-clearance {
+				return actionsLabel{tag: tag, first: first, freeFrom: olderX + clearance}
+			}
+		}
 	}
 }
 

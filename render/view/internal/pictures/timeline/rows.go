@@ -21,20 +21,27 @@ const tickWidth = 4
 // placedRow is a row with its part of the plot.
 type placedRow struct {
 	row
-	band draw.Rect
+	band    draw.Rect
+	figures draw.Rect // the line below the band for what the troubles have cost; it is empty if they are labelled in the band
 }
 
 // arrangeRows positions the rows that fit, and reduces the text size if the rows are not tall enough for it.
 func (f *frame) arrangeRows() (placed []placedRow) {
 	rows := f.rowsThatFit()
-	pitch := min(mostPitch, f.plot.Dy()/float32(max(1, len(rows))))
+	pitch, below := min(f.widestPitch(), f.plot.Dy()/float32(max(1, len(rows)))), float32(0)
+	if pitch >= 2*figuresHeight {
+		below = figuresHeight
+	} else {
+		pitch = min(pitch, mostPitch)
+	}
 	if f.compares() {
 		pitch = f.plot.Dy() / 3
 	}
 	f.textSize = max(12, min(f.textSize, pitch-2))
 	top := paint.Centre(f.plot).Y - pitch*float32(len(rows))/2
 	for i, r := range rows {
-		placed = append(placed, placedRow{row: r, band: draw.Box(f.plot.Min.X, top+pitch*float32(i), f.plot.Dx(), pitch)})
+		band := draw.Box(f.plot.Min.X, top+pitch*float32(i), f.plot.Dx(), pitch-below)
+		placed = append(placed, placedRow{row: r, band: band, figures: draw.Box(band.Min.X, band.Max.Y, band.Dx(), 0.75*below)})
 	}
 	return placed
 }
@@ -48,7 +55,7 @@ func (f *frame) drawRows(rows []placedRow) {
 	for _, r := range rows {
 		f.drawName(r.row, r.band)
 		f.drawSuccesses(r.row, r.band)
-		f.drawTroubles(r.row, r.band)
+		f.drawTroubles(r)
 	}
 	if f.compares() {
 		f.pen.Write(draw.Box(2*paint.Edge, f.plot.Min.Y-6, f.size.X/2, 18), part.Label(part.Quiet), f.title)
@@ -170,33 +177,87 @@ func (f *frame) troubleBar(trouble service.Outage, band draw.Rect) draw.Rect {
 
 // drawTroubles draws a bar for each outage of a row. The bar is solid if any request failed, and a tint otherwise. Each
 // disturbance gets one label.
-func (f *frame) drawTroubles(r row, band draw.Rect) {
+func (f *frame) drawTroubles(r placedRow) {
 	for i, trouble := range r.troubles {
 		var bar draw.Rect
 		for _, outage := range trouble.Outages {
-			bar = f.troubleBar(outage, band)
+			bar = f.troubleBar(outage, r.band)
 			f.pen.Bar(bar, part.Alarm, stateOf(outage.Cost))
+		}
+		f.drawLeftOvers(trouble, bar)
+		if !r.figures.Empty() {
+			continue
 		}
 		// A label goes after the bar. Before the bar, it would suggest that the wait preceded the fault.
 		free := draw.Rect{Min: draw.Point{X: bar.Max.X + 1, Y: bar.Min.Y}, Max: draw.Point{X: f.x(f.present.At), Y: bar.Max.Y}}
 		if i+1 < len(r.troubles) {
 			free.Max.X = f.x(r.troubles[i+1].From)
 		} else if f.fillsStage {
-			free = f.roomForLastLabel(free, r)
+			free = f.roomForLastLabel(free, r.row)
 		}
 		if len(trouble.Outages) == 1 {
 			f.labelOutage(trouble.Outages[0], bar, free)
 			continue
 		}
-		f.labelDisturbance(trouble, band, free)
+		f.labelDisturbance(trouble, r.band, free)
+	}
+}
+
+// drawLeftOvers draws a line from a trouble's last bar for as long as some of its requests go on waiting. A wait can be
+// much longer than the outage, and nothing else would show it.
+func (f *frame) drawLeftOvers(trouble service.Disturbance, bar draw.Rect) {
+	const thickness = 2
+	if end := f.x(trouble.To); end > bar.Max.X+tickWidth && !f.isEven {
+		f.pen.Bar(draw.Box(bar.Max.X, bar.Max.Y, end-bar.Max.X, thickness), part.Alarm, part.Loud)
+	}
+}
+
+// drawFigures writes the line below a close-up's row. Troubles that begin too close together for a label each share one, so
+// that the counts still add up.
+func (f *frame) drawFigures(r placedRow) {
+	if r.figures.Empty() {
+		return
+	}
+	all, least := r.troubles, f.troubleText().Width("00 "+service.FailedWords)+2*paint.Edge
+	r.troubles = nil
+	for _, trouble := range all {
+		if last := len(r.troubles) - 1; last >= 0 && f.x(trouble.From)-f.x(r.troubles[last].From) < least {
+			r.troubles[last].Cost = r.troubles[last].Plus(trouble.Cost)
+		} else {
+			r.troubles = append(r.troubles, trouble)
+		}
+	}
+	for i := range r.troubles {
+		f.labelBelow(r, i)
+	}
+}
+
+// labelBelow writes what one of a row's troubles has cost below it, from where it begins. The last label may begin earlier,
+// because a stop is often at the end of the trouble, and at the edge of the picture.
+func (f *frame) labelBelow(r placedRow, i int) {
+	style, box, wordings := f.troubleText().Aligned(draw.Left), r.figures, troubleWords(r.troubles[i].Cost)
+	box.Min.X, box.Max.X = f.x(r.troubles[i].From), f.size.X-paint.Edge
+	if i+1 < len(r.troubles) {
+		box.Max.X = f.x(r.troubles[i+1].From) - paint.Edge
+	} else if begin := box.Max.X - style.Width(wordings[0]) - 2; begin < box.Min.X {
+		earliest := f.plot.Min.X
+		if i > 0 {
+			earliest = f.x(r.troubles[i-1].From) + style.Width(troubleWords(r.troubles[i-1].Cost)[0]) + 2*paint.Edge
+		}
+		box.Min.X = min(box.Min.X, max(begin, earliest))
+	}
+	if words := style.Fit(box.Dx(), append(wordings, "")...); words != "" {
+		box.Max.X = min(box.Max.X, box.Min.X+style.Width(words)+2)
+		f.pen.Cover(paint.Inset(box, 1))
+		f.pen.Write(box, style, words)
 	}
 }
 
 // roomForLastLabel returns where a stop labels a row's last trouble, given the room up to the clock's line. The label goes
-// beyond that line if the trouble ends there, or if it would hide the successes that show a recovery.
+// beyond that line if the trouble ends there. On an even axis it also does if it would hide the successes that show a recovery.
 func (f *frame) roomForLastLabel(free draw.Rect, r row) draw.Rect {
 	const successes = 6 * tickWidth
-	if free.Dx() < 2*tickWidth || r.Routine && f.size.X-free.Max.X > 2*clockWidth {
+	if free.Dx() < 2*tickWidth || f.isEven && r.Routine && f.size.X-free.Max.X > 2*clockWidth {
 		free.Min.X, free.Max.X = max(free.Min.X, free.Max.X+tickWidth), f.size.X
 	} else if r.Routine {
 		free.Max.X -= successes
@@ -266,7 +327,11 @@ func (f *frame) labelOutage(outage service.Outage, bar, free draw.Rect) {
 		return
 	}
 	// The label would hide the ticks of successful requests, and viewers compare even timelines by the gaps between those.
-	if !f.isEven {
+	if f.isEven {
+		return
+	}
+	lacksCount := outage.Failed > 1 && length != "" && !(fits && strings.Contains(words, outage.Failures()))
+	if !lacksCount || !f.writeIfFits(free, draw.Left, length+", "+outage.Failures()) {
 		f.writeIfFits(free, draw.Left, cmp.Or(length, words))
 	}
 }

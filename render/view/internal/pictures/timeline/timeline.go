@@ -11,8 +11,8 @@ import (
 	"tabletop/engine/trace/service"
 )
 
-// Timeline shows the clients' requests over time, and follows a run as it grows. It always shows the run up to its
-// latest instant, so the rows stay in place while the user drags the clock to an earlier time.
+// Timeline shows the clients' requests over time, and follows a run as it grows. It shows the run up to the
+// latest instant that the user has seen, so the rows stay in place while the user drags the clock to an earlier time.
 type Timeline struct {
 	run     Run
 	log     service.Log
@@ -35,6 +35,8 @@ type Run struct {
 	SetUpUntil trace.Time
 	Actions    []Action               // in order, and without the user's requests, which have rows
 	Wrong      map[trace.EventID]bool // the Return events of wrong answers
+	// SeenUntil is where the timeline ends if the engine has run ahead of the picture. If it is zero, the whole trace is shown.
+	SeenUntil service.Instant
 }
 
 // Action is a command that was given to the cluster.
@@ -57,11 +59,12 @@ type row struct {
 func (t *Timeline) Show(run Run) {
 	t.run, t.title = run, ""
 	t.log.Read(run.Trace)
-	t.present = service.Instant{Event: trace.EventID(len(run.Trace.Events) - 1), At: run.Trace.End()}
+	t.present = cmp.Or(run.SeenUntil, service.Instant{Event: trace.EventID(len(run.Trace.Events) - 1), At: run.Trace.End()})
 	t.rows = t.rows[:0]
 	beginning := t.beginning()
 	for _, series := range t.log.Series {
-		requests := series.Requests[firstCalledFrom(series.Requests, beginning):]
+		requests := series.MadeBy(t.present)
+		requests = requests[firstCalledFrom(requests, beginning):]
 		if len(requests) > 0 && !series.OfOperator { // An operator's change is marked as an action, and needs no row.
 			t.rows = append(t.rows, t.newRow(series, requests))
 		}

@@ -259,7 +259,7 @@ func TestANarrowBarOfFailuresHasItsLengthBesideIt(t *testing.T) {
 	s.try("crash A", 15*second)
 	writes := s.rows[0].troubles[0]
 	require.Positive(t, writes.Failed)
-	assert.Contains(t, s.labels(), "✗ | "+service.Figure(writes.Stopped))
+	assert.Contains(t, s.labels(), "✗ | "+service.Figure(writes.Stopped)+", "+writes.Failures())
 	assert.Contains(t, s.labels(), "keep writing x |")
 }
 
@@ -289,4 +289,39 @@ func TestAChangeOfMembersIsNoWrite(t *testing.T) {
 	s.try("member-remove C", 2*second)
 	require.Len(t, s.log.Series, 1)
 	assert.Empty(t, s.rows)
+}
+
+func TestAFaultAndItsRepairNeverShareALabel(t *testing.T) {
+	for _, apart := range []trace.Time{second / 10, second, 2 * second, 4 * second} {
+		s := openSandbox(t, "kudu-live")
+		s.try("crash ts-1", 6*second)
+		s.try("pause ts-2", apart)
+		s.try("restart ts-1", 0)
+		s.try("resume ts-2", second)
+		assert.Contains(t, s.labels(), "restart ts-1, resume ts-2 | pause ts-2 | crash ts-1", trace.Duration(apart))
+	}
+}
+
+func TestACloseUpWritesEveryFigureOfATrouble(t *testing.T) {
+	s := openSandbox(t, "sandbox-etcd")
+	s.try("lead A", second)
+	s.try("workload x steady within=5s", 3*second)
+	s.try("crash A", 14*second)
+	s.ShowWhole(s.shown.Trace, s.present, nil, true)
+	area, trouble := draw.Box(0, 0, leastCloseUpWidth, 400), s.rows[0].troubles[0]
+	ops := s.picture(area).Ops
+	i := slices.IndexFunc(ops, func(op draw.Op) bool { return op.String == troubleWords(trouble.Cost)[0] })
+	require.GreaterOrEqual(t, i, 0)
+	assert.Contains(t, ops[i].String, "waited up to 5 s")
+}
+
+func TestWhatTheEngineHasRunAheadIsNotShown(t *testing.T) {
+	s := openSandbox(t, "kudu-live")
+	s.try("pause ts-2", 2*second)
+	seen, before := s.present, s.Sentences()
+	s.wait(second / 2)
+	require.NotEqual(t, before, s.Sentences())
+	s.shown.SeenUntil = seen
+	s.Show(s.shown)
+	assert.Equal(t, before, s.Sentences())
 }

@@ -76,15 +76,28 @@ func (a Action) words() string {
 func wordsOfActions(actions []Action) []string {
 	const mostLetters, mostNamed = 26, 3
 	counted := trace.Counted(len(actions), "action")
+	isOfOtherSort := func(a Action) bool { return a.repairs() != actions[0].repairs() }
+	isMixed := slices.ContainsFunc(actions, isOfOtherSort)
+	if actions[0].repairs() && !isMixed {
+		counted = "repair"
+	}
 	actions = joinedByVerb(actions)
-	if len(actions) > mostNamed {
+	if len(actions) > mostNamed || isMixed {
 		return []string{counted}
 	}
 	var named []string
 	for _, action := range actions {
 		named = append(named, paint.Clip(action.words(), mostLetters))
 	}
+	if len(actions) == 1 && !actions[0].repairs() && len(actions[0].Args) <= 1 { // "1 action" would say nothing.
+		return named
+	}
 	return []string{strings.Join(named, ", "), counted}
+}
+
+// repairs reports whether an action ends a fault.
+func (a Action) repairs() bool {
+	return slices.Contains([]string{fault.Resume, fault.Restart, fault.Heal, fault.HealLink, fault.Unclog}, a.Verb)
 }
 
 // joinedByVerb makes one action of several that do the same to different nodes, as in "crash M1 M2 M3".
