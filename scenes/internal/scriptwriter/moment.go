@@ -29,18 +29,27 @@ func (w *writer) narrate(m Moment) {
 	}
 	w.commandsUpTo(given)
 
-	mark := w.newMark()
+	mark, isMarked := w.newMark(), false
 	var texts []string
 	switch {
 	case m.OfState:
 	case given > 0 && int(m.Event) < w.run.Journal[given-1].After:
 		texts = conditionsOfCommand(w.run.Trace, w.run.Journal[given-1], mark)
 	default:
-		texts = conditionsOfStep(w.run.Trace, m.Event, mark)
+		// Without a mark, a condition sees only the answer to the latest request. An answer counts only if it follows the mark.
+		if e := w.run.Trace.Events[m.Event]; e.Kind == trace.Return && given > 0 && int(e.Cause) < w.run.Journal[given-1].Before {
+			w.reach(w.script.Cluster().Position())
+			w.do("mark " + mark)
+			isMarked = true
+			for _, text := range answerConditions(w.run.Trace, e) {
+				texts = append(texts, text+" since "+mark)
+			}
+		}
+		texts = append(texts, conditionsOfStep(w.run.Trace, m.Event, mark)...)
 	}
 	// No condition can detect a cut link, a slow disk or what an outage has cost. One about a process always holds, and the
 	// script then runs to the event first.
-	texts = append(texts, processConditions(w.run.Trace.Node(max(1, m.Node)).ID)...)
+	texts = append(texts, processConditions(w.standIn(m))...)
 	caption := strings.ReplaceAll(strings.Join(strings.Fields(m.Caption), " "), "{", "{{")
 	c, found := w.choose(w.candidates(texts, mark), m.Event, mark)
 	if !found || caption == "" {
@@ -50,7 +59,7 @@ func (w *writer) narrate(m Moment) {
 	if c.early {
 		w.reach(w.script.Cluster().Position())
 	}
-	if c.Mark != "" {
+	if c.Mark != "" && !isMarked {
 		w.do("mark " + mark)
 	}
 	w.do("stop " + c.text)
@@ -67,6 +76,16 @@ func (w *writer) narrate(m Moment) {
 	if m.Opens {
 		w.print("  skip")
 	}
+}
+
+// standIn returns the node whose process a stop may name for lack of a better condition. The picture highlights that node
+// unless it is a client, so a moment that is about no node gets a client.
+func (w *writer) standIn(m Moment) string {
+	nodes := w.run.Trace.Nodes()
+	if client := slices.IndexFunc(nodes, func(n trace.Node) bool { return n.Kind == trace.Client }); m.Node == 0 && client >= 0 {
+		return nodes[client].ID
+	}
+	return w.run.Trace.Node(max(1, m.Node)).ID
 }
 
 // candidates parses the texts, and keeps those that are exactly one valid condition. A text may fail because a key or

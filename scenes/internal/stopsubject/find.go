@@ -184,6 +184,10 @@ func findCell(c *trace.Cursor, p Resolved, s query.Subject) (_ query.Subject, ma
 	} else {
 		s.Name = p.Name
 	}
+	// A star within a key stands for a space, which a line cannot have.
+	if p.Condition == nil && len(cells) == 1 && !strings.HasSuffix(p.Name, "*") {
+		s.Name = t.Text(cells[0].Key)
+	}
 	if p.Condition != nil && p.Condition.Want != condition.Absent {
 		hasOtherText := func(cell trace.Cell) bool { return !condition.Matches(p.Condition.Want, t.Text(cell.Text)) }
 		cells = slices.DeleteFunc(cells, hasOtherText)

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	faults "tabletop/engine/trace/fault"
+	"tabletop/scenes"
 )
 
 // judge finds the facts that follow from the cluster's state, or from how that state has changed since judge last ran.
@@ -25,6 +27,7 @@ func (n *Narrator) judge() {
 	n.judgeSilentServers()
 	n.judgeMemories()
 	n.noteTombstones()
+	n.judgePastReturns()
 }
 
 func (n *Narrator) updateHealth(g *group) {
@@ -54,7 +57,7 @@ func (n *Narrator) updateHealth(g *group) {
 		}
 		f := fact{topic: topic{kind: majorityBack, group: g.name}, causes: known(g.loss)}
 		if g.loss.what == restarted || g.loss.what == resumed {
-			f.causes = g.returned(before, g.loss.what)
+			f.causes = append(n.restartedJustNow(g), g.returned(before, g.loss.what)...)
 		}
 		n.announce(f, func() bool { return c.exists(g) && !g.lacksMajority })
 	}
@@ -70,6 +73,20 @@ func (g *group) returned(before health, how causeKind) (all []cause) {
 	for _, missing := range before.missing {
 		if slices.Contains(g.working, missing.node) {
 			all = append(all, cause{what: how, node: missing.node})
+		}
+	}
+	return all
+}
+
+// restartedJustNow lists the voters that the user has restarted in this instant, and that have yet to open their replicas.
+// The picture already counts them, so a sentence that credited only the other half of a repair would contradict it.
+func (n *Narrator) restartedJustNow(g *group) (all []cause) {
+	for _, missing := range g.missing {
+		restarts := func(a scenes.Action) bool {
+			return a.At == n.step.at && a.Command.Verb == faults.Restart && slices.Contains(a.Command.Args, n.trace.Node(missing.node).ID)
+		}
+		if missing.what == opening && slices.ContainsFunc(n.run.Journal[:n.actions], restarts) {
+			all = append(all, cause{what: restarted, node: missing.node})
 		}
 	}
 	return all

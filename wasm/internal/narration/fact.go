@@ -103,6 +103,7 @@ type fact struct {
 	again bool
 	// unnoticed says that a workload ran during a tablet copy and had no outage, or that a deposed leader was never stale.
 	unnoticed   bool
+	isPast      bool           // whether a member's return is told long after it
 	wasReplaced bool           // whether a starting server has only replicas that their tablets have evicted
 	wasStale    bool           // whether the node still believed that it led when a fault hit it
 	forgotten   []trace.NodeID // the servers that a master knew before its restart, and has not heard from since

@@ -194,7 +194,8 @@ func TestTheCheckOfFiguresCatchesTheCountOfOneOutageAmongMany(t *testing.T) {
 			timedOut++
 		}
 	}
-	const total = "All is well again. In the whole run, reads and writes stopped for up to 1.7 s and waited up to 5 s, and %d failed."
+	const total = "All is well again. In the whole run, reads and writes stopped for up to 1.7 s, " +
+		"but single requests waited up to 5 s, and %d failed."
 	assert.Equal(t, fmt.Sprintf(total, timedOut), s.headline().Text)
 	assert.Empty(t, newJudge(s).wrongFigures(s.headline().Text, 0))
 	assert.NotEmpty(t, newJudge(s).wrongFigures(strings.Replace(s.headline().Text, "5 s", "1.7 s", 1), 0))

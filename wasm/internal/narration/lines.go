@@ -251,6 +251,14 @@ func (w wording) addYoungOutages(l *layout, b *bulletin) {
 	}
 }
 
+// addElectionBehindRequest tells of the main group's election while a request of the user's waits.
+func (w wording) addElectionBehindRequest(l *layout, b *bulletin) {
+	i := slices.IndexFunc(b.facts, func(f *fact) bool { return (f.kind == leaderless || f.kind == voteRefused) && !f.group.isTablet() })
+	if own := b.ownRequest(); i >= 0 && own != nil && own.event == own.request {
+		w.addFact(l, b, b.facts[i])
+	}
+}
+
 // addReturn comes before a second grave trouble, which lasts longer, and stands in the list of troubles meanwhile.
 func (w wording) addReturn(l *layout, b *bulletin) {
 	if i := slices.IndexFunc(b.facts, func(f *fact) bool { return f.kind.isOfReturn() }); i >= 0 && l.outlook != "" {

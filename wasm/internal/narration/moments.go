@@ -3,13 +3,12 @@ package narration
 import (
 	"cmp"
 	"slices"
-	"strconv"
-	"strings"
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/engine/trace/label"
+	"tabletop/engine/trace/coordination"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/service"
 	"tabletop/engine/trace/vocab"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/inspect"
@@ -47,7 +46,8 @@ type moment struct {
 	scenes.Moment
 	about  *fact
 	move   trace.EventID
-	isCost bool // whether it tells only what the outage has cost that its fact has ended
+	isCost bool   // whether it tells only what the outage has cost that its fact has ended
+	key    string // the key of a ring that it is about, or ""
 }
 
 // Moments returns the stops for a scene that retells the run: the cluster before the user's first action, each headline and
@@ -67,6 +67,8 @@ func (n *Narrator) Moments(alarms []check.Finding) (all []scenes.Moment) {
 			all = append(all, opening)
 		}
 	}
+	told = append(told, n.closingMoment(told, alarms)...)
+	n.keepKeys(told)
 	for i, m := range told {
 		if isInTotal := m.isCost && i+1 < len(told) && told[i+1].about.kind == allWell; !isInTotal {
 			all = append(all, m.Moment)
@@ -77,6 +79,9 @@ func (n *Narrator) Moments(alarms []check.Finding) (all []scenes.Moment) {
 
 func (n *Narrator) headlineMoments(alarms []check.Finding) (all []moment) {
 	for _, o := range n.occasions {
+		if o.kind == rejoined && o.group.isTablet() { // The picture has neither the logs of a tablet nor their messages.
+			continue
+		}
 		m := n.momentOf(o, alarms)
 		if o.kind == allWell {
 			if m.Event = n.calmAfter(o); m.Event == trace.NoEvent {
@@ -148,7 +153,7 @@ func (n *Narrator) momentOf(o occasion, alarms []check.Finding) moment {
 			break
 		}
 	}
-	if m.View = n.viewOf(o.fact); !m.isCost {
+	if m.View, m.key = n.viewOf(o.fact); !m.isCost {
 		m.Points = w.points(o.story)
 	}
 	return m
@@ -171,50 +176,6 @@ func (n *Narrator) firstPromise(o occasion) trace.EventID {
 
 // hasOwnEvent reports whether a kind of fact is shown by one event, and not by the state that a step leaves behind.
 func (k kind) hasOwnEvent() bool { return k == fault || k == request || k == elected }
-
-// viewOf returns the view of a scene that has the subject of a fact's sentence, or "" for the scene's usual one.
-func (n *Narrator) viewOf(f *fact) string {
-	isRing := vocab.TraitsOf(n.trace).Ring
-	switch {
-	case len(f.costs) > 0 && f.kind != noMajority, f.kind == inTurn:
-		return "timeline close-up"
-	case isRing && f.kind == request:
-		return "ring close-up of " + label.OperationOf(n.trace, f.request).Object
-	case f.kind == countedDown, f.kind == countedUp:
-		return "ring close-up " + n.trace.Node(f.peer).ID
-	case f.kind == presumedDead:
-		return "map " + n.trace.Node(f.peer).ID
-	case f.kind == rebuilt:
-		return "map " + n.trace.Node(f.node).ID
-	case f.group.isKey():
-		return "ring close-up of " + f.group.key
-	}
-	return ""
-}
-
-// points returns the subjects of a sentence as the lines "point" of a scene have them. An answer needs none, because the
-// stop waits for it.
-func (w wording) points(s story) (all []string) {
-	const mostPoints = 4
-	id := func(node trace.NodeID) string { return w.trace.Node(node).ID }
-	for _, subject := range w.subjects(s) {
-		switch phrase := `"` + subject.Phrase + `" `; subject.Kind {
-		case query.MessageSubject:
-			name, _, _ := strings.Cut(w.trace.Text(w.trace.Events[subject.Event].Text), " ")
-			all = append(all, phrase+"message "+id(subject.Node)+" "+id(subject.Peer)+" "+name)
-		case query.DroppedSubject:
-			all = append(all, phrase+"index "+strconv.FormatUint(s[0].droppedAt, 10))
-		case query.ShelfSubject:
-			all = append(all, phrase+subject.Shelf.String()+" "+id(subject.Node))
-		}
-	}
-	for _, g := range s.groups() {
-		if g.isTablet() && !w.namesTables && s[0].kind != fault { // The line knows only the tablets of the first table.
-			all = append(all, "tablet "+strconv.Itoa(g.number))
-		}
-	}
-	return all[:min(len(all), mostPoints)]
-}
 
 // troubleMoments returns each grave trouble at the event at which it became the gravest, if it stayed that for long enough
 // to be read.
@@ -253,12 +214,64 @@ func (n *Narrator) troubleMoments() (all []moment) {
 		if len(t.groups) > 0 {
 			m.about.group = t.groups[0]
 		}
-		if m.View = n.viewOf(m.about); g.effect == requestsWait {
+		if m.View, m.key = n.viewOf(m.about); g.effect == requestsWait {
 			m.Node = t.waits[0].peer
+		}
+		m.Points = n.wordingOf(b).pointsOfTrouble(t)
+		if end, key := n.firstShortfall(i); end != trace.NoEvent {
+			m.Event, m.key, m.Points = end, key, append(m.Points, "quorums")
 		}
 		all = append(all, m)
 	}
 	return all
+}
+
+// firstShortfall returns the end of the first request of a workload that gets too few answers because of a bulletin's gravest
+// trouble, and its key. Only a request shows a ring's lack of a quorum. It returns NoEvent if the user acts before that.
+func (n *Narrator) firstShortfall(edition int) (trace.EventID, string) {
+	b := &n.bulletins[edition]
+	t := b.troubles[0]
+	for id := b.last + 1; t.effect == majorityLost && t.groups[0].isKey() && int(id) < len(n.trace.Events); id++ {
+		if n.trace.Events[id].Kind != trace.Return {
+			continue
+		}
+		later := n.bulletinAt(id)
+		if later.move != b.move || len(later.troubles) == 0 || !slices.Equal(later.troubles[0].groups, t.groups) {
+			break
+		}
+		p, _ := coordination.AtEnd(n.trace, id)
+		isOfKey := func(g groupName) bool { return g.key == p.Key }
+		if vocab.FromWorkload(n.trace, id) && len(p.Agreed) < p.Needed && slices.ContainsFunc(t.groups, isOfKey) {
+			return id, p.Key
+		}
+	}
+	return trace.NoEvent, ""
+}
+
+// closingMoment returns a stop with the costs of a run that is saved in the midst of a trouble, if requests have failed since
+// the last stop that gave figures.
+func (n *Narrator) closingMoment(told []moment, alarms []check.Finding) []moment {
+	last := trace.EventID(len(n.trace.Events) - 1)
+	b, now := n.bulletinAt(last), service.Instant{Event: last, At: n.trace.TimeOf(max(0, last))}
+	if len(told) == 0 || len(b.troubles) == 0 {
+		return nil
+	}
+	var counted trace.Time
+	for _, m := range told {
+		if m.isCost || m.about.kind == allWell {
+			counted = n.trace.TimeOf(m.Event)
+		}
+	}
+	var log service.Log
+	log.Read(n.trace)
+	if !slices.ContainsFunc(log.Series, func(s *service.Series) bool { return s.Routine && s.CostSince(counted, now).Failed > 0 }) {
+		return nil
+	}
+	total, w := totalOf(&log, counted, now), n.wordingOf(b)
+	total.event, w.alarms = last, alarms
+	m := moment{about: &fact{topic: topic{kind: outage}}, move: b.move}
+	m.Event, m.Caption, m.OfState, m.View = last, w.withTotal("The run ends here, before the cluster has recovered.", &total), true, timelineView
+	return []moment{m}
 }
 
 func (n *Narrator) noteMoments() (all []moment) {

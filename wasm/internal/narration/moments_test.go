@@ -63,7 +63,7 @@ func TestEveryKindHasOneRowInTheRanking(t *testing.T) {
 }
 
 func TestAResumeIsToldFromCauseToEffect(t *testing.T) {
-	const story = `(?s)wakes.*hears of term \d+ from \w, and steps down.*drops.*catches up.*\nAll is well again[^\n]*$`
+	const story = `(?s)wakes.*hears of term \d+ from \w, and steps down.*drops.*(catches|has caught) up.*\nAll is well again[^\n]*$`
 	for _, before := range [][]string{nil, {"crash A", "6s", "restart A", "6s"}} {
 		s := openSandbox(t, "sandbox-etcd")
 		s.play("lead A", "3s", "workload x steady within=5s", "3s")
@@ -87,7 +87,7 @@ func TestAQuestionHasTheHeadlineAndThenTheRecoveryHasIt(t *testing.T) {
 	s := openSandbox(t, "kudu-live")
 	s.play("pause M1", "3s", "create-table t", "3s", "open-table t first=M1", "10ms", "resume M1 first=client", "25s")
 	_, sinceQuestion, _ := strings.Cut(s.headlines(), "Client asks M1 whether t exists")
-	const story = `^[^\n]*\nClient asked M1 [^\n]* no t.\nM1 hears of term 2[^\n]*\nM1 catches up[^\n]*\nAll is well again[^\n]*$`
+	const story = `^[^\n]*\nClient asked M1 [^\n]* no t.\nM1 hears of term 2[^\n]*\nM1 has caught up[^\n]*\nAll is well again[^\n]*$`
 	assert.Regexp(t, story, sinceQuestion)
 }
 

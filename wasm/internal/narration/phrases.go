@@ -104,6 +104,7 @@ func (w wording) because(causes []cause) string {
 		kinds = appendNew(kinds, c.what)
 	}
 	var clauses []string
+	conjunction := "because"
 	for _, what := range kinds {
 		var nodes []trace.NodeID
 		for _, c := range causes {
@@ -117,8 +118,6 @@ func (w wording) because(causes []cause) string {
 			return ", now that there is a majority"
 		case reconnected:
 			return ", now that a cut is healed"
-		case restarted, resumed:
-			return ", now that " + w.names(nodes) + " " + inflect(len(nodes) > 1, words[0], words[1])
 		case toldToCampaign:
 			return ", because it was told to campaign"
 		case reachedNoQuorum:
@@ -127,6 +126,9 @@ func (w wording) because(causes []cause) string {
 			return ", because of a slow link"
 		case severed:
 			clauses = append(clauses, "the network is cut")
+		case restarted, resumed:
+			conjunction = "now that"
+			fallthrough
 		default:
 			clauses = append(clauses, w.names(nodes)+" "+inflect(len(nodes) > 1, words[0], words[1]))
 		}
@@ -134,7 +136,7 @@ func (w wording) because(causes []cause) string {
 	if len(clauses) == 0 {
 		return ""
 	}
-	return ", because " + prose.And(clauses)
+	return ", " + conjunction + " " + prose.And(clauses)
 }
 
 // requests names the kinds of request that some outages affect, such as "Reads and writes". It never returns "They",
@@ -187,7 +189,7 @@ func presentCost(costs []cost) string {
 	return "are " + strings.Join(states, " or ")
 }
 
-// pastCost returns a clause such as "stopped for 11 s, and 3 failed". Because goes between the times and the count.
+// pastCost returns a clause such as "stopped for 11 s, and 3 failed". Because follows the first time.
 func pastCost(costs []cost, because string) string {
 	var sum service.Cost
 	occasions := 0
@@ -198,14 +200,20 @@ func pastCost(costs []cost, because string) string {
 	if isUncounted {
 		sum.Waited = 0
 	}
-	times := cmp.Or(prose.And(sum.Clauses()), "were interrupted")
+	clauses := append(sum.Clauses(), "")
+	text := cmp.Or(clauses[0], "were interrupted")
 	if occasions > 1 {
-		times += fmt.Sprintf(" on %d occasions", occasions)
+		text += fmt.Sprintf(" on %d occasions", occasions)
+	}
+	text += because
+	// The first time is that of the service, and the second that of one request. With one subject they would contradict each other.
+	if len(clauses) > 2 {
+		text += inflect(sum.Waited > sum.Stopped, ", while", ", but") + " single requests " + clauses[1]
 	}
 	if isUncounted {
-		return times + because
+		return text
 	}
-	return times + because + ", and " + sum.Failures()
+	return text + ", and " + sum.Failures()
 }
 
 // replicasOf names a server's replicas of some tablets.
@@ -233,7 +241,7 @@ func (w wording) timer(t timer) string {
 		}
 		return w.name(t.server) + " gets its hints"
 	case countedDownTimer:
-		return fmt.Sprintf("%s counts %s as down", w.name(t.master), w.name(t.server))
+		return fmt.Sprintf("%s notices that %s is silent", w.name(t.master), w.name(t.server))
 	case leavingTimer:
 		return "the client stops asking " + w.name(t.server)
 	case locationsTimer:

@@ -64,7 +64,7 @@ var promises = []promise{
 		isSilent := w[2] == "" || j.lastHeartbeat(w[1], w[2])+vocab.UnresponsiveIn(f.trace.Header.Settings) <= j.now().At
 		return j.leads(w[1], j.main) && isSilent
 	}},
-	{pattern(`Then NODES counts NODES as down`),
+	{pattern(`Then NODES notices that NODES is silent`),
 		func(f future, w []string) bool { return f.happensOnTime(w[2] + markedDown) }},
 	{pattern(`Then NODES gets (?:its|more) hints`), func(f future, w []string) bool {
 		f.runTo(f.due + second)

@@ -14,6 +14,8 @@ const (
 	recentTime = 20 * second // how long an occurrence may be told, unless its rank says otherwise
 	returnTime = 8 * second  // the same for a member's return, whose sentences are in the present tense and point at messages
 	causeTime  = 5 * second  // how long a fact waits at most for its cause to be told
+	// presentTime is how long after a member has caught up a new sentence may say so in the present tense.
+	presentTime = 4 * second
 )
 
 // entrance says how a kind of fact becomes the headline.
@@ -106,6 +108,7 @@ var claims = []func(wording, *layout, *bulletin){
 	wording.addGravestTrouble,
 	wording.addAwaitedHeadline,
 	wording.addYoungOutages,
+	wording.addElectionBehindRequest,
 	wording.addReturn,
 	wording.addSecondTrouble,
 	wording.addLesserNews,

@@ -51,17 +51,20 @@ func (n *Narrator) isSettled() bool {
 
 // total returns the fact that all is well. If the last troubles have cost anything, it has what the requests have suffered in
 // the whole run, because the timeline beside the sentence shows the whole run too.
-func (n *Narrator) total() fact {
+func (n *Narrator) total() fact { return totalOf(&n.clients.log, n.news.troubledSince, n.now()) }
+
+// totalOf returns a fact with the costs of the whole run, or with none if no workload has suffered since a time.
+func totalOf(log *service.Log, since trace.Time, now service.Instant) fact {
 	f, wasFelt := fact{topic: topic{kind: allWell}}, false
 	hasSuffered := func(c service.Cost) bool { return c.Failed > 0 || c.Waited > 0 }
-	for _, series := range n.clients.log.Series {
-		switch sum := series.CostSince(0, n.now()); {
+	for _, series := range log.Series {
+		switch sum := series.CostSince(0, now); {
 		case series.OfOperator:
 		case !series.Routine:
 			f.count += sum.Failed
 		case hasSuffered(sum):
 			f.costs = append(f.costs, cost{Cost: sum, series: series, over: true})
-			wasFelt = wasFelt || hasSuffered(series.CostSince(n.news.troubledSince, n.now()))
+			wasFelt = wasFelt || hasSuffered(series.CostSince(since, now))
 		}
 	}
 	if !wasFelt {
@@ -70,8 +73,11 @@ func (n *Narrator) total() fact {
 	return f
 }
 
-func (w wording) recovery(f *fact) string {
-	sentences := []string{"All is well again."}
+func (w wording) recovery(f *fact) string { return w.withTotal("All is well again.", f) }
+
+// withTotal returns a sentence, followed by what the requests have suffered in the whole run.
+func (w wording) withTotal(first string, f *fact) string {
+	sentences := []string{first}
 	// The masters and the tablets fail apart from each other, so a time of one says nothing about the other.
 	for _, ofTablets := range []bool{true, false} {
 		costs := slices.DeleteFunc(slices.Clone(f.costs), func(c cost) bool { return c.isOfTablet() != ofTablets })

@@ -94,6 +94,18 @@ func (n *Narrator) noteCaughtUp(g *group, node trace.NodeID, id trace.EventID) {
 	}
 }
 
+// judgePastReturns puts a member's catching up into the past, if it has had to wait for the headline. The logs have long been
+// equal then, and an arrow would look like a new message.
+func (n *Narrator) judgePastReturns() {
+	for _, it := range n.news.items {
+		if it.kind == rejoined && it.count > 0 && it.awaits && !it.isPast && !n.until(it.since+presentTime)() {
+			f := *it.fact
+			f.isPast, f.message = true, 0
+			it.fact = &f
+		}
+	}
+}
+
 // These words stand both in a sentence and in its subjects.
 const (
 	hearsOf   = "hears of"
@@ -111,6 +123,10 @@ func (w wording) rejoining(s story) string {
 		entries = "the entry"
 	}
 	switch {
+	case s[0].isPast && s[0].group.isTablet():
+		return fmt.Sprintf("%s has caught up on %s: it got %s that it missed.", node, w.groups(s.groups()), entries)
+	case s[0].isPast:
+		return fmt.Sprintf("%s has caught up: the leader %s sent it %s that it missed.", node, leader, entries)
 	case s[0].group.isTablet():
 		return fmt.Sprintf("%s %s on %s: it gets %s that it missed.", node, catchesUp, w.groups(s.groups()), entries)
 	case missed == 0:

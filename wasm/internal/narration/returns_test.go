@@ -7,8 +7,10 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/internal/testkit/testsize"
 )
 
@@ -43,7 +45,7 @@ func untoldReturns(s sandbox, lines func(at trace.Time) string) (untold []string
 			switch {
 			case e.Kind == trace.StepDown:
 			case e.Kind == trace.Append && slices.ContainsFunc(s.trace.Events[:a.Before], isMissed):
-				words += "|catches up|cop(y|ies)"
+				words += "|catches up|has caught up|cop(y|ies)"
 			default:
 				continue
 			}
@@ -109,4 +111,24 @@ func TestAClientThatReachesNoMemberInItsTurnsHasAnOutage(t *testing.T) {
 	s := openSandbox(t, "sandbox-etcd")
 	s.play("3s", "workload x steady within=5s", "cut client A", "10s", "cut client B", "cut client C", "10s")
 	assert.Regexp(t, `Writes are failing.* Reads are failing`, s.linesAt(s.trace.End()))
+}
+
+func TestACatchingUpThatIsToldLateIsInThePastAndHasNoArrow(t *testing.T) {
+	s := openSandbox(t, "sandbox-etcd")
+	s.play("lead A", "3s", "workload x steady within=5s", "3s", "crash A", "8s", "pause B", "2s", "put y 1", "1s")
+	s.play("restart A", "resume B", "25s")
+	require.Contains(t, s.transcript(), "A has caught up")
+	for at := s.trace.End() - 18*second; at < s.trace.End(); at += second / 2 {
+		assert.NotContains(t, s.linesAt(at), catchesUp)
+		for _, subject := range s.SubjectsAt(s.trace.At(at), false) {
+			assert.NotEqual(t, query.MessageSubject, subject.Kind)
+		}
+	}
+	assert.Contains(t, s.captions(), "A catches up", "a saved scene stops when it happens")
+}
+
+func TestARequestThatWaitsForAnElectionSaysSo(t *testing.T) {
+	s := openSandbox(t, "kudu-live")
+	s.play("crash ts-1", "6s", "restart ts-1", "10ms", "split M1", "create-table t replicas=3", "1s")
+	assert.Regexp(t, `(?s)Client asks.*The masters need a new leader`, s.linesAt(s.trace.End()))
 }

@@ -156,6 +156,9 @@ func (v viewer) missingSubjects() (missing []string) {
 			continue
 		}
 		check(strings.Contains(picture, node.FindString(stop.Caption)), "its node")
+		for _, what := range undrawnClaims(stop, picture, m.Cursor.Trace()) {
+			check(false, what)
+		}
 		if words := dropped.FindStringSubmatch(stop.Caption); words != nil && m.Focus.Diagram == query.LogDiagram {
 			check(strings.Contains(picture, words[1]), "the dropped entry")
 		}
@@ -179,6 +182,64 @@ func (v viewer) missingSubjects() (missing []string) {
 		}
 	}
 	return missing
+}
+
+var (
+	missedEntries = regexp.MustCompile(`the (\d+) entries that it missed`)
+	countsAsDown  = regexp.MustCompile(`^(node\d) has stopped hearing`)
+)
+
+// undrawnClaims returns what a caption names and its picture lacks, and the highlights that the caption does not explain.
+func undrawnClaims(stop scenes.Stop, picture string, t *trace.Trace) (all []string) {
+	for _, s := range stop.Focus().Subjects {
+		isOfNode := s.Kind == query.NodeSubject || s.Kind == query.CellSubject
+		if isOfNode && !strings.Contains(stop.Caption, t.Node(s.Node).Name) {
+			all = append(all, "a reason to highlight "+t.Node(s.Node).Name)
+		}
+	}
+	if words := missedEntries.FindStringSubmatch(stop.Caption); words != nil && !strings.Contains(picture, words[1]+" missed") {
+		all = append(all, "the missed entries")
+	}
+	if words := countsAsDown.FindStringSubmatch(stop.Caption); words != nil {
+		if !strings.Contains(picture, words[1]+" counts it as down") && !strings.Contains(picture, words[1]+" thinks: down") {
+			all = append(all, "the belief")
+		}
+	}
+	isAnswer := func(s query.Subject) bool { return s.Kind == query.AnswerSubject }
+	if strings.Contains(stop.Caption, "was told of a timeout") && !slices.ContainsFunc(stop.Focus().Subjects, isAnswer) {
+		all = append(all, "the answer")
+	}
+	return all
+}
+
+func TestATrainersSessionIsSavedWithWhatEachStopNames(t *testing.T) {
+	for scene, c := range map[string]struct {
+		moves []string
+		story string
+	}{
+		"sandbox-etcd": {
+			[]string{"3241189us", "workload x steady within=5s", "1665400us", "crash A", "8376721us", "restart A", "4786ms", "split B", "8s"},
+			`(?s)900 ms, but single requests waited up to 5 s.*A catches up.*The run ends here.* \d+ failed.$`,
+		},
+		"kudu-live": {
+			[]string{"4s", "crash ts-1", "6s", "pause ts-2", "2200ms", "restart ts-1", "resume ts-2", "67ms", "split M1",
+				"create-table table-1 replicas=3", "4s"},
+			`Tablet 1 has a majority again, now that ts-1 is back and ts-2 is awake again`,
+		},
+		"cassandra-live": {
+			[]string{"6s", "crash node3", "4335ms", "pause node4", "6s", "insert 0 blue commit=quorum", "7s", "split node4", "2s",
+				"insert 0 green at=node1 commit=quorum", "insert 0 yellow at=node2 commit=quorum", "1300ms"},
+			`(?s)no quorum.*The cards now show key 0.*counts it as down.*The run ends here.* \d+ failed`,
+		},
+	} {
+		t.Run(scene, func(t *testing.T) {
+			v := viewer{inLearn(t, scene), t}
+			v.script(c.moves...)
+			saved := v.savedLesson()
+			assert.Regexp(t, c.story, strings.Join(saved.narration(), "\n"))
+			assert.Empty(t, saved.missingSubjects())
+		})
+	}
 }
 
 func TestEveryStopOfASavedSceneHasItsSubjectInItsPicture(t *testing.T) {

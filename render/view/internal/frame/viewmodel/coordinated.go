@@ -65,7 +65,8 @@ func (r *Request) ReadCoordinated() *Coordinated {
 	}
 	client, _ := r.State.Process(c.Client)
 	// A stop that is about no request would be read together with the quorum of whichever came last.
-	isOver := r.Focus.FollowsRequest() || client == trace.Crashed || c.Ended && r.isOutdated(end)
+	isAboutQuorum := slices.ContainsFunc(r.Focus.Subjects, func(s query.Subject) bool { return s.Kind == query.QuorumsSubject })
+	isOver := r.Focus.FollowsRequest() && !isAboutQuorum || client == trace.Crashed || c.Ended && r.isOutdated(end)
 	c.Past = !isNarrated && isOver || r.isBrokenUp(c)
 	return c
 }
@@ -107,6 +108,12 @@ func (c *Coordinated) Ring(state query.State, focus query.Focus, now trace.Time)
 		}
 	}
 	ring := state.Ring(viewer, c.Key, now)
+	// A stop may be about a node that knows no ring, as after a crash. Every node would then look like a replica.
+	for _, other := range state.NodesOf(trace.Member) {
+		if ring.Natural == nil && focus.FollowsRequest() {
+			ring = state.Ring(other, c.Key, now)
+		}
+	}
 	switch {
 	case c.Past:
 		ring.Quorums = nil

@@ -100,7 +100,9 @@ func (g *painter) ringAnnotations(n *viewmodel.Node, ring query.Ring, hints []an
 	words, short, alarm := g.states.RingStatus(ring, n.ID)
 	// Other nodes' logs can mention a node before its own log begins.
 	toldByOthers := n.Certainty == viewmodel.Unknown && !n.Started && alarm
-	if process := processAnnotation(n); process != nil && !toldByOthers {
+	// The node's own icon still shows its process, and the line has no room for both.
+	isAboutBelief := g.Frame.Focus.FollowsRequest() && words != "" && g.states.About(g.states.Seen(ring, n.ID))
+	if process := processAnnotation(n); process != nil && !toldByOthers && !isAboutBelief {
 		return append(process, hints...)
 	}
 	if last := len(ring.Quorums) - 1; last >= 0 && ring.Quorums[last].Coordinator == n.ID {
