@@ -65,11 +65,11 @@ func actionsOf(history []trace.Operation, parsed []action) []action {
 	}
 	clock := clockOf(history)
 	var all []action
-	for i, o := range history {
-		a := parsed[i]
-		if a.family == unchecked {
+	for i := range history {
+		if parsed[i].family == unchecked {
 			continue
 		}
+		o, a := history[i], parsed[i]
 		a.operation = i
 		a.call, a.ret = clock(o)
 		if mayWrite(a) {

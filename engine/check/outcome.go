@@ -86,8 +86,12 @@ const (
 
 // contradictions finds the operations whose answer cannot be true, at most one contradiction for each.
 func contradictions(history []trace.Operation) []contradiction {
+	return contradictionsOf(actions(history))
+}
+
+func contradictionsOf(all []action) []contradiction {
 	var found []contradiction
-	for _, register := range accesses(actions(history)) {
+	for _, register := range accesses(all) {
 		found = append(found, judge(register)...)
 	}
 	slices.SortStableFunc(found, func(a, b contradiction) int { return cmp.Compare(a.operation, b.operation) })

@@ -21,41 +21,62 @@ const maxAnyWrites = 200_000
 // single operation, such as whether a name is a table or a key.
 func parseAll(history []trace.Operation) []action {
 	parsed := make([]action, len(history))
-	tables, keys := map[string]bool{}, map[string]bool{}
 	for i, o := range history {
-		a := parse(o)
-		parsed[i] = a
-		for _, r := range a.registers {
-			if a.family == names {
-				tables[r] = true
-			} else if a.family == values && !mayInsertRows(o) {
-				keys[r] = true
-			}
-		}
+		parsed[i] = parse(o)
 	}
-	for i, o := range history {
-		a := &parsed[i]
-		first, _, _ := strings.Cut(o.Target, " ")
-		switch {
-		case a.declared:
-		case !o.Logged && label.Verb(o.Verb).ChangesMembers(),
-			mayInsertRows(o) && !keys[first] && (tables[first] || len(keys) == 0),
-			a.family == unchecked && isTableOperation(o) && len(keys) == 0:
-			*a = action{ignored: true}
-		case a.family != names || len(keys) == 0:
-		case a.verb == "delete" && keys[first]:
-			a.family, a.value = values, notFound
-			if a.answer == absent {
-				a.verb, a.answer = "get", done
-			}
-		case slices.ContainsFunc(arguments(o), func(word string) bool { return keys[word] }):
-			// The operation was parsed as one on a table, but it names a register's key. Treat it as unchecked, because
-			// the model of table names would miss its effect on that register.
-			*a = action{}
-		}
+	return inContext(history, parsed)
+}
+
+// inContext does the part of parseAll that needs the whole history. It changes parsed, and returns it.
+func inContext(history []trace.Operation, parsed []action) []action {
+	used := newUsage()
+	for i := range history {
+		used.add(&history[i], &parsed[i])
+	}
+	for i := range history {
+		used.reinterpret(&history[i], &parsed[i])
 	}
 	resolveValues(history, parsed)
 	return parsed
+}
+
+// usage says which names a history uses as tables, and which as keys.
+type usage struct{ tables, keys map[string]bool }
+
+func newUsage() usage { return usage{map[string]bool{}, map[string]bool{}} }
+
+func (u usage) size() int { return len(u.tables) + len(u.keys) }
+
+func (u usage) add(o *trace.Operation, a *action) {
+	for _, r := range a.registers {
+		if a.family == names {
+			u.tables[r] = true
+		} else if a.family == values && !mayInsertRows(*o) {
+			u.keys[r] = true
+		}
+	}
+}
+
+// reinterpret corrects what parse has made of an operation.
+func (u usage) reinterpret(o *trace.Operation, a *action) {
+	first, _, _ := strings.Cut(o.Target, " ")
+	switch {
+	case a.declared:
+	case !o.Logged && label.Verb(o.Verb).ChangesMembers(),
+		mayInsertRows(*o) && !u.keys[first] && (u.tables[first] || len(u.keys) == 0),
+		a.family == unchecked && isTableOperation(*o) && len(u.keys) == 0:
+		*a = action{ignored: true}
+	case a.family != names || len(u.keys) == 0:
+	case a.verb == "delete" && u.keys[first]:
+		a.family, a.value = values, notFound
+		if a.answer == absent {
+			a.verb, a.answer = "get", done
+		}
+	case slices.ContainsFunc(arguments(*o), func(word string) bool { return u.keys[word] }):
+		// The operation was parsed as one on a table, but it names a register's key. Treat it as unchecked, because
+		// the model of table names would miss its effect on that register.
+		*a = action{}
+	}
 }
 
 // mayInsertRows reports whether a write has the form of Kudu's "write TABLE ROWS".

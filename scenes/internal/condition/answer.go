@@ -209,6 +209,7 @@ func (j *Judge) insteadOfAnswer(c *Condition) string {
 // answerCheck caches the checker's latest verdict. The checker reads the whole history, so it runs again only after a
 // new answer.
 type answerCheck struct {
+	history        check.Answers
 	count, checked int
 	last           trace.EventID // the latest answer
 	wrong          bool
@@ -232,7 +233,7 @@ func (j *Judge) traceSoFar() *trace.Trace {
 func (j *Judge) HasWrongAnswer() bool {
 	j.scan()
 	if a := &j.answers; !a.wrong && a.checked < a.count {
-		a.wrong = check.OutcomeOfOperations(trace.Operations(j.traceSoFar())) == check.Anomaly
+		a.wrong = a.history.Contradict(j.traceSoFar())
 		a.checked, a.wrongAt = a.count, a.last
 	}
 	return j.answers.wrong
