@@ -104,11 +104,11 @@ func (s Schedule) Shrink(fails func(Schedule) string) Schedule {
 	if open.Closing = nil; fails(open) == how {
 		s = open
 	}
-	s.Script = search.Shrink(s.Script, s.table, 2*s.table.Timeout, func(script search.Script) string {
+	s.Script = search.Shrink(s.Script, s.table, 2*s.table.Timeout, search.OneByOne(func(script search.Script) string {
 		other := s
 		other.Script = script
 		return fails(other)
-	})
+	}))
 	s.Notes = append(slices.Clone(s.Notes), fmt.Sprintf("Shortened from %d lines to %d, and it still fails: %s.", before, len(s.lines()), how))
 	return s
 }

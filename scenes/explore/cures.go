@@ -1,8 +1,8 @@
 package explore
 
 import (
-	"errors"
 	"fmt"
+	"slices"
 
 	"tabletop/engine/trace"
 	"tabletop/internal/impact"
@@ -34,12 +34,10 @@ func (t Trial) String() string {
 		t.Setting.Key, t.Setting.Value, verdict, t.Failing, t.Seeds, t.FailingWithout)
 }
 
-// outcomes runs a script in one variant, and caches the result of each seed.
+// outcomes runs a script in one variant, with any seed.
 type outcomes struct {
-	*reducer
-	start  func(seed uint64) (*scenes.Sequel, error)
+	*trier
 	script search.Script
-	known  map[uint64]string
 }
 
 // aborted is the failure name for a run that ended because one of a node's assertions panicked.
@@ -47,31 +45,22 @@ const aborted = "aborted"
 
 // failure returns the kind of failure in the run of a seed, or "" if the run passes.
 func (o *outcomes) failure(seed uint64) string {
-	if _, done := o.known[seed]; !done && o.mayRun() {
-		err := o.withPlayer(o.start, seed, func(p *search.Player) {
-			script := o.script
-			script.Seed = seed
-			p.Play(script)
-			o.known[seed] = p.Kind
-		})
-		if errors.Is(err, errAborted) {
-			o.known[seed] = aborted
-		} else {
-			o.err = err
-		}
+	script := o.script
+	script.Seed = seed
+	kind, wasAborted := o.try(script)
+	if wasAborted {
+		return aborted
 	}
-	return o.known[seed]
+	return kind
 }
 
 // failing runs the given number of seeds, from 1 and without the seed own, and returns how many fail. A run that was
 // aborted by a panic counts as a failure only if abortsCount is true.
 func (o *outcomes) failing(seeds int, own uint64, abortsCount bool) (n int) {
-	for seed := uint64(1); seeds > 0; seed++ {
-		if seed == own {
-			continue
-		}
-		seeds--
-		if o.failure(seed) != "" && (abortsCount || o.failure(seed) != aborted) {
+	scripts := withSeeds(o.script, 1, seeds, own)
+	o.Expect(slices.Values(scripts))
+	for _, s := range scripts {
+		if kind := o.failure(s.Seed); kind != "" && (abortsCount || kind != aborted) {
 			n++
 		}
 	}
@@ -86,7 +75,7 @@ func (t *storyWriter) tryCures(r *reducer) error {
 	if err != nil {
 		return err
 	}
-	found := &outcomes{r, t.start, t.script, map[uint64]string{}}
+	found := &outcomes{r.runs, t.script}
 	seeds, under := otherSeeds, map[string]*outcomes{}
 	var useless []*outcomes
 	for _, v := range t.variants {
@@ -100,7 +89,7 @@ func (t *storyWriter) tryCures(r *reducer) error {
 		for seeds < mostSeeds && r.err == nil && found.failing(seeds, t.script.Seed, false) < impact.EnoughBad {
 			seeds += otherSeeds
 		}
-		under[v.id] = &outcomes{r, start, t.script, map[uint64]string{}}
+		under[v.id] = &outcomes{r.newTrier(start), t.script}
 		if under[v.id].failing(seeds, t.script.Seed, true) > 0 {
 			useless = append(useless, under[v.id])
 		}
@@ -145,7 +134,7 @@ func (t *storyWriter) representativeSeed(found *outcomes, useless []*outcomes, s
 		if found.failure(other.Seed) != found.failure(t.script.Seed) || alike(other.Seed) <= alike(best) {
 			continue
 		}
-		if _, spare := search.DropSpareCommand(other, found.fails); !spare {
+		if _, spare := search.DropSpareCommand(other, found); !spare {
 			best = other.Seed
 		}
 	}

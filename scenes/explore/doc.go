@@ -1,7 +1,7 @@
 // Package explore looks for a failure in a scene's cluster, shrinks the script that led to it, and tells it as a scene file.
 //
 // A run is a function of its seed, and runs are independent, so a caller may spread them over goroutines. The package
-// starts none.
+// starts none, but Tell uses those that [Cores] gives it.
 //
 //	s, err := explore.New(scene, explore.Options{Faults: []string{"pause"}})
 //	result, err := s.Try(seed)        // for one seed after another, until it is explore.Failed

@@ -26,6 +26,7 @@ type Options struct {
 	Settings []trace.Setting
 	Find     string   // the target; empty means WrongAnswer
 	Faults   []string // the verbs of the faults to draw; if empty, all of the system's faults except the optional ones
+	Cores    Cores
 }
 
 // Fault is a kind of fault, such as "pause", that a search can put into its random scripts.
@@ -235,7 +236,7 @@ type Cure struct {
 
 // Tell shrinks the script of a seed that has Failed, and writes it as a story. If hardly any other seed repeats that
 // failure, Tell may use a failure from the next thousand seeds instead. Unless progress is nil, it is called before
-// each run, and can cancel the work by returning an error.
+// each run, or each batch of runs on several cores, and can cancel the work by returning an error.
 func (s *Search) Tell(seed uint64, progress func() error) (*Story, error) {
 	script, failure, err := s.draw(seed)
 	if err != nil {
@@ -245,6 +246,7 @@ func (s *Search) Tell(seed uint64, progress func() error) (*Story, error) {
 		return nil, fmt.Errorf("the run of seed %d does not fail", seed)
 	}
 	r := &reducer{Search: s, progress: progress}
+	r.runs = r.newTrier(s.start)
 	script, seed = r.best(script, seed)
 	if r.err != nil {
 		return nil, r.err

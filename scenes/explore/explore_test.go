@@ -305,6 +305,19 @@ func TestAScriptThatFailsByItselfNeedsNoCommand(t *testing.T) {
 	asTold(t, told)
 }
 
+func TestAStoryIsTheSameOnAnyNumberOfCores(t *testing.T) {
+	o := options("", "pause", "")
+	want, batches := story(t, search(t, "sandbox", o), 1), 0
+	o.Cores = explore.Cores{N: 3, Each: func(n int, job func(int)) {
+		batches++
+		for i := n - 1; i >= 0; i-- {
+			job(i)
+		}
+	}}
+	assert.Equal(t, want, story(t, search(t, "sandbox", o), 1))
+	assert.NotZero(t, batches)
+}
+
 func TestTellingCanBeStopped(t *testing.T) {
 	s, enough := search(t, "sandbox", options("", "split", "")), errors.New("enough")
 	seed, calls := firstFailure(t, s, 1, 1000), 0

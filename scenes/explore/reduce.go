@@ -1,7 +1,6 @@
 package explore
 
 import (
-	"errors"
 	"slices"
 	"strings"
 
@@ -23,6 +22,7 @@ type reducer struct {
 	*Search
 	progress func() error
 	err      error
+	runs     *trier // for the scene as it is, without any cure
 }
 
 // mayRun calls the progress function, and reports whether another run may be started.
@@ -56,25 +56,10 @@ func (r *reducer) best(first search.Script, seed uint64) (search.Script, uint64)
 	return best, seed
 }
 
-// fails runs a script, and returns the kind of its failure, or "" if it passes.
-func (r *reducer) fails(s search.Script) (kind string) {
-	if !r.mayRun() {
-		return ""
-	}
-	err := r.withPlayer(r.start, s.Seed, func(p *search.Player) {
-		p.Play(s)
-		kind = p.Kind
-	})
-	if !errors.Is(err, errAborted) {
-		r.err = err
-	}
-	return kind
-}
-
 // minimal shrinks a script until removing any one command would leave no failure of any kind.
 func (r *reducer) minimal(s search.Script) search.Script {
 	for more := true; more; {
-		s, more = search.DropSpareCommand(search.Shrink(s, r.table, r.target.Tail(r.table.Timeout), r.fails), r.fails)
+		s, more = search.DropSpareCommand(search.Shrink(s, r.table, r.target.Tail(r.table.Timeout), r.runs), r.runs)
 	}
 	return s
 }
@@ -82,9 +67,10 @@ func (r *reducer) minimal(s search.Script) search.Script {
 // trial runs a script with trialSeeds seeds, and returns how many fail. It stops early once the count can no longer
 // exceed beat, the count to improve on.
 func (r *reducer) trial(s search.Script, beat int) (failing int) {
+	scripts := withSeeds(s, firstTrial, trialSeeds, 0)
+	r.runs.Expect(slices.Values(scripts))
 	for i := 0; i < trialSeeds && failing+trialSeeds-i > beat; i++ {
-		s.Seed = firstTrial + uint64(i)
-		if r.fails(s) != "" {
+		if r.runs.Fails(scripts[i]) != "" {
 			failing++
 		}
 	}
@@ -97,22 +83,22 @@ func (r *reducer) robust(s search.Script) (search.Script, int) {
 	if len(s.Steps) == 0 {
 		return s, trialSeeds
 	}
-	failureKind, best := r.fails(s), r.trial(s, -1)
+	failureKind, best := r.runs.Fails(s), r.trial(s, -1)
 	improve := func(other search.Script) bool {
-		if best >= trialSeeds*9/10 || !r.table.AnySeed && r.fails(other) != failureKind {
+		if best >= trialSeeds*9/10 || !r.table.AnySeed && r.runs.Fails(other) != failureKind {
 			return false
 		}
 		failing := r.trial(other, best)
 		if failing <= best {
 			return false
 		}
-		if r.fails(other) != failureKind {
+		if r.runs.Fails(other) != failureKind {
 			other.Seed = r.lowSeed(other, failureKind)
 		}
-		if r.fails(other) != failureKind {
+		if r.runs.Fails(other) != failureKind {
 			return false
 		}
-		if _, spare := search.DropSpareCommand(other, r.fails); spare {
+		if _, spare := search.DropSpareCommand(other, r.runs); spare {
 			return false
 		}
 		s, best = other, failing
@@ -139,13 +125,14 @@ func (r *reducer) robust(s search.Script) (search.Script, int) {
 // lowSeed returns a small seed with which a script has the given kind of failure, or the script's own seed if it finds
 // none.
 func (r *reducer) lowSeed(s search.Script, failureKind string) uint64 {
-	own := s.Seed
-	for s.Seed = 1; s.Seed <= otherSeeds; s.Seed++ {
-		if r.fails(s) == failureKind {
-			return s.Seed
+	scripts := withSeeds(s, 1, otherSeeds, 0)
+	r.runs.Expect(slices.Values(scripts))
+	for _, other := range scripts {
+		if r.runs.Fails(other) == failureKind {
+			return other.Seed
 		}
 	}
-	return own
+	return s.Seed
 }
 
 // isNameTaken reports whether a name occurs anywhere in the scene's text, and so may be in use.

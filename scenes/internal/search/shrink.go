@@ -2,6 +2,7 @@ package search
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 	"strconv"
 
@@ -24,18 +25,36 @@ const (
 	longStory = 7
 )
 
+// Trier runs scripts.
+type Trier interface {
+	// Fails returns the kind of a script's failure, or "" if it passes.
+	Fails(Script) string
+	// Expect announces the scripts that will probably be asked for next, so that several can be run at once. It must not
+	// change any result of Fails.
+	Expect(iter.Seq[Script])
+}
+
+// OneByOne is a Trier that runs each script when it is asked for.
+type OneByOne func(Script) string
+
+// Fails calls the function.
+func (f OneByOne) Fails(s Script) string { return f(s) }
+
+// Expect does nothing.
+func (OneByOne) Expect(iter.Seq[Script]) {}
+
 type shrinker struct {
 	*sim.Stream
 	Table
 	script      Script
-	fails       func(Script) string
+	trier       Trier
 	failureKind string
 	runsLeft    int
 	tail        trace.Time
 }
 
-// Shrink shortens a script as long as it fails in the same way. The function fails runs a script, and returns the kind
-// of its failure or "". A script that does not fail is returned unchanged. Shrink works in three phases:
+// Shrink shortens a script as long as it fails in the same way. A script that does not fail is returned unchanged.
+// Shrink works in three phases:
 //
 //  1. It removes faults with their recoveries: half at a time, then a quarter, and so on. It does the same with
 //     requests, and then removes single commands.
@@ -43,10 +62,10 @@ type shrinker struct {
 //  3. It halves and rounds the times between commands.
 //
 // The resulting script ends one tail after its last command, if it still fails by then.
-func Shrink(s Script, t Table, tail trace.Time, fails func(Script) string) Script {
+func Shrink(s Script, t Table, tail trace.Time, trier Trier) Script {
 	h := &shrinker{
 		Stream: sim.New(s.Seed).Stream("shrink"), Table: t, tail: tail,
-		script: s, fails: fails, failureKind: fails(s), runsLeft: MostShrinks,
+		script: s, trier: trier, failureKind: trier.Fails(s), runsLeft: MostShrinks,
 	}
 	if h.failureKind == "" {
 		return s
@@ -77,7 +96,7 @@ func (h *shrinker) same(s Script) bool {
 		return false
 	}
 	h.runsLeft--
-	return h.fails(s) == h.failureKind
+	return h.trier.Fails(s) == h.failureKind
 }
 
 // try makes a script the current one if it has the same kind of failure, and reports whether it did.
@@ -89,14 +108,39 @@ func (h *shrinker) try(s Script) bool {
 	return same
 }
 
+// expect announces scripts that are drawn at random, and returns them. The announcement draws from a copy of the stream,
+// so that the result does not depend on how far the Trier looks ahead.
+func (h *shrinker) expect(scripts func(h *shrinker, yield func(Script) bool)) iter.Seq[Script] {
+	ahead := *h
+	ahead.Stream = new(*h.Stream)
+	h.trier.Expect(func(yield func(Script) bool) { scripts(&ahead, yield) })
+	return func(yield func(Script) bool) { scripts(h, yield) }
+}
+
+// tryEach tries scripts until one has the same kind of failure, and reports whether one had.
+func (h *shrinker) tryEach(scripts func(h *shrinker, yield func(Script) bool)) bool {
+	for s := range h.expect(scripts) {
+		if h.try(s) {
+			return true
+		}
+	}
+	return false
+}
+
 // retries returns how many random timings to try before concluding that a command cannot be removed. The more rarely
 // the current script fails with random delays added, the higher the number.
 func (h *shrinker) retries() int {
 	const needed = 3
-	runs := 0
-	for failed := 0; failed < needed && runs < mostRetries/2; runs++ {
-		if h.same(h.withRandomDelays(h.script)) {
+	runs, failed := 0, 0
+	for s := range h.expect(func(h *shrinker, yield func(Script) bool) {
+		for i := 0; i < mostRetries/2 && yield(h.withRandomDelays(h.script)); i++ {
+		}
+	}) {
+		if runs++; h.same(s) {
 			failed++
+		}
+		if failed == needed {
+			break
 		}
 	}
 	if runs == needed {
@@ -123,29 +167,26 @@ func (h *shrinker) withRandomDelays(s Script) Script {
 // and again is positive, it tries versions of s with longer waits, with other seeds, and with random delays. The
 // argument again is the number of tries with random delays.
 func (h *shrinker) tryOften(s Script, again int) bool {
-	if h.try(s) {
-		return true
-	}
-	if again == 0 {
-		return false
-	}
-	slower := WithSafeWaits(s, h.Table)
-	if slices.ContainsFunc(slower, h.try) {
-		return true
-	}
-	for i := 0; i < otherSeeds && h.AnySeed && len(slower) > 0; i++ {
-		other := slower[0]
-		other.Seed = uint64(1 + h.Below(1000))
-		if h.try(other) {
-			return true
+	return h.tryEach(func(h *shrinker, yield func(Script) bool) {
+		if !yield(s) || again == 0 {
+			return
 		}
-	}
-	for range again {
-		if h.try(h.withRandomDelays(s)) {
-			return true
+		slower := WithSafeWaits(s, h.Table)
+		for _, other := range slower {
+			if !yield(other) {
+				return
+			}
 		}
-	}
-	return false
+		for i := 0; i < otherSeeds && h.AnySeed && len(slower) > 0; i++ {
+			other := slower[0]
+			other.Seed = uint64(1 + h.Below(1000))
+			if !yield(other) {
+				return
+			}
+		}
+		for i := 0; i < again && yield(h.withRandomDelays(s)); i++ {
+		}
+	})
 }
 
 // mostSwapped is the maximum number of nodes that trySwapped permutes.
@@ -164,7 +205,8 @@ func (h *shrinker) trySwapped(s Script) bool {
 			orders = append(orders, order)
 		}
 	}
-	return slices.ContainsFunc(orders, func(order []string) bool {
+	var swapped []Script
+	for _, order := range orders {
 		t := s
 		t.Steps = nil
 		for _, step := range s.Steps {
@@ -175,8 +217,10 @@ func (h *shrinker) trySwapped(s Script) bool {
 				return node
 			}))
 		}
-		return h.try(t)
-	})
+		swapped = append(swapped, t)
+	}
+	h.trier.Expect(slices.Values(swapped))
+	return slices.ContainsFunc(swapped, h.try)
 }
 
 func (h *shrinker) remove(again int) {
@@ -322,9 +366,14 @@ func (h *shrinker) round() {
 
 // DropSpareCommand removes the first command without which the script still fails, in any way. It returns false if
 // every command is needed.
-func DropSpareCommand(s Script, fails func(Script) string) (Script, bool) {
-	for i := range s.Steps {
-		if fails(s.Without(i)) != "" {
+func DropSpareCommand(s Script, trier Trier) (Script, bool) {
+	shorter := make([]Script, len(s.Steps))
+	for i := range shorter {
+		shorter[i] = s.Without(i)
+	}
+	trier.Expect(slices.Values(shorter))
+	for i := range shorter {
+		if trier.Fails(shorter[i]) != "" {
 			return s.keep(func(k int, _ Step) bool { return k != i }), true
 		}
 	}

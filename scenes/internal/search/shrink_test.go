@@ -20,7 +20,7 @@ func scriptOf(verbs ...string) Script {
 }
 
 // failsWith returns a stand-in for a run, which fails if the script has all the given commands.
-func failsWith(needed ...string) func(Script) string {
+func failsWith(needed ...string) OneByOne {
 	return func(s Script) string {
 		for _, command := range needed {
 			if !slices.Contains(s.Commands(), command) {
@@ -46,7 +46,7 @@ func TestShrinkDoesNotTradeAFailureForAnother(t *testing.T) {
 		}
 		return "another failure"
 	}
-	assert.Equal(t, []string{"b"}, Shrink(scriptOf("a", "b", "c"), Table{Timeout: 1e6}, 1e6, fails).Commands())
+	assert.Equal(t, []string{"b"}, Shrink(scriptOf("a", "b", "c"), Table{Timeout: 1e6}, 1e6, OneByOne(fails)).Commands())
 }
 
 func TestShrinkLeavesAPassingScriptAlone(t *testing.T) {
