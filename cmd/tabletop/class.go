@@ -50,12 +50,19 @@ func (f *classFlags) execute(files []string, s streams) error {
 	}
 	table := class.New(slices.Concat(own.Scenes, taken.Archived, scenes.Catalogue()))
 	table.Path = taken.Lessons
-	for _, name := range files {
+	status := newStatus(s.err)
+	defer status.clear()
+	for i, name := range files {
+		status.clear()
+		if name != "-" || !isTerminal(s.in) { // The line would overwrite what the user pastes.
+			status.show("class: checking the links in file %d of %d", i+1, len(files))
+		}
 		if err := readLinks(table, name, s.in); err != nil {
 			return err
 		}
 	}
 	report := table.Report()
+	status.clear()
 	for _, refusal := range report.Refused {
 		say(s.err, "tabletop: %s\n", oneLine(refusal.String()))
 	}

@@ -3,16 +3,15 @@ package main
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"os"
 	"os/signal"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/pflag"
 
+	"tabletop/cmd/tabletop/internal/hunt"
 	"tabletop/cmd/tabletop/internal/outfile"
 	"tabletop/cmd/tabletop/internal/parallelsearch"
 	"tabletop/engine/sim"
@@ -99,7 +98,7 @@ func (f *exploreFlags) execute(args []string, s streams) error {
 		return err
 	}
 	target := args[0]
-	f.Variant, f.Settings = f.chosen.Variant, f.chosen.Settings
+	f.Variant, f.Settings, f.Cores = f.chosen.Variant, f.chosen.Settings, parallelsearch.Cores()
 	sc, _, err := sceneOf(target, s)
 	switch {
 	case err != nil:
@@ -111,7 +110,10 @@ func (f *exploreFlags) execute(args []string, s streams) error {
 	if err := files.Check(f.out, outfile.Scene); err != nil {
 		return err
 	}
+	status := newStatus(s.err)
+	status.show("explore: running the scene")
 	search, err := explore.New(sc, f.Options)
+	status.clear()
 	if err != nil {
 		return usagef("explore: %s", err)
 	}
@@ -154,7 +156,9 @@ func printGuarantee(w io.Writer, g *sim.Guarantee, find string) {
 func runSearch(
 	ctx context.Context, search *explore.Search, f exploreFlags, progress io.Writer,
 ) (exploreReport, *explore.Story, error) {
-	line := &statusLine{out: progress, terminal: isTerminal(progress), shown: time.Now()}
+	defer hunt.CollectRarely()()
+	line := newStatus(progress)
+	line.alsoInFiles = true
 	defer line.clear()
 	showRuns := func(runs uint64) { line.show("explore: %d of %d runs", runs, f.runs) }
 	outcome, err := parallelsearch.Find(ctx, search.Try, f.from, f.runs, showRuns)
@@ -168,8 +172,10 @@ func runSearch(
 		return report, nil, err
 	}
 	report.Seed = f.from + outcome.Runs - 1
+	steps := 0
 	story, err := search.Tell(report.Seed, func() error {
-		line.show("explore: run %d fails; shrinking it", outcome.Runs)
+		steps++
+		line.show("explore: run %d fails; shrinking it, step %d", outcome.Runs, steps)
 		return ctx.Err()
 	})
 	report.Interrupted = errors.Is(err, context.Canceled)
@@ -191,32 +197,6 @@ func runSearch(
 		})
 	}
 	return report, story, nil
-}
-
-// statusLine shows progress. On a terminal it overwrites one line, and elsewhere it prints a new line every few
-// seconds.
-type statusLine struct {
-	out            io.Writer
-	terminal, used bool
-	shown          time.Time
-}
-
-func (l *statusLine) show(format string, args ...any) {
-	switch since := time.Since(l.shown); {
-	case l.terminal && since > time.Second/4:
-		fmt.Fprintf(l.out, "\r"+format+"\033[K", args...)
-	case since > 5*time.Second:
-		fmt.Fprintf(l.out, format+"\n", args...)
-	default:
-		return
-	}
-	l.shown, l.used = time.Now(), true
-}
-
-func (l *statusLine) clear() {
-	if l.terminal && l.used {
-		fmt.Fprint(l.out, "\r\033[K")
-	}
 }
 
 // summarizeSearch prints the result of a search as plain text.

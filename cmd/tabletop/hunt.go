@@ -56,16 +56,20 @@ func (f *huntFlags) execute(args []string, s streams) error {
 	case sc.Kind == scenes.Recorded:
 		return usagef("hunt: %s is recorded: it has no seeds", target)
 	}
+	status := newStatus(s.err)
+	defer status.clear()
+	status.show("hunt: the first run")
 	if _, err := sc.Measure(f.Options); err != nil {
 		return asUsage(err)
 	}
+	status.clear()
 	if f.part {
 		return hunt.Part(sc, f.Job, s.out)
 	}
 	if len(f.axes) > 0 {
-		return sweep(sc, *f, s)
+		return sweep(sc, *f, s.out, status)
 	}
-	report, err := huntCell(sc, f.Job, s.err)
+	report, err := huntCell(sc, f.Job, status, "hunt")
 	if err != nil {
 		return err
 	}
@@ -73,13 +77,15 @@ func (f *huntFlags) execute(args []string, s streams) error {
 		return printJSON(s.out, report)
 	}
 	summarizeHunt(s.out, sc, report)
-	return warnOfFirstSeed(s.out, sc, f.Job)
+	return warnOfFirstSeed(s.out, status, sc, f.Job)
 }
 
 // warnOfFirstSeed runs one seed again with its whole trace, because the runs of a hunt keep too little for warnings.
-func warnOfFirstSeed(w io.Writer, sc *scenes.Scene, job hunt.Job) error {
+func warnOfFirstSeed(w io.Writer, status *statusLine, sc *scenes.Scene, job hunt.Job) error {
 	job.Options.Seed = job.From
+	status.show("hunt: looking for warnings in the first run")
 	run, err := sc.Run(job.Options)
+	status.clear()
 	if err != nil {
 		return asUsage(err)
 	}
@@ -89,12 +95,17 @@ func warnOfFirstSeed(w io.Writer, sc *scenes.Scene, job hunt.Job) error {
 	return nil
 }
 
-func huntCell(sc *scenes.Scene, job hunt.Job, progress io.Writer) (scenes.HuntReport, error) {
+// huntSeeds runs the seeds of a job, and counts them in the status line after a label.
+func huntSeeds(sc *scenes.Scene, job hunt.Job, status *statusLine, label string) (scenes.Tally, error) {
+	defer status.clear()
+	count := func(runs uint64) { status.show("%s: %d of %d runs", label, runs, job.Seeds) }
+	count(0)
+	return hunt.All(sc, job, count)
+}
+
+func huntCell(sc *scenes.Scene, job hunt.Job, status *statusLine, label string) (scenes.HuntReport, error) {
 	start := time.Now()
-	if !isTerminal(progress) {
-		progress = io.Discard
-	}
-	tally, err := hunt.All(sc, job, progress)
+	tally, err := huntSeeds(sc, job, status, label)
 	if err != nil {
 		return scenes.HuntReport{}, err
 	}

@@ -27,23 +27,23 @@ func sweepAxis(axes *[]scenes.Axis) func(string) error {
 }
 
 // sweep runs one hunt for each combination of the swept values, and prints the results.
-func sweep(sc *scenes.Scene, f huntFlags, s streams) error {
+func sweep(sc *scenes.Scene, f huntFlags, w io.Writer, status *statusLine) error {
 	cells, err := sc.Cells(f.Options, f.axes)
 	if err != nil {
 		return asUsage(err)
 	}
 	var reports []scenes.HuntReport
 	for _, f.Options = range cells {
-		report, err := huntCell(sc, f.Job, s.err)
+		report, err := huntCell(sc, f.Job, status, fmt.Sprintf("hunt, row %d of %d", len(reports)+1, len(cells)))
 		if err != nil {
 			return err
 		}
 		reports = append(reports, report)
 	}
 	if f.asJSON {
-		return printJSON(s.out, map[string]any{"cells": reports})
+		return printJSON(w, map[string]any{"cells": reports})
 	}
-	summarizeSweep(s.out, f, reports)
+	summarizeSweep(w, f, reports)
 	return nil
 }
 

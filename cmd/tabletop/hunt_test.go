@@ -2,7 +2,6 @@ package main
 
 import (
 	"encoding/json"
-	"io"
 	"runtime"
 	"testing"
 
@@ -50,7 +49,7 @@ func TestAHuntFindsTheSameOnAnyNumberOfProcessors(t *testing.T) {
 		job := hunt.Job{From: 4300, Seeds: seeds}
 		want, err := hunt.InProcess(sc, job, func(int) {})
 		require.NoError(t, err)
-		got, err := hunt.All(sc, job, io.Discard)
+		got, err := hunt.All(sc, job, nil)
 		require.NoError(t, err)
 		assert.Equal(t, want, got)
 	}

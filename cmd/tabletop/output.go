@@ -36,11 +36,12 @@ type traceFile struct {
 	path   string // It is empty if the flag was not given.
 	force  bool
 	writer *outfile.Writer
+	status *statusLine
 }
 
 // prepare refuses a file that may not be replaced, before the work begins.
 func (f *traceFile) prepare(s streams, inputs ...string) error {
-	f.writer = s.writer("--trace", f.force, inputs...)
+	f.writer, f.status = s.writer("--trace", f.force, inputs...), newStatus(s.err)
 	return f.writer.Check(f.path, outfile.Other)
 }
 
@@ -49,5 +50,7 @@ func (f *traceFile) write(t *trace.Trace) error {
 	if f.path == "" {
 		return nil
 	}
+	defer f.status.clear()
+	f.status.show("writing the trace")
 	return f.writer.Write(f.path, outfile.Other, func(w io.Writer) error { return trace.Write(w, t) })
 }

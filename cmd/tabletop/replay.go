@@ -61,12 +61,24 @@ func (f *replayFlags) execute(paths []string, s streams) error {
 	// Nearly all that an import takes it keeps to its end: with the usual room for garbage, logs of which every line matters would
 	// take twice the memory. Others leave so little that it costs nothing.
 	defer debug.SetGCPercent(debug.SetGCPercent(45))
-	progress := newMeter(s.err, f.asJSON)
-	f.options.Progress, f.options.Stops = progress.show, f.trace.path != ""
+	status := newStatus(s.err)
+	f.options.Progress, f.options.Stops = showImport(status), f.trace.path != ""
 	imported, err := replay.Read(files, f.options)
-	progress.done()
+	status.clear()
 	imported.Unread(unread)
 	return reportReplay(imported, err, *f, s)
+}
+
+// showImport returns the function that an import tells how many bytes it has read.
+func showImport(status *statusLine) func(done, all int64) {
+	status.show("replay: opening the files")
+	return func(done, all int64) {
+		if done < all {
+			status.show("replay: read %d %% of %.1f MB", 100*done/all, float64(all)/1e6)
+		} else {
+			status.show("replay: analyzing %.1f MB", float64(all)/1e6)
+		}
+	}
 }
 
 // reading is how files are read where no flag says otherwise.

@@ -86,7 +86,10 @@ func viewableCalls(f source.File, fields map[string]string, s streams) (source.F
 		return f, err
 	}
 	text = withFields(text, fields)
+	status := newStatus(s.err)
+	status.show("view: checking the calls")
 	r, err := judgeCalls(f.Name, text)
+	status.clear()
 	if err != nil {
 		return f, err
 	}

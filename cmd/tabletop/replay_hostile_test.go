@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"encoding/json"
 	"os"
 	"path/filepath"
@@ -84,14 +83,4 @@ func TestLinesOfAHistoryThatCannotBeRead(t *testing.T) {
 	_, stdout, stderr = call("replay", "--full", file)
 	require.Empty(t, stderr)
 	require.NotContains(t, stdout, "could not be read")
-}
-
-// How far an import is shows on a terminal alone.
-func TestMeterIsForTerminals(t *testing.T) {
-	var out bytes.Buffer
-	m := newMeter(&out, false)
-	m.last = m.last.Add(-1e10)
-	m.show(1, 2)
-	m.done()
-	require.Empty(t, out.String())
 }

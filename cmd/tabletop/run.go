@@ -127,6 +127,9 @@ func sceneOf(target string, s streams) (*scenes.Scene, *trace.Trace, error) {
 	case kind == "unknown" && f.Size > most:
 		return nil, nil, fmt.Errorf("%s: has %d bytes and is no trace: a scene or a trace is expected", f.Name, f.Size)
 	case kind == "trace" && trace.Begins(head(f)):
+		status := newStatus(s.err)
+		defer status.clear()
+		status.show("reading the trace")
 		t, err := readTrace(f.Name, text)
 		return nil, t, err
 	case kind == "unknown", holdsScene(f):
@@ -192,21 +195,27 @@ func runAndReport(sc *scenes.Scene, f runFlags, s streams) error {
 	if sc.Kind == scenes.Recorded {
 		return reportRecorded(sc, f, s)
 	}
+	status := newStatus(s.err)
+	defer status.clear()
+	status.show("run: simulating")
 	run, err := sc.Run(f.options)
+	status.clear()
 	if err != nil {
 		return asUsage(err)
 	}
 	if err := f.trace.write(run.Trace); err != nil {
 		return err
 	}
+	status.show("run: checking what the stops point at")
 	if err := warnOfReferences(run, f.options); err != nil {
 		return err
 	}
+	status.clear()
 	if f.asJSON {
 		err = printJSON(s.out, run.Report())
 	} else {
 		runprint.Run(s.out, run)
-		err = compareSeeds(s.out, run, f.options)
+		err = compareSeeds(s.out, status, run, f.options)
 	}
 	if err == nil && !run.AsDocumented {
 		return deviation{}
@@ -246,7 +255,10 @@ func reportTrace(path string, t *trace.Trace, f runFlags, s streams) error {
 	if err := f.trace.write(t); err != nil {
 		return err
 	}
+	status := newStatus(s.err)
+	status.show("run: checking the trace")
 	report := check.Check(t)
+	status.clear()
 	if f.asJSON {
 		return printJSON(s.out, runprint.TraceReport(t, report))
 	}

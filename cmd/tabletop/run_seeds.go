@@ -10,7 +10,7 @@ import (
 
 // compareSeeds runs many seeds when a variant or a setting has avoided the scene's failure, and prints how many fail
 // with and without that change. One clean run proves nothing, because any change also alters the timing of a race.
-func compareSeeds(w io.Writer, run *scenes.Run, o scenes.Options) error {
+func compareSeeds(w io.Writer, status *statusLine, run *scenes.Run, o scenes.Options) error {
 	// A run with more than mostEvents events would take too long to repeat for so many seeds.
 	const seeds, mostEvents = 200, 20_000
 	const uncounted = "\nThat was one run. tabletop hunt counts many, with the same flags.\n"
@@ -33,7 +33,7 @@ func compareSeeds(w io.Writer, run *scenes.Run, o scenes.Options) error {
 	}
 	var bad [2]int
 	for i, options := range compared {
-		tally, err := hunt.All(run.Scene, hunt.Job{Options: options, From: 1, Seeds: seeds}, io.Discard)
+		tally, err := huntSeeds(run.Scene, hunt.Job{Options: options, From: 1, Seeds: seeds}, status, "run, with other seeds")
 		if err != nil { // The default variant may reject these settings, which must not fail the requested run.
 			say(w, uncounted)
 			return nil

@@ -4,27 +4,30 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"sync"
 	"time"
 )
 
-// meter shows the progress of a long import, once a second.
-type meter struct {
-	w       io.Writer
-	last    time.Time
-	started time.Time
-	shown   bool
+// statusLine says what a command is doing and for how long, once that has taken a second. It redraws itself, so it also
+// moves during work that reports nothing. Its methods may be called from several goroutines.
+type statusLine struct {
+	out      io.Writer
+	terminal bool // Only there can the line be erased afterwards.
+	// alsoInFiles makes it print a new line every few seconds if out is no terminal.
+	alsoInFiles bool
+
+	lock  sync.Mutex
+	text  string // It is empty while the line is cleared.
+	began time.Time
+	timer *time.Timer
+	drawn bool
 }
 
-// newMeter returns a meter that prints only to a terminal, where its line can be erased afterwards.
-func newMeter(w io.Writer, quiet bool) *meter {
-	if quiet || !isTerminal(w) {
-		w = io.Discard
-	}
-	return &meter{w: w, started: time.Now(), last: time.Now()}
-}
+func newStatus(w io.Writer) *statusLine { return &statusLine{out: w, terminal: isTerminal(w)} }
 
-func isTerminal(w io.Writer) bool {
-	f, ok := w.(*os.File)
+// isTerminal reports whether a stream is a terminal.
+func isTerminal(stream any) bool {
+	f, ok := stream.(*os.File)
 	if !ok {
 		return false
 	}
@@ -32,17 +35,53 @@ func isTerminal(w io.Writer) bool {
 	return err == nil && info.Mode()&os.ModeCharDevice != 0
 }
 
-func (m *meter) show(done, all int64) {
-	if time.Since(m.last) < time.Second {
+// show sets the text. The caller must call clear before it prints anything itself.
+func (l *statusLine) show(format string, args ...any) {
+	if !l.terminal && !l.alsoInFiles {
 		return
 	}
-	m.last, m.shown = time.Now(), true
-	fmt.Fprintf(m.w, "\r%3d %% of %.1f MB, %.0f MB/s ", 100*done/max(all, 1), float64(all)/1e6,
-		float64(done)/1e6/time.Since(m.started).Seconds())
+	l.lock.Lock()
+	defer l.lock.Unlock()
+	if l.began.IsZero() {
+		l.began = time.Now()
+	}
+	if l.text == "" {
+		l.timer = time.AfterFunc(max(l.interval(), time.Second-time.Since(l.began)), l.draw)
+	}
+	l.text = fmt.Sprintf(format, args...)
 }
 
-func (m *meter) done() {
-	if m.shown {
-		fmt.Fprint(m.w, "\r\x1b[K")
+func (l *statusLine) interval() time.Duration {
+	if l.terminal {
+		return time.Second / 4
 	}
+	return 5 * time.Second
+}
+
+func (l *statusLine) draw() {
+	l.lock.Lock()
+	defer l.lock.Unlock()
+	if l.text == "" {
+		return
+	}
+	line := fmt.Sprintf("%s (%d s)", l.text, time.Since(l.began)/time.Second)
+	if l.drawn = l.terminal; l.drawn {
+		fmt.Fprint(l.out, "\r"+line+"\033[K")
+	} else {
+		fmt.Fprintln(l.out, line)
+	}
+	l.timer.Reset(l.interval())
+}
+
+// clear erases the line until the next call of show.
+func (l *statusLine) clear() {
+	l.lock.Lock()
+	defer l.lock.Unlock()
+	if l.text != "" {
+		l.timer.Stop()
+	}
+	if l.drawn {
+		fmt.Fprint(l.out, "\r\033[K")
+	}
+	l.text, l.drawn = "", false
 }

@@ -74,7 +74,7 @@ func (f *viewFlags) execute(paths []string, s streams) (err error) {
 		files = []source.File{file}
 	} else if len(fields) > 0 {
 		return usagef("view: --field is for one file of calls that is not compressed")
-	} else if files, err = viewable(files); err != nil {
+	} else if files, err = viewable(files, newStatus(s.err)); err != nil {
 		return err
 	}
 	return servePage(s, o, func(page *site.Page) (http.Handler, string, error) {
@@ -84,7 +84,9 @@ func (f *viewFlags) execute(paths []string, s streams) (err error) {
 
 // viewable returns the files to show. If the page could show none of them, it returns the error here, so that the user
 // sees it in the terminal. Given both logs and scenes, it returns only the logs.
-func viewable(files []source.File) ([]source.File, error) {
+func viewable(files []source.File, status *statusLine) ([]source.File, error) {
+	defer status.clear()
+	status.show("view: reading the files")
 	if f := files[0]; len(files) == 1 && trace.Begins(head(f)) {
 		_, err := readTrace(f.Name, io.NewSectionReader(f, 0, f.Size))
 		return files, err

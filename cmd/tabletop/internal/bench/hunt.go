@@ -2,7 +2,6 @@ package bench
 
 import (
 	"fmt"
-	"io"
 	"runtime"
 	"runtime/debug"
 	"strings"
@@ -31,7 +30,7 @@ func benchHunt(b *bencher) ([]Figure, error) {
 		return func() {
 			var err error
 			if all {
-				_, err = hunt.All(sc, f, io.Discard)
+				_, err = hunt.All(sc, f, nil)
 			} else {
 				_, err = hunt.InProcess(sc, f, func(int) {})
 			}
@@ -47,7 +46,7 @@ func benchHunt(b *bencher) ([]Figure, error) {
 	}
 	b.say("hunt: %d runs of %s on all cores, five times", many, ringScene)
 	onRing := fastest(b.size(5, 1), func() {
-		if _, err := hunt.All(ring, hunt.Job{From: 1, Seeds: uint64(many)}, io.Discard); err != nil {
+		if _, err := hunt.All(ring, hunt.Job{From: 1, Seeds: uint64(many)}, nil); err != nil {
 			failed = err
 		}
 	})[0]

@@ -4,9 +4,9 @@ package parallelsearch
 import (
 	"context"
 	"runtime"
-	"runtime/debug"
 	"sync"
 
+	"tabletop/cmd/tabletop/internal/parallel"
 	"tabletop/scenes/explore"
 )
 
@@ -17,13 +17,22 @@ type Outcome struct {
 	Aborted uint64 // How many of those runs were aborted.
 }
 
+// Cores returns all processors, for shrinking what a search has found.
+func Cores() explore.Cores {
+	return explore.Cores{N: runtime.GOMAXPROCS(0), Each: func(n int, job func(i int)) {
+		_, _ = parallel.Map(n, func(i int) (struct{}, error) { // These jobs return no errors.
+			job(i)
+			return struct{}{}, nil
+		})
+	}}
+}
+
 // Find tries seeds on all processors until one fails, the seeds are used up, or the context ends. It reports the lowest
 // failing seed, so the outcome does not depend on the number of processors. It calls progress with the number of
 // finished runs, from one goroutine at a time.
 func Find(
 	ctx context.Context, try func(seed uint64) (explore.Result, error), from, seeds uint64, progress func(runs uint64),
 ) (Outcome, error) {
-	defer debug.SetGCPercent(debug.SetGCPercent(800)) // Runs retain almost no memory, so collecting rarely is cheap.
 	type ended struct {
 		result explore.Result
 		err    error
