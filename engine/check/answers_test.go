@@ -9,13 +9,14 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/internal/testkit/testsize"
 )
 
 func TestAnswersAgreeWithTheWholeHistoryAtEveryEvent(t *testing.T) {
 	requests := []string{"create t", "open t", "delete t", "write t 1", "scan t", "get t", "write k 1", "write k 2", "get k", "put k = 2",
 		"key c", "incr k"}
 	results := []string{"OK", "OK", "NotFound", "TimedOut", "1", "2", "read 1", "read 2"}
-	rapid.Check(t, func(t *rapid.T) {
+	testsize.Check(t, func(t *rapid.T) {
 		s := newStage()
 		var answers check.Answers
 		var open []trace.EventID
