@@ -1,13 +1,14 @@
 // Package raster paints a display list into an image in plain Go: the golden pictures, the exports, and the judge of the
 // mesh that the graphics card draws. It also writes the list as SVG.
 //
-// It never opens a window, starts no goroutine and keeps nothing of a list it has painted.
+// It never opens a window and starts no goroutine. For an animation, a Screen repaints only what has changed.
 //
 //	picture := raster.Render(&list, assets.Dark(), 1280, 720, 2)
 //	err := png.Encode(w, picture)
 package raster
 
 import (
+	"encoding/binary"
 	"image"
 	"image/color"
 	"math"
@@ -34,8 +35,13 @@ type Painter struct {
 	dst   *image.RGBA
 	clip  image.Rectangle
 	scale float32
+	// recorder takes the shapes and glyphs in place of dst, unless it is nil.
+	recorder recorder
 
 	// Memory for one shape.
+	area    image.Rectangle // The shape lies within these pixels.
+	path    []draw.Point    // These are the corners of its loops, relative to area.
+	loops   []int           // Each loop ends at one of these positions in path.
 	cover   vector.Rasterizer
 	mask    image.Alpha
 	outline []draw.Point
@@ -46,6 +52,21 @@ type Painter struct {
 	ribbed  []draw.Point
 }
 
+// recorder is told what a painter would paint. It is an interface so that a program without a Screen, such as the page,
+// does not carry its code.
+type recorder interface {
+	shape(c draw.Color, hatched bool)
+	glyph(s stamp)
+}
+
+// stamp is a colour that is laid over an area of the picture, wherever a mask covers it.
+type stamp struct {
+	mask  *image.Alpha
+	at    image.Point // The mask's origin goes here.
+	area  image.Rectangle
+	color draw.Color
+}
+
 // New returns a painter for a palette.
 func New(p assets.Palette) *Painter {
 	return &Painter{palette: p, set: glyph.NewSet(), glyphs: map[glyph.Key]*image.Alpha{}}
@@ -53,20 +74,25 @@ func New(p assets.Palette) *Painter {
 
 // Render paints a list of width × height CSS pixels on the palette's background; scale is device pixels per CSS pixel.
 func (p *Painter) Render(l *draw.List, width, height int, scale float32) *image.RGBA {
+	picture := newPicture(width, height, scale)
+	p.dst, p.scale = picture, scale
+	p.flood(picture.Rect, draw.Background)
+	p.paintAll(l)
+	p.dst = nil
+	return picture
+}
+
+func newPicture(width, height int, scale float32) *image.RGBA {
 	w := int(math.Round(float64(float32(width) * scale)))
 	h := int(math.Round(float64(float32(height) * scale)))
-	p.dst = image.NewRGBA(image.Rect(0, 0, max(w, 0), max(h, 0)))
-	p.clip, p.scale = p.dst.Rect, scale
-	ground := p.palette[draw.Background]
-	for i := 0; i < len(p.dst.Pix); i += 4 {
-		p.dst.Pix[i], p.dst.Pix[i+1], p.dst.Pix[i+2], p.dst.Pix[i+3] = ground.R, ground.G, ground.B, 255
-	}
+	return image.NewRGBA(image.Rect(0, 0, max(w, 0), max(h, 0)))
+}
+
+func (p *Painter) paintAll(l *draw.List) {
+	p.clip = p.dst.Rect
 	for i := range l.Ops {
 		p.paint(l, &l.Ops[i])
 	}
-	picture := p.dst
-	p.dst = nil
-	return picture
 }
 
 // paint paints one operation.
@@ -107,9 +133,14 @@ func (p *Painter) text(op *draw.Op) {
 			bitmap = copied(p.set.Bitmap(key))
 			p.glyphs[key] = bitmap
 		}
-		if bitmap != nil {
-			at := image.Pt(x, y)
-			p.blend(bitmap, at, bitmap.Rect.Add(at), op.Text.Color)
+		if bitmap == nil {
+			continue
+		}
+		at := image.Pt(x, y)
+		if s := (stamp{bitmap, at, bitmap.Rect.Add(at).Intersect(p.clip), op.Text.Color}); p.recorder != nil {
+			p.recorder.glyph(s)
+		} else {
+			p.blend(&s)
 		}
 	}
 }
@@ -126,26 +157,46 @@ func copied(bitmap *image.Alpha) *image.Alpha {
 	return own
 }
 
-// blend lays a colour over the picture wherever mask covers it; at is where the mask's origin goes.
-func (p *Painter) blend(mask *image.Alpha, at image.Point, area image.Rectangle, c draw.Color) {
-	ink := p.palette.Of(uint8(c.Token))
-	area = area.Intersect(p.clip)
+// flood paints an area in an opaque colour.
+func (p *Painter) flood(area image.Rectangle, token draw.Token) {
+	if area.Empty() {
+		return
+	}
+	ink := p.palette.Of(uint8(token))
+	first := p.dst.Pix[p.dst.PixOffset(area.Min.X, area.Min.Y):][:4*area.Dx()]
+	for i := 0; i < len(first); i += 4 {
+		first[i], first[i+1], first[i+2], first[i+3] = ink.R, ink.G, ink.B, 255
+	}
+	for y := area.Min.Y + 1; y < area.Max.Y; y++ {
+		copy(p.dst.Pix[p.dst.PixOffset(area.Min.X, y):], first)
+	}
+}
+
+// blend lays a stamp over the picture.
+func (p *Painter) blend(s *stamp) {
+	ink, area := p.palette.Of(uint8(s.color.Token)), s.area
+	// Most pixels have the same colour and coverage as the one before, so they get the same result.
+	var lastCover uint8
+	var lastUnder, mixed uint32
 	for y := area.Min.Y; y < area.Max.Y; y++ {
-		covers := mask.Pix[mask.PixOffset(area.Min.X-at.X, y-at.Y):]
+		covers := s.mask.Pix[s.mask.PixOffset(area.Min.X-s.at.X, y-s.at.Y):][:area.Dx()]
 		row := p.dst.Pix[p.dst.PixOffset(area.Min.X, y):]
-		for x := range area.Dx() {
-			if covers[x] != 0 {
-				over(row[4*x:4*x+4:4*x+4], ink, uint32(covers[x])*uint32(c.Opacity))
+		for x, cover := range covers {
+			if cover == 0 {
+				continue
 			}
+			pixel := row[4*x : 4*x+4 : 4*x+4]
+			if under := binary.LittleEndian.Uint32(pixel); under != lastUnder || cover != lastCover {
+				lastUnder, lastCover, mixed = under, cover, over(under, ink, uint32(cover)*uint32(s.color.Opacity))
+			}
+			binary.LittleEndian.PutUint32(pixel, mixed)
 		}
 	}
 }
 
-// over lays a colour over an opaque pixel; alpha counts to 255².
-func over(pixel []uint8, ink color.RGBA, alpha uint32) {
+// over lays a colour over an opaque pixel, whose lowest byte is red; alpha counts to 255².
+func over(pixel uint32, ink color.RGBA, alpha uint32) uint32 {
 	const one = 255 * 255
-	mix := func(under, on uint8) uint8 {
-		return uint8((uint32(under)*(one-alpha) + uint32(on)*alpha + one/2) / one)
-	}
-	pixel[0], pixel[1], pixel[2] = mix(pixel[0], ink.R), mix(pixel[1], ink.G), mix(pixel[2], ink.B)
+	mix := func(under uint32, on uint8) uint32 { return (under&255*(one-alpha) + uint32(on)*alpha + one/2) / one }
+	return mix(pixel, ink.R) | mix(pixel>>8, ink.G)<<8 | mix(pixel>>16, ink.B)<<16 | 255<<24
 }

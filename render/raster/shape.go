@@ -41,13 +41,11 @@ func (p *Painter) fill(style *draw.Style) {
 	fill, hatch := visible(&p.palette, style.Fill), visible(&p.palette, style.Hatch)
 	if (fill || hatch) && p.begin(draw.Bounds(p.outline)) {
 		p.loop(p.outline, false)
-		p.cut()
 		if fill {
-			p.blend(&p.mask, image.Point{}, p.mask.Rect, style.Fill)
+			p.lay(style.Fill, false)
 		}
 		if hatch {
-			p.hatch()
-			p.blend(&p.mask, image.Point{}, p.mask.Rect, style.Hatch)
+			p.lay(style.Hatch, true)
 		}
 	}
 	if !visible(&p.palette, style.Dots) {
@@ -61,8 +59,7 @@ func (p *Painter) fill(style *draw.Style) {
 		if box := draw.Ring(at, radius); p.begin(box) {
 			p.ribbed = draw.AppendRound(p.ribbed[:0], box, radius, draw.Corner(radius))
 			p.loop(p.ribbed, false)
-			p.cut()
-			p.blend(&p.mask, image.Point{}, p.mask.Rect, style.Dots)
+			p.lay(style.Dots, false)
 		}
 	}
 }
@@ -83,8 +80,7 @@ func (p *Painter) frame(op *draw.Op, half float32) {
 		p.ribbed = draw.AppendRound(p.ribbed[:0], inner, radius-half, draw.Corner(outer))
 		p.loop(p.ribbed, true)
 	}
-	p.cut()
-	p.blend(&p.mask, image.Point{}, p.mask.Rect, op.Style.Stroke)
+	p.lay(op.Style.Stroke, false)
 }
 
 // line strokes a path with round joins.
@@ -105,8 +101,7 @@ func (p *Painter) line(path []draw.Point, closed bool, half float32, style *draw
 		p.ribbed = append(p.ribbed, p.ribs[len(p.ribs)-1-i].RightEnd(half))
 	}
 	p.loop(p.ribbed, false)
-	p.cut()
-	p.blend(&p.mask, image.Point{}, p.mask.Rect, style.Stroke)
+	p.lay(style.Stroke, false)
 }
 
 // begin starts the coverage of a shape that lies in box; it reports false if none of it can be seen.
@@ -120,50 +115,71 @@ func (p *Painter) begin(box draw.Rect) bool {
 	if area.Empty() {
 		return false
 	}
-	p.mask.Rect, p.mask.Stride = area, area.Dx()
-	p.cover.Reset(area.Dx(), area.Dy())
-	p.cover.DrawOp = imagedraw.Src
+	p.area, p.path, p.loops = area, p.path[:0], p.loops[:0]
 	return true
 }
 
 // loop adds a closed outline to the coverage; backwards, it is taken away from one that it lies in.
 func (p *Painter) loop(points []draw.Point, backwards bool) {
-	dx, dy := float32(p.mask.Rect.Min.X), float32(p.mask.Rect.Min.Y)
+	dx, dy := float32(p.area.Min.X), float32(p.area.Min.Y)
 	for i := range points {
 		at := points[i]
 		if backwards {
 			at = points[len(points)-1-i]
 		}
-		if i == 0 {
-			p.cover.MoveTo(at.X-dx, at.Y-dy)
-		} else {
-			p.cover.LineTo(at.X-dx, at.Y-dy)
-		}
+		p.path = append(p.path, at.Add(-dx, -dy))
 	}
-	p.cover.ClosePath()
+	p.loops = append(p.loops, len(p.path))
 }
 
-// cut turns the coverage into the mask.
-func (p *Painter) cut() {
-	n := p.mask.Rect.Dx() * p.mask.Rect.Dy()
-	if cap(p.mask.Pix) < n {
-		p.mask.Pix = make([]uint8, n)
+// lay paints the shape in a colour, either whole or only its hatching.
+func (p *Painter) lay(c draw.Color, hatched bool) {
+	if p.recorder != nil {
+		p.recorder.shape(c, hatched)
+		return
 	}
-	p.mask.Pix = p.mask.Pix[:n]
+	p.cut(hatched)
+	p.blend(&stamp{&p.mask, p.area.Min, p.area, c})
+}
+
+// cut turns the shape into the mask, whose origin is the corner of the shape's area. The rasterizer is fastest there.
+func (p *Painter) cut(hatched bool) {
+	w, h := p.area.Dx(), p.area.Dy()
+	p.cover.Reset(w, h)
+	p.cover.DrawOp = imagedraw.Src
+	first := 0
+	for _, end := range p.loops {
+		for i, at := range p.path[first:end] {
+			if i == 0 {
+				p.cover.MoveTo(at.X, at.Y)
+			} else {
+				p.cover.LineTo(at.X, at.Y)
+			}
+		}
+		p.cover.ClosePath()
+		first = end
+	}
+	if cap(p.mask.Pix) < w*h {
+		p.mask.Pix = make([]uint8, w*h)
+	}
+	p.mask = image.Alpha{Pix: p.mask.Pix[:w*h], Stride: w, Rect: p.cover.Bounds()}
 	p.cover.Draw(&p.mask, p.mask.Rect, image.Opaque, image.Point{})
+	if hatched {
+		p.hatch()
+	}
 }
 
 // hatch leaves of the mask what lies on the hatching: lines from lower left to upper right, on one grid for the whole
 // picture. A line's edge is as soft as that of a stroke.
 func (p *Painter) hatch() {
 	pitch, half := float64(draw.HatchPitch*p.scale), float64(draw.HatchWidth*p.scale/2)
-	for y := p.mask.Rect.Min.Y; y < p.mask.Rect.Max.Y; y++ {
-		row := p.mask.Pix[(y-p.mask.Rect.Min.Y)*p.mask.Stride:][:p.mask.Stride]
+	for y := p.area.Min.Y; y < p.area.Max.Y; y++ {
+		row := p.mask.Pix[(y-p.area.Min.Y)*p.mask.Stride:][:p.mask.Stride]
 		for x := range row {
 			if row[x] == 0 {
 				continue
 			}
-			across := (float64(x+p.mask.Rect.Min.X+y) + 1) / math.Sqrt2
+			across := (float64(x+p.area.Min.X+y) + 1) / math.Sqrt2
 			off := math.Abs(across - math.Round(across/pitch)*pitch)
 			covered := min(max(half+0.5-off, 0), 1)
 			row[x] = uint8(float64(row[x])*covered + 0.5)
