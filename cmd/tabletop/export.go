@@ -17,6 +17,7 @@ import (
 	"tabletop/cmd/tabletop/internal/logfs"
 	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/cmd/tabletop/internal/outfile"
+	"tabletop/cmd/tabletop/internal/parallel"
 	"tabletop/cmd/tabletop/internal/replayprint"
 	"tabletop/cmd/tabletop/internal/site"
 	"tabletop/engine/check"
@@ -88,10 +89,10 @@ func forms() []form {
 	return []form{
 		{"png", true, outfile.PNG, holdsPictures, func(w io.Writer, x *exported) error { return export.PNG(w, &x.story, x.place, x.theme) }},
 		{"svg", true, outfile.SVG, holdsPictures, func(w io.Writer, x *exported) error { return export.SVG(w, &x.story, x.place, x.theme) }},
-		{"gif", false, outfile.GIF, holdsPictures, func(w io.Writer, x *exported) error { return export.GIF(w, &x.story, x.theme) }},
+		{"gif", false, outfile.GIF, holdsPictures, writeGIF},
 		{"sheet", false, outfile.PNG, holdsPictures, writeSheet},
-		{"knob", false, outfile.PNG, holdsPictures, writeKnob},
-		{cureForm, false, outfile.PNG, holdsPictures, writeCure},
+		{"knob", false, outfile.PNG, holdsPictures, simulating(writeKnob)},
+		{cureForm, false, outfile.PNG, holdsPictures, simulating(writeCure)},
 		{"html", true, outfile.Other, holdsTrace, writePage},
 		{"handout", false, outfile.Other, holdsStops, writeHandout},
 		{"scene", false, outfile.Scene, holdsFaults, writeScene},
@@ -106,14 +107,36 @@ func writeHandout(w io.Writer, x *exported) error {
 	if x.scene == nil {
 		return writePostMortem(w, x)
 	}
-	return (&material.Lesson{Run: x.scene, Story: x.story}).WriteHandout(w)
+	return writeTiming(w, x.progress, simulatingRuns, (&material.Lesson{Run: x.scene, Story: x.story}).WriteHandout)
+}
+
+// simulatingRuns is what a terminal shows while an export counts how often runs go wrong.
+const simulatingRuns = "simulating runs"
+
+// simulating adds a display of progress to a form that counts runs.
+func simulating(write func(io.Writer, *exported) error) func(io.Writer, *exported) error {
+	return func(w io.Writer, x *exported) error {
+		return writeTiming(w, x.progress, simulatingRuns, func(w io.Writer) error { return write(w, x) })
+	}
 }
 
 func writeSheet(w io.Writer, x *exported) error {
 	if len(x.story.Stops) == 0 {
 		return usagef("export: a sheet shows the stops of a scene: %s has none", x.story.Title)
 	}
-	return export.Sheet(w, &x.story, x.theme)
+	return x.drawOnAllCores(w, export.Sheet)
+}
+
+func writeGIF(w io.Writer, x *exported) error { return x.drawOnAllCores(w, export.GIF) }
+
+// drawOnAllCores writes a form that has many pictures, and shows its progress.
+func (x *exported) drawOnAllCores(w io.Writer, write func(io.Writer, *slide.Story, assets.Palette, export.Crew) error) error {
+	progress, noun := newMeter(x.progress, false), "stop"
+	defer progress.done()
+	if len(x.story.Stops) == 0 {
+		noun = "frame"
+	}
+	return write(w, &x.story, x.theme, export.Crew{Run: parallel.InOrder, Progress: progress.counting(noun)})
 }
 
 func formNames() (names []string) {
@@ -283,7 +306,10 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 	if f.rehearses() { // it needs what was in force when its window began
 		options.Since, options.Until = nil, nil
 	}
+	progress := newMeter(s.err, false)
+	options.Progress = progress.show
 	imported, err := replay.Read(files, options)
+	progress.done()
 	imported.Unread(unread)
 	if err := replayprint.FileErrors(s.err, imported, err); err != nil {
 		return nil, err

@@ -94,15 +94,8 @@ func (x *exported) assess() (*recorded.Incident, *rehearsal.Assessment, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	var progress func(done, all int)
-	if isTerminal(x.progress) {
-		progress = func(done, all int) {
-			fmt.Fprintf(x.progress, "\rrun %d of %d", done, all)
-			if done == all {
-				fmt.Fprint(x.progress, "\r\033[K")
-			}
-		}
-	}
+	progress := newMeter(x.progress, false)
+	defer progress.done()
 	runs := sample.Affordable(in)
 	isShort := !in.KeyValue && len(in.Servers) == 0 && in.Recording.History
 	// An incident with a clients' history that involves only Kudu's masters is quick to simulate, and its wrong answers
@@ -110,7 +103,7 @@ func (x *exported) assess() (*recorded.Incident, *rehearsal.Assessment, error) {
 	if isShort {
 		runs = min(cure.MostRuns, 5*runs)
 	}
-	a, err := rehearsal.Assess(in, cmp.Or(x.runs, runs), progress)
+	a, err := rehearsal.Assess(in, cmp.Or(x.runs, runs), progress.counting("run"))
 	return in, a, err
 }
 

@@ -77,7 +77,11 @@ func printPlan(w io.Writer, c *course.Packed) {
 
 // writeTalkSlides writes the slides of a talk as a folder, or as a handout.
 func (f *exportFlags) writeTalkSlides(talk site.Own, s streams) error {
-	slides, err := material.SlidesOf(talk.Course, talk.Scenes)
+	var slides []material.Slide
+	err := whileTiming(s.err, simulatingRuns, func() (err error) {
+		slides, err = material.SlidesOf(talk.Course, talk.Scenes)
+		return err
+	})
 	if err != nil {
 		return err
 	}
@@ -85,7 +89,8 @@ func (f *exportFlags) writeTalkSlides(talk site.Own, s streams) error {
 	if f.to == slidesForm {
 		return f.writeSlides(slides, s)
 	}
-	return f.files.Write(f.out, outfile.Other, func(w io.Writer) error { return material.WriteTalkHandout(w, talk.Course, slides) })
+	write := func(w io.Writer) error { return material.WriteTalkHandout(w, talk.Course, slides) }
+	return f.files.Write(f.out, outfile.Other, func(w io.Writer) error { return writeTiming(w, s.err, "drawing", write) })
 }
 
 func (f *exportFlags) writeTalkPage(talk site.Own, s streams) error {
@@ -122,7 +127,11 @@ func (f *exportFlags) exportStops(targets []string, s streams) error {
 		return usagef("export: slides show stops: %s has none", x.story.Title)
 	}
 	defer warnOfLackingLetters(s.err, "svg")
-	race, err := material.RaceSlides(x.scene, course.Part{})
+	var race []material.Slide
+	err = whileTiming(s.err, simulatingRuns, func() (err error) {
+		race, err = material.RaceSlides(x.scene, course.Part{})
+		return err
+	})
 	if err != nil {
 		return err
 	}
@@ -135,7 +144,9 @@ func (f *exportFlags) exportStops(targets []string, s streams) error {
 
 func (f *exportFlags) writeSlides(slides []material.Slide, s streams) error {
 	say(s.err, "writing %s into %s, and the presenter's notes into its %s\n", trace.Counted(len(slides), "slide"), f.out, material.NotesFile)
-	files, err := material.SlideFiles(slides, f.theme, !f.noCaptions)
+	progress := newMeter(s.err, false)
+	files, err := material.SlideFiles(slides, f.theme, !f.noCaptions, progress.counting("slide"))
+	progress.done()
 	if err != nil {
 		return err
 	}

@@ -8,8 +8,10 @@ import (
 	"image/gif"
 	"image/png"
 	"io"
+	"iter"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"testing"
 
@@ -27,7 +29,7 @@ var rewrite = flag.Bool("rewrite", false, "store what is written as the new gold
 
 // story is a lesson of four stops on the trace in slide's testdata: A is paused, B elected, and A tells a client that table-1, which
 // it has created itself, does not exist.
-func story(t *testing.T) *slide.Story {
+func story(t testing.TB) *slide.Story {
 	t.Helper()
 	text, err := os.ReadFile("../../render/slide/testdata/story.ndjson")
 	require.NoError(t, err)
@@ -96,7 +98,7 @@ func TestGIF(t *testing.T) {
 	testsize.NeedsFull(t)
 	s := story(t)
 	var out bytes.Buffer
-	require.NoError(t, export.GIF(&out, s, assets.Dark()))
+	require.NoError(t, export.GIF(&out, s, assets.Dark(), export.Crew{}))
 	// Each step plays the causes of its subject one after the other. That takes about 100 frames and 370 kB, twice as
 	// much as showing only the messages in flight.
 	require.Less(t, out.Len(), 400_000)
@@ -137,7 +139,7 @@ func TestSheetHasEveryStopInOrder(t *testing.T) {
 	testsize.NeedsFull(t)
 	s := story(t)
 	var out bytes.Buffer
-	require.NoError(t, export.Sheet(&out, s, assets.Dark()))
+	require.NoError(t, export.Sheet(&out, s, assets.Dark(), export.Crew{}))
 	sheet, err := png.Decode(&out)
 	require.NoError(t, err)
 	require.Equal(t, image.Pt(2*slide.Width+8, 2*slide.Height+8), sheet.Bounds().Size())
@@ -145,5 +147,56 @@ func TestSheetHasEveryStopInOrder(t *testing.T) {
 		frame := image.NewRGBA(image.Rect(0, 0, slide.Width, slide.Height))
 		draw.Draw(frame, frame.Rect, sheet, image.Pt(i%2*(slide.Width+8), i/2*(slide.Height+8)), draw.Src)
 		like(t, slide.Picture(s, s.Behind(stop.Event), assets.Dark()), frame)
+	}
+}
+
+// forms are the exports that a crew works on.
+func forms() map[string]func(io.Writer, *slide.Story, assets.Palette, export.Crew) error {
+	return map[string]func(io.Writer, *slide.Story, assets.Palette, export.Crew) error{"GIF": export.GIF, "sheet": export.Sheet}
+}
+
+// backwards runs the last job first, as a machine with many cores may.
+func backwards(jobs iter.Seq[func() func() error]) error {
+	var finishes []func() error
+	for _, job := range slices.Backward(slices.Collect(jobs)) {
+		finishes = append(finishes, job())
+	}
+	for _, finish := range slices.Backward(finishes) {
+		if err := finish(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func TestAFileDoesNotDependOnTheOrderOfItsJobs(t *testing.T) {
+	for name, write := range forms() {
+		var want, got bytes.Buffer
+		var done []int
+		require.NoError(t, write(&want, story(t), assets.Light(), export.Crew{}))
+		crew := export.Crew{Run: backwards, Progress: func(n, _ int) { done = append(done, n) }}
+		require.NoError(t, write(&got, story(t), assets.Light(), crew))
+		require.True(t, bytes.Equal(want.Bytes(), got.Bytes()), name)
+		require.Greater(t, len(done), 1, name)
+		require.True(t, slices.IsSorted(done), name)
+	}
+}
+
+// An interrupt reaches an export as a write that fails.
+func TestAnExportEndsAtTheFirstWriteThatFails(t *testing.T) {
+	reader, closed := io.Pipe()
+	require.NoError(t, reader.Close())
+	for name, write := range forms() {
+		jobs := 0
+		err := write(closed, story(t), assets.Dark(), export.Crew{Progress: func(_, _ int) { jobs++ }})
+		require.ErrorIs(t, err, io.ErrClosedPipe, name)
+		require.Equal(t, 1, jobs, name)
+	}
+}
+
+func BenchmarkGIF(b *testing.B) {
+	s := story(b)
+	for b.Loop() {
+		require.NoError(b, export.GIF(io.Discard, s, assets.Dark(), export.Crew{}))
 	}
 }

@@ -2,17 +2,12 @@ package export
 
 import (
 	"cmp"
-	"fmt"
-	"image"
-	"image/color"
-	"image/gif"
 	"io"
 	"slices"
 	"unicode/utf8"
 
 	"tabletop/assets"
 	"tabletop/engine/trace"
-	"tabletop/render/raster"
 	"tabletop/render/slide"
 )
 
@@ -32,54 +27,48 @@ const (
 
 // GIF writes the story as an animation that rests at every stop as long as its caption takes to read. That of a lesson
 // begins at its first stop.
-func GIF(w io.Writer, s *slide.Story, p assets.Palette) error {
-	f := &film{camera: slide.NewCamera(s), painter: raster.New(p), scale: 1}
-	f.colors = choose(s, f.painter, p)
-	f.out.Config = image.Config{ColorModel: f.colors.palette, Width: slide.Width, Height: slide.Height}
-	stops := s.Stops
-	if len(s.Shown) > 0 && len(stops) > 0 { // before a lesson's first stop its nodes only start
-		f.camera.Player.SeekStop(1)
-		f.shoot(hold(stops[0].Caption+stops[0].Instead) + groundsHold(s, 0))
-		stops = stops[1:]
-	} else {
-		f.shoot(hold(s.Opening))
-	}
-	if len(s.Stops) == 0 {
-		for i := range trace.Time(plainFrames) {
-			f.camera.Player.SeekTime(s.Trace.End() * (i + 1) / plainFrames)
-			f.shoot(frameDelay)
+func GIF(w io.Writer, s *slide.Story, p assets.Palette, crew Crew) error {
+	f := film{palette: p, colors: choose(s, p), height: slide.Height, scale: 1, loops: true, parts: cmp.Or(len(s.Stops), plainFrames)}
+	return f.write(w, crew, func(yield func(shot) bool) {
+		d := director{camera: slide.NewCamera(s), yield: yield}
+		rest := func(stop int) int {
+			return hold(s.Stops[stop].Caption+s.Stops[stop].Instead) + groundsHold(s, stop)
 		}
-	}
-	for i, stop := range stops {
-		f.move()
-		f.shoot(hold(stop.Caption+stop.Instead) + groundsHold(s, len(s.Stops)-len(stops)+i))
-	}
-	f.out.Delay[len(f.out.Delay)-1] += lastHold
-	if err := gif.EncodeAll(w, &f.out); err != nil {
-		return fmt.Errorf("write GIF: %w", err)
-	}
-	return nil
+		if len(s.Shown) > 0 && len(s.Stops) > 0 { // before a lesson's first stop its nodes only start
+			d.camera.Player.SeekStop(1)
+			d.shoot(rest(0))
+			d.part++
+		} else {
+			d.shoot(hold(s.Opening))
+		}
+		for ; d.part < f.parts && !d.ended; d.part++ {
+			if len(s.Stops) == 0 {
+				d.camera.Player.SeekTime(s.Trace.End() * trace.Time(d.part+1) / plainFrames)
+				d.shoot(frameDelay)
+			} else {
+				d.move()
+				d.shoot(rest(d.part))
+			}
+		}
+	})
 }
 
 // Clip writes the step that leads to a stop as an animation that plays once, for a slide of its own.
 func Clip(w io.Writer, s *slide.Story, stop int, p assets.Palette, captions bool) error {
 	const firstHold, scale = 60, 2 // as large as the picture of a slide
 	s = withWordsOf(*s, stop)
-	f, height := &film{camera: slide.NewCamera(s), painter: raster.New(p), scale: scale}, slide.Height
+	camera, height := slide.NewCamera(s), slide.Height
 	if !captions {
-		f.camera, height = slide.NewStageCamera(s)
+		camera, height = slide.NewStageCamera(s)
 	}
-	f.colors = choose(s, f.painter, p)
-	f.out.Config = image.Config{ColorModel: f.colors.palette, Width: scale * slide.Width, Height: scale * height}
-	f.out.LoopCount = -1
-	f.camera.Player.SeekStop(stop - 1)
-	f.shoot(firstHold)
-	f.move()
-	f.shoot(mostHold) // some programs loop all the same
-	if err := gif.EncodeAll(w, &f.out); err != nil {
-		return fmt.Errorf("write GIF: %w", err)
-	}
-	return nil
+	f := film{palette: p, colors: choose(s, p), height: height, scale: scale}
+	return f.write(w, Crew{}, func(yield func(shot) bool) {
+		d := director{camera: camera, yield: yield}
+		camera.Player.SeekStop(stop - 1)
+		d.shoot(firstHold)
+		d.move()
+		d.shoot(mostHold) // some programs loop all the same
+	})
 }
 
 // withWordsOf gives the way to a stop that stop's words. A talk may have left out the stop before, with its log lines.
@@ -111,94 +100,32 @@ func groundsHold(s *slide.Story, stop int) int {
 	return perLine*len(g.Lines) + min(holdPerRune*utf8.RuneCountInString(g.Remark), mostHold)
 }
 
-// film is an animation that is being made.
-type film struct {
-	camera  *slide.Camera
-	painter *raster.Painter
-	colors  *colors
-	out     gif.GIF
-	last    *image.Paletted
-	now     int64
-	scale   int
+// director moves the camera through an animation. Each frame depends on the way there, so this is done on one core.
+type director struct {
+	camera *slide.Camera
+	yield  func(shot) bool
+	ended  bool // No more shots are wanted.
+	part   int
+	now    int64
 }
 
 // move goes to the next stop, with a frame for every instant on the way.
-func (f *film) move() {
-	f.camera.Step()
+func (d *director) move() {
+	d.camera.Step()
 	micros := int64(frameMicros)
-	if _, planned := f.camera.Player.Played(); !planned {
+	if _, planned := d.camera.Player.Played(); !planned {
 		micros /= 2
 	}
-	for frame := 1; ; frame++ {
-		f.camera.Glide(float32(frame) / glideFrames)
-		if f.now += micros; !f.camera.Player.Tick(f.now) && frame >= glideFrames {
+	for frame := 1; !d.ended; frame++ {
+		d.camera.Glide(float32(frame) / glideFrames)
+		if d.now += micros; !d.camera.Player.Tick(d.now) && frame >= glideFrames {
 			return
 		}
-		f.shoot(frameDelay)
+		d.shoot(frameDelay)
 	}
 }
 
-// shoot adds what the camera sees.
-func (f *film) shoot(delay int) {
-	f.add(f.painter.Render(f.camera.Frame(), slide.Width, f.out.Config.Height/f.scale, float32(f.scale)), delay)
-}
-
-// add adds a frame. Only what has changed since the last one is in it; a frame without a change makes the last one longer.
-func (f *film) add(picture *image.RGBA, delay int) {
-	whole := f.colors.reduce(picture)
-	changed := whole
-	if f.last != nil {
-		changed = difference(f.last, whole)
-	}
-	if f.last = whole; changed == nil {
-		f.out.Delay[len(f.out.Delay)-1] += delay
-		return
-	}
-	f.out.Image, f.out.Delay = append(f.out.Image, changed), append(f.out.Delay, delay)
-	f.out.Disposal = append(f.out.Disposal, gif.DisposalNone)
-}
-
-// difference returns the part of a frame that differs from the one before, see-through where it does not; nil for none.
-func difference(before, after *image.Paletted) *image.Paletted {
-	box := image.Rectangle{Min: after.Rect.Max}
-	for i, index := range after.Pix {
-		if index != before.Pix[i] {
-			x, y := i%after.Stride, i/after.Stride
-			box.Min.X, box.Min.Y = min(box.Min.X, x), min(box.Min.Y, y)
-			box.Max.X, box.Max.Y = max(box.Max.X, x+1), max(box.Max.Y, y+1)
-		}
-	}
-	if box.Empty() {
-		return nil
-	}
-	part := image.NewPaletted(box, after.Palette)
-	for y := box.Min.Y; y < box.Max.Y; y++ {
-		for x := box.Min.X; x < box.Max.X; x++ {
-			if i := y*after.Stride + x; before.Pix[i] != after.Pix[i] {
-				part.Pix[part.PixOffset(x, y)] = after.Pix[i]
-			}
-		}
-	}
-	return part
-}
-
-// choose picks the colours of the animation from the pictures of its stops.
-func choose(s *slide.Story, painter *raster.Painter, p assets.Palette) *colors {
-	c, camera := &colors{nearest: map[color.RGBA]uint8{}}, slide.NewCamera(s)
-	seen := map[color.RGBA]int{}
-	count := func() {
-		picture := painter.Render(camera.Frame(), slide.Width, slide.Height, 1)
-		for i := 0; i < len(picture.Pix); i += 4 {
-			seen[color.RGBA{R: picture.Pix[i], G: picture.Pix[i+1], B: picture.Pix[i+2], A: 255}]++
-		}
-	}
-	count()
-	for i := range s.Stops {
-		camera.Player.SeekStop(i + 1)
-		count()
-	}
-	camera.Player.SeekTime(s.Trace.End())
-	count()
-	c.fill(p, seen)
-	return c
+// shoot hands on what the camera sees.
+func (d *director) shoot(delay int) {
+	d.ended = d.ended || !d.yield(shot{kept(d.camera.Frame()), delay, d.part})
 }

@@ -6,9 +6,11 @@ import (
 	"io/fs"
 	"regexp"
 	"strings"
+	"sync"
 
 	"tabletop/assets"
 	"tabletop/cmd/tabletop/internal/outfile"
+	"tabletop/cmd/tabletop/internal/parallel"
 	"tabletop/internal/export"
 )
 
@@ -19,7 +21,21 @@ const NotesFile = "notes.txt"
 var SlideFolder = outfile.FolderKind{Name: "slides", Unlisted: unlistedSlides}
 
 // SlideFiles returns a picture of each slide, an animation of the step to each stop, and the speaker's notes, by name.
-func SlideFiles(all []Slide, p assets.Palette, captions bool) (map[string][]byte, error) {
+// It draws the slides on all cores, and tells progress how many are done, one call at a time.
+func SlideFiles(all []Slide, p assets.Palette, captions bool, progress func(done, all int)) (map[string][]byte, error) {
+	var counting sync.Mutex
+	done := 0
+	drawn, err := parallel.Map(len(all), func(i int) (map[string][]byte, error) {
+		files, err := all[i].draw(p, captions)
+		counting.Lock()
+		defer counting.Unlock()
+		done++
+		progress(done, len(all))
+		return files, err
+	})
+	if err != nil {
+		return nil, err
+	}
 	files := map[string][]byte{}
 	var notes strings.Builder
 	for i, s := range all {
@@ -27,21 +43,24 @@ func SlideFiles(all []Slide, p assets.Palette, captions bool) (map[string][]byte
 		forSpeaker := strings.TrimSpace(s.note + "\n" + s.Question.prompt())
 		body := strings.TrimSpace(s.Text + "\n" + forSpeaker)
 		notes.WriteString(strings.TrimSpace(name+"\n"+s.Title+"\n"+body) + "\n\n")
-		var picture, clip bytes.Buffer
-		if err := s.WritePicture(&picture, p, captions); err != nil {
-			return nil, err
+		for extension, content := range drawn[i] {
+			files[name+extension] = content
 		}
-		files[name+".png"] = picture.Bytes()
-		if s.story == nil {
-			continue
-		}
-		if err := export.Clip(&clip, s.story, s.stop, p, captions); err != nil {
-			return nil, err
-		}
-		files[name+".gif"] = clip.Bytes()
 	}
 	files[NotesFile] = []byte(notes.String())
 	return files, nil
+}
+
+// draw returns the slide's picture, and the animation of its step if it has one, by the extensions of their files.
+func (s Slide) draw(p assets.Palette, captions bool) (map[string][]byte, error) {
+	var picture, clip bytes.Buffer
+	err := s.WritePicture(&picture, p, captions)
+	files := map[string][]byte{".png": picture.Bytes()}
+	if err == nil && s.story != nil {
+		err = export.Clip(&clip, s.story, s.stop, p, captions)
+		files[".gif"] = clip.Bytes()
+	}
+	return files, err
 }
 
 // slideName matches the line with which the notes of a slide begin, which is also the name of its files.

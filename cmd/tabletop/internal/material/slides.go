@@ -3,7 +3,6 @@ package material
 import (
 	"cmp"
 	"fmt"
-	"image/png"
 	"io"
 	"path"
 	"slices"
@@ -243,9 +242,9 @@ func (s Slide) WritePicture(w io.Writer, p assets.Palette, captions bool) error 
 		if err != nil {
 			return err
 		}
-		return png.Encode(w, slide.CardWithBody(s.Title, s.Text, body, p))
+		return export.Image(w, slide.CardWithBody(s.Title, s.Text, body, p))
 	case s.IsCard():
-		return png.Encode(w, slide.Card(s.Title, s.Text, p))
+		return export.Image(w, slide.Card(s.Title, s.Text, p))
 	case s.pair != nil:
 		pair := *s.pair
 		if !captions {
@@ -261,7 +260,7 @@ func (s Slide) WritePicture(w io.Writer, p assets.Palette, captions bool) error 
 	}
 	at := s.story.Behind(s.story.Stops[s.stop-1].Event)
 	if captions {
-		return png.Encode(w, slide.Picture(s.story, at, p))
+		return export.Image(w, slide.Picture(s.story, at, p))
 	}
-	return png.Encode(w, slide.Stage(s.story, at, p, 2))
+	return export.Image(w, slide.Stage(s.story, at, p, 2))
 }
