@@ -64,7 +64,7 @@ func actionsOf(history []trace.Operation, parsed []action) []action {
 		return nil // without them no violation is certain
 	}
 	clock := clockOf(history)
-	var all []action
+	all := make([]action, 0, len(history)+len(standIns))
 	for i := range history {
 		if parsed[i].family == unchecked {
 			continue

@@ -210,9 +210,11 @@ func judge(all []access) []contradiction {
 		return slices.ContainsFunc(writers[x.need], can) || slices.ContainsFunc(writers[anyWrite], can) ||
 			x.needed >= y.left && slices.ContainsFunc(writers[""], can)
 	}
+	byCall := slices.Clone(all)
+	slices.SortStableFunc(byCall, func(a, b access) int { return cmp.Compare(a.call, b.call) })
 	var found []contradiction
 	latest, n, wrong := [2]int{-1, -1}, 0, map[int]bool{}
-	for _, x := range slices.SortedStableFunc(slices.Values(all), func(a, b access) int { return cmp.Compare(a.call, b.call) }) {
+	for _, x := range byCall {
 		if x.need == "" {
 			continue
 		}
