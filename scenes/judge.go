@@ -73,9 +73,15 @@ func (r *runner) findOne(name string) trace.NodeID {
 type simulation struct {
 	*trace.Builder
 	runner *runner
+	soFar  *trace.Trace
 }
 
-func (s simulation) Trace() *trace.Trace                       { return s.Snapshot(s.Now()) }
+// Trace overwrites its last result, because a condition may ask for it after every event.
+func (s simulation) Trace() *trace.Trace {
+	*s.soFar = *s.Snapshot(s.Now())
+	return s.soFar
+}
+
 func (s simulation) Now() trace.Time                           { return s.runner.cluster.Now() }
 func (s simulation) Group() trace.GroupID                      { return s.runner.cluster.Group() }
 func (s simulation) Resolve(name string) (trace.NodeID, error) { return s.runner.resolve(name) }
@@ -85,7 +91,7 @@ func (s simulation) FirstAfterMark(name string) trace.EventID  { return s.runner
 func (r *runner) newJudge() *condition.Judge {
 	record := r.cluster.Record()
 	return &condition.Judge{
-		Run:     &simulation{Builder: record, runner: r},
+		Run:     &simulation{Builder: record, runner: r, soFar: new(trace.Trace)},
 		Outline: record.Outline(),
 		Members: r.scene.system().Kinds[0].Name,
 		Request: condition.Request{Readers: engine.Settings(r.settings).Int("clients")},

@@ -12,7 +12,8 @@ type Run interface {
 	Node(trace.NodeID) *trace.NodeState
 	Nodes() []trace.Node
 	Text(trace.StringID) string
-	// Trace returns a trace with at least the events so far. A recording's trace also has the later events.
+	// Trace returns a trace with at least the events so far. A recording's trace also has the later events. The
+	// next call may extend the same value.
 	Trace() *trace.Trace
 	Now() trace.Time
 	// Group is the main raft group, such as Kudu's masters.
