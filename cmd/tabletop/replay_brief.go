@@ -31,7 +31,7 @@ func printReplay(w io.Writer, m *replay.Import, f replayFlags) {
 	short := brief.Text(&m.Report, m.Headlines, o)
 	_, _ = io.WriteString(w, short) // The function Main reports write errors.
 	if !o.Alone && m.Report.Clusters > 0 {
-		replayprint.Report(w, m, f.options, short)
+		buffered(w, func(w io.Writer) { replayprint.Report(w, m, f.options, short) })
 	}
 }
 

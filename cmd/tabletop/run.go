@@ -214,7 +214,7 @@ func runAndReport(sc *scenes.Scene, f runFlags, s streams) error {
 	if f.asJSON {
 		err = printJSON(s.out, run.Report())
 	} else {
-		runprint.Run(s.out, run)
+		buffered(s.out, func(w io.Writer) { runprint.Run(w, run) })
 		err = compareSeeds(s.out, status, run, f.options)
 	}
 	if err == nil && !run.AsDocumented {
@@ -262,7 +262,7 @@ func reportTrace(path string, t *trace.Trace, f runFlags, s streams) error {
 	if f.asJSON {
 		return printJSON(s.out, runprint.TraceReport(t, report))
 	}
-	runprint.Trace(s.out, t, report)
+	buffered(s.out, func(w io.Writer) { runprint.Trace(w, t, report) })
 	return nil
 }
 
