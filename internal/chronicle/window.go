@@ -88,7 +88,9 @@ func (w window) periods(all []Period) (kept []Period) {
 	if w.from < all[0].From {
 		kept = []Period{{Condition: Unknown}}
 	}
-	first := max(0, sort.Search(len(all), func(i int) bool { return all[i].From > w.from })-1)
+	after := func(at trace.Time) int { return sort.Search(len(all), func(i int) bool { return all[i].From > at }) }
+	first := max(0, after(w.from)-1)
+	kept = slices.Grow(kept, max(0, after(w.to)-first))
 	for _, p := range all[first:] {
 		if p.From > w.to && len(kept) > 0 {
 			break

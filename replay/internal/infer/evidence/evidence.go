@@ -113,9 +113,15 @@ func Gather(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, read
 func (r *Record) Index(facts []timeline.Fact) {
 	r.Facts, r.Leaderships = facts, election.Leaderships(facts)
 	r.groups, r.filtered = map[election.GroupKey][]election.Leadership{}, map[indexKey]map[scope]Series{}
+	own := make([]int, len(r.nodes)) // Growing these lists step by step would copy them several times.
+	for i := range facts {
+		if f := &facts[i]; f.Statement != nil {
+			own[f.Node]++
+		}
+	}
 	for n := range r.nodes {
 		p := &r.nodes[n]
-		p.own, p.about, p.endedLeaderships = p.own[:0], p.about[:0], nil
+		p.own, p.about, p.endedLeaderships = slices.Grow(p.own[:0], own[n]), p.about[:0], nil
 	}
 	for i := range facts {
 		if f := &facts[i]; f.Statement != nil {

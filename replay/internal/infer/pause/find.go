@@ -51,7 +51,10 @@ func Find(r *evidence.Record, rules []Rule) *Result {
 	}
 	found.shareWholePauses(r)
 	for n := range roster.ByNode(left) {
-		unexplained := slices.DeleteFunc(left[n], func(g text.Gap) bool { return newSilence(r, found, n, g).cutOff() })
+		unexplained := slices.DeleteFunc(left[n], func(g text.Gap) bool {
+			s := newSilence(r, found, n, g)
+			return s.cutOff()
+		})
 		r.Node(n).Unexplained = mergeGaps(slices.Concat(unexplained, uneventful[n], idleTimes(r, n)))
 		found.of[n] = append(found.of[n], found.untilKilled(r, n)...)
 		found.addClockError(r, n)

@@ -41,7 +41,7 @@ func (found *Result) untilKilled(r *evidence.Record, n roster.NodeIndex) (all []
 			continue
 		}
 		s.hi, found.Killed[last] = killed, killed
-		s = s.observed()
+		s = *s.observed()
 		hung := sign{proof: bySilence, start: window{lo: s.last, hi: silentBy, guess: earliest}}
 		p := s.pause(hung.and(s.missedByPeers()))
 		p.To, p.Killed = killed, true

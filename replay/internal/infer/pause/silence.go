@@ -29,9 +29,9 @@ type silence struct {
 	campaign  *timeline.Fact  // campaign is the first campaign to replace the node as leader, or nil.
 }
 
-func newSilence(r *evidence.Record, found *Result, n roster.NodeIndex, g text.Gap) *silence {
+func newSilence(r *evidence.Record, found *Result, n roster.NodeIndex, g text.Gap) silence {
 	span := r.Span(n, g)
-	s := &silence{Record: r, found: found, node: n, gap: g, timers: r.Timers(n), last: span.From, hi: span.To}
+	s := silence{Record: r, found: found, node: n, gap: g, timers: r.Timers(n), last: span.From, hi: span.To}
 	s.lo = s.last.Add(r.Resolutions[timeline.Instant{Node: n, At: s.last}])
 	return s
 }
@@ -69,6 +69,7 @@ func candidates(r *evidence.Record, n roster.NodeIndex) (all, uneventful []text.
 	if g, ok := beforeFirstLine(r, n); ok {
 		silences = append([]text.Gap{g}, silences...)
 	}
+	uneventful = make([]text.Gap, 0, len(silences))
 	for _, g := range silences {
 		s := r.Span(n, g)
 		if s.To.Sub(s.From) < threshold.ShortestPause || starting(r, n, s) || opens[g.To] || r.Sealed(n, s.From+1) {
