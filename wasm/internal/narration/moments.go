@@ -270,7 +270,8 @@ func (n *Narrator) closingMoment(told []moment, alarms []check.Finding) []moment
 	total, w := totalOf(&log, counted, now), n.wordingOf(b)
 	total.event, w.alarms = last, alarms
 	m := moment{about: &fact{topic: topic{kind: outage}}, move: b.move}
-	m.Event, m.Caption, m.OfState, m.View = last, w.withTotal("The run ends here, before the cluster has recovered.", &total), true, timelineView
+	m.Event, m.OfState, m.View = last, true, timelineView
+	m.Caption = w.withTotal("The run ends here, before the cluster has recovered.", &total)
 	return []moment{m}
 }
 

@@ -197,7 +197,7 @@ func undrawnClaims(stop scenes.Stop, picture string, t *trace.Trace) (all []stri
 			all = append(all, "a reason to highlight "+t.Node(s.Node).Name)
 		}
 	}
-	if words := missedEntries.FindStringSubmatch(stop.Caption); words != nil && !strings.Contains(picture, words[1]+" missed") {
+	if words := missedEntries.FindStringSubmatch(stop.Caption); words != nil && !strings.Contains(picture, "“"+words[1]+" ") {
 		all = append(all, "the missed entries")
 	}
 	if words := countsAsDown.FindStringSubmatch(stop.Caption); words != nil {

@@ -192,8 +192,10 @@ func (f *frame) labelOfActions(last int, freeUntil float32) actionsLabel {
 			return label
 		}
 		older, olderX := actions[first-1], f.x(actions[first-1].At)
+		x, width := f.x(actions[last].At), label.tag.Width()
+		isClear := x-olderX >= style.Width(words)/2 && olderX <= freeUntil-width+mostShift-clearance
 		// A label that covers only a part of a series of crashes would leave no room to name the others.
-		if f.x(actions[last].At)-olderX >= style.Width(words)/2 && !f.areOneSeries(older, actions[first]) {
+		if isClear && !f.areOneSeries(older, actions[first]) {
 			return label
 		}
 		if older.repairs() == actions[first].repairs() {
