@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"fmt"
 	"io"
-	"os"
 	"sync"
 	"time"
 )
@@ -23,15 +22,6 @@ func newMeter(w io.Writer, quiet bool) *meter {
 		w = io.Discard
 	}
 	return &meter{w: w, started: time.Now(), last: time.Now()}
-}
-
-func isTerminal(w io.Writer) bool {
-	f, ok := w.(*os.File)
-	if !ok {
-		return false
-	}
-	info, err := f.Stat()
-	return err == nil && info.Mode()&os.ModeCharDevice != 0
 }
 
 // show tells how many bytes have been read.
