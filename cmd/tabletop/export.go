@@ -107,16 +107,13 @@ func writeHandout(w io.Writer, x *exported) error {
 	if x.scene == nil {
 		return writePostMortem(w, x)
 	}
-	return writeTiming(w, x.progress, simulatingRuns, (&material.Lesson{Run: x.scene, Story: x.story}).WriteHandout)
+	return newStatus(x.progress).writing(simulatingRuns, w, (&material.Lesson{Run: x.scene, Story: x.story}).WriteHandout)
 }
-
-// simulatingRuns is what a terminal shows while an export counts how often runs go wrong.
-const simulatingRuns = "simulating runs"
 
 // simulating adds a display of progress to a form that counts runs.
 func simulating(write func(io.Writer, *exported) error) func(io.Writer, *exported) error {
 	return func(w io.Writer, x *exported) error {
-		return writeTiming(w, x.progress, simulatingRuns, func(w io.Writer) error { return write(w, x) })
+		return newStatus(x.progress).writing(simulatingRuns, w, func(w io.Writer) error { return write(w, x) })
 	}
 }
 
@@ -131,11 +128,12 @@ func writeGIF(w io.Writer, x *exported) error { return x.drawOnAllCores(w, expor
 
 // drawOnAllCores writes a form that has many pictures, and shows its progress.
 func (x *exported) drawOnAllCores(w io.Writer, write func(io.Writer, *slide.Story, assets.Palette, export.Crew) error) error {
-	progress, noun := newMeter(x.progress, false), "stop"
-	defer progress.done()
+	progress, noun := newStatus(x.progress), "stop"
+	defer progress.clear()
 	if len(x.story.Stops) == 0 {
 		noun = "frame"
 	}
+	progress.show("export: drawing")
 	return write(w, &x.story, x.theme, export.Crew{Run: parallel.InOrder, Progress: progress.counting(noun)})
 }
 
@@ -306,10 +304,10 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 	if f.rehearses() { // it needs what was in force when its window began
 		options.Since, options.Until = nil, nil
 	}
-	progress := newMeter(s.err, false)
-	options.Progress = progress.show
+	progress := newStatus(s.err)
+	options.Progress = showImport(progress)
 	imported, err := replay.Read(files, options)
-	progress.done()
+	progress.clear()
 	imported.Unread(unread)
 	if err := replayprint.FileErrors(s.err, imported, err); err != nil {
 		return nil, err

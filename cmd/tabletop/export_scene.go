@@ -94,8 +94,8 @@ func (x *exported) assess() (*recorded.Incident, *rehearsal.Assessment, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	progress := newMeter(x.progress, false)
-	defer progress.done()
+	progress := newStatus(x.progress)
+	defer progress.clear()
 	runs := sample.Affordable(in)
 	isShort := !in.KeyValue && len(in.Servers) == 0 && in.Recording.History
 	// An incident with a clients' history that involves only Kudu's masters is quick to simulate, and its wrong answers

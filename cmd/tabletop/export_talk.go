@@ -78,7 +78,7 @@ func printPlan(w io.Writer, c *course.Packed) {
 // writeTalkSlides writes the slides of a talk as a folder, or as a handout.
 func (f *exportFlags) writeTalkSlides(talk site.Own, s streams) error {
 	var slides []material.Slide
-	err := whileTiming(s.err, simulatingRuns, func() (err error) {
+	err := newStatus(s.err).during(simulatingRuns, func() (err error) {
 		slides, err = material.SlidesOf(talk.Course, talk.Scenes)
 		return err
 	})
@@ -90,7 +90,7 @@ func (f *exportFlags) writeTalkSlides(talk site.Own, s streams) error {
 		return f.writeSlides(slides, s)
 	}
 	write := func(w io.Writer) error { return material.WriteTalkHandout(w, talk.Course, slides) }
-	return f.files.Write(f.out, outfile.Other, func(w io.Writer) error { return writeTiming(w, s.err, "drawing", write) })
+	return f.files.Write(f.out, outfile.Other, func(w io.Writer) error { return newStatus(s.err).writing("drawing", w, write) })
 }
 
 func (f *exportFlags) writeTalkPage(talk site.Own, s streams) error {
@@ -128,7 +128,7 @@ func (f *exportFlags) exportStops(targets []string, s streams) error {
 	}
 	defer warnOfLackingLetters(s.err, "svg")
 	var race []material.Slide
-	err = whileTiming(s.err, simulatingRuns, func() (err error) {
+	err = newStatus(s.err).during(simulatingRuns, func() (err error) {
 		race, err = material.RaceSlides(x.scene, course.Part{})
 		return err
 	})
@@ -144,9 +144,9 @@ func (f *exportFlags) exportStops(targets []string, s streams) error {
 
 func (f *exportFlags) writeSlides(slides []material.Slide, s streams) error {
 	say(s.err, "writing %s into %s, and the presenter's notes into its %s\n", trace.Counted(len(slides), "slide"), f.out, material.NotesFile)
-	progress := newMeter(s.err, false)
+	progress := newStatus(s.err)
 	files, err := material.SlideFiles(slides, f.theme, !f.noCaptions, progress.counting("slide"))
-	progress.done()
+	progress.clear()
 	if err != nil {
 		return err
 	}
