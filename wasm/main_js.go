@@ -17,13 +17,15 @@ import (
 	"tabletop/assets"
 	"tabletop/engine/trace"
 	"tabletop/internal/export/frontexample"
+	"tabletop/internal/workerproto"
 	"tabletop/render/draw"
 	"tabletop/render/view"
 	"tabletop/replay/report"
+	"tabletop/wasm/internal/manyruns"
 	"tabletop/wasm/internal/navigator"
 	"tabletop/wasm/internal/output"
 	"tabletop/wasm/internal/protocol"
-	"tabletop/wasm/internal/workerproto"
+	"tabletop/wasm/internal/thread"
 )
 
 // picture is what paints the stage: the graphics card, or the processor where there is none.
@@ -58,6 +60,9 @@ func allowForFile(size int) {
 }
 
 func main() {
+	if thread.IsWorker() {
+		thread.Serve(func(c thread.Call) (string, []byte) { return manyruns.Answer(c.Request, c.Progress), nil })
+	}
 	debug.SetMemoryLimit(memoryLimit)
 	debug.SetGCPercent(300) // a collection takes as long as a frame, and the page holds some ten megabytes
 	runtime.GC()            // the first takes as long as five others, for the browser has to compile it: better now than in front of logs
@@ -290,7 +295,7 @@ func breathe() {
 func (p *page) call(text string) (answer string) {
 	defer func() {
 		if r := recover(); r != nil {
-			answer = encode(protocol.Reply{Error: fmt.Sprintf("the simulator failed: %v", r)})
+			answer = workerproto.Encode(protocol.Reply{Error: fmt.Sprintf("the simulator failed: %v", r)})
 			js.Global().Get("console").Call("error", string(debug.Stack()))
 		}
 	}()
@@ -303,7 +308,7 @@ func (p *page) call(text string) (answer string) {
 	if !p.navigator.KeptPicture() {
 		p.wake()
 	}
-	return encode(reply)
+	return workerproto.Encode(reply)
 }
 
 // wake tells the page that the stage must be drawn again. The page decides when.
@@ -334,11 +339,3 @@ var started = time.Now()
 
 // now is the page's age in microseconds. Unlike the time of day, it does not jump when the system's clock is set.
 func now() int64 { return time.Since(started).Microseconds() }
-
-func encode(v any) string {
-	text, err := json.Marshal(v)
-	if err != nil {
-		panic("wasm: " + err.Error())
-	}
-	return string(text)
-}

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"syscall/js"
 
+	"tabletop/internal/workerproto"
 	"tabletop/render/draw"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/display"
@@ -91,7 +92,7 @@ func (p *page) addQueries(object js.Value) {
 			if empty, known := beforeOpening[name]; known && s() == nil {
 				return empty
 			}
-			return encode(query(args))
+			return workerproto.Encode(query(args))
 		}))
 	}
 }

@@ -129,7 +129,7 @@ async function followWorkerBuild() {
   try {
     await waitForWorker();
   } catch (error) {
-    app?.alert(`Logs and sweeps will not work: ${error.message}`);
+    app?.alert(`Logs cannot be read: ${error.message}`);
   }
 }
 

@@ -1,52 +1,37 @@
-// The worker's first script: it starts the Go program that reads logs and passes it what the page asks for.
+// The first script of a worker. It starts the Go program that the page has compiled, and passes it the page's requests.
 
 import "../../wasm_exec.js";
-import { compilable, fetchProgram, refusal, unpacked } from "./runtime/program.js";
+
+// The page's own program links Ebitengine, which looks for these when it starts. It draws nothing in a worker.
+class Document {
+  get hidden() { return true; }
+  hasFocus() { return false; }
+}
+Object.assign(globalThis, { window: globalThis, Document, document: new Document() });
 
 const go = new globalThis.Go();
-let exited = false;
+let exited = false, started;
 go.exit = () => (exited = true); // only a fatal error ends the program
-const desk = new Promise((resolve) => (globalThis.attachDesk = resolve));
 
-async function start() {
-  const { response, keep } = await fetchProgram(new URL("../../worker.wasm", import.meta.url), self.name) // the page names it by the version
-    .catch(() => Promise.reject(Object.assign(new Error("Logs and sweeps need the network once, to fetch their program"), { offline: true })));
-  if (!response.ok) throw refusal("worker.wasm", response);
-  const { instance } = await WebAssembly.instantiateStreaming(compilable(response), go.importObject);
-  await keep();
-  go.run(instance);
-  return desk;
+async function start(module) {
+  const desk = new Promise((resolve) => (globalThis.attachDesk = resolve));
+  const ended = go.run(await WebAssembly.instantiate(module, go.importObject));
+  return Promise.race([desk, ended.then(() => Promise.reject(new Error("its program has ended")))]);
 }
 
-// The logs of the recorded scenes and of the examples.
-async function recordings() {
-  const name = "recordings.zip";
-  const { response, keep } = await fetchProgram(new URL(`../../${name}`, import.meta.url), self.name)
-    .catch(() => Promise.reject(new Error("Recorded logs need the network once")));
-  if (!response.ok) throw refusal(name, response);
-  const blob = await new Response(await unpacked(response)).blob();
-  const isZip = (await blob.slice(0, 2).text()) === "PK";
-  if (isZip) await keep();
-  return { name, blob };
-}
-
-const started = start();
-started.catch(() => {}); // told to whoever asks
-
-onmessage = async ({ data: { id, request, files } }) => {
+onmessage = async ({ data: { id, module, request, files } }) => {
   try {
-    if (request.type === "recorded") files = [await recordings()];
-    const answer = await started;
+    const answer = await (started ??= start(module));
     let last = 0;
     const progress = (done, all) => {
       if (performance.now() - last < 100) return;
       last = performance.now();
       postMessage({ id, done, all });
     };
-    const { text, trace } = answer(JSON.stringify(request), files ?? [], progress, (part) => postMessage({ id, part }));
+    const { text, trace } = answer(JSON.stringify(request), files, progress, (part) => postMessage({ id, part }));
     postMessage({ id, answer: text, trace }, [trace.buffer]);
   } catch (error) {
     const why = exited ? "the worker crashed, perhaps because it ran out of memory" : String(error?.message ?? error);
-    postMessage({ id, answer: JSON.stringify({ error: why, offline: error?.offline }) });
+    postMessage({ id, answer: JSON.stringify({ error: why }) });
   }
 };

@@ -5,34 +5,19 @@ package main
 import (
 	"fmt"
 	"io"
-	"runtime/debug"
 	"syscall/js"
 
+	"tabletop/internal/logreader"
 	"tabletop/replay/source"
+	"tabletop/wasm/internal/thread"
 )
 
 func main() {
-	d := &desk{}
-	answer := js.FuncOf(func(_ js.Value, args []js.Value) any {
-		d.sendPart = func(part string) { args[3].Invoke(part) }
-		text, ndjson := d.guarded(args[0].String(), blobs(args[1]), func(done, all int64) { args[2].Invoke(float64(done), float64(all)) })
-		trace := js.Global().Get("Uint8Array").New(len(ndjson))
-		js.CopyBytesToJS(trace, ndjson)
-		return map[string]any{"text": text, "trace": trace}
+	var desk logreader.Desk
+	thread.Serve(func(c thread.Call) (string, []byte) {
+		desk.SendPart = c.SendPart
+		return desk.Answer(c.Request, blobs(c.Files), c.Progress)
 	})
-	js.Global().Call("attachDesk", answer)
-	select {}
-}
-
-// guarded answers, and turns a panic into words.
-func (d *desk) guarded(text string, files []source.File, progress func(done, all int64)) (answer string, ndjson []byte) {
-	defer func() {
-		if r := recover(); r != nil {
-			answer, ndjson = failed(fmt.Errorf("the worker failed: %v", r)), nil
-			js.Global().Get("console").Call("error", string(debug.Stack()))
-		}
-	}()
-	return d.answer(text, files, progress)
 }
 
 // blobs makes sources of the page's files.

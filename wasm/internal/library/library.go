@@ -13,10 +13,10 @@ import (
 	"tabletop/engine"
 	"tabletop/internal/chapter"
 	"tabletop/internal/text/spelling"
+	"tabletop/internal/workerproto"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
-	"tabletop/wasm/internal/workerproto"
 )
 
 // Library holds what can be opened: scenes, and the logs that the worker has read.

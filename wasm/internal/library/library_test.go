@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/workerproto"
 	"tabletop/wasm/internal/protocol"
-	"tabletop/wasm/internal/workerproto"
 )
 
 func sceneFile(name, id string) protocol.File {

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/workerproto"
 	"tabletop/wasm/internal/protocol"
-	"tabletop/wasm/internal/workerproto"
 )
 
 func TestThePageGetsTheCaveats(t *testing.T) {

@@ -10,16 +10,16 @@
 // Attributes such as data-screen are only for style sheets.
 //
 //   - An intent is checked against its type in package intent, and one that fails changes nothing.
-//   - Counts run in a worker for each core, eight at most. A knob's runs end at their verdict. If a worker dies, the
-//     page says so and counts by itself.
+//   - Counts run in a worker for each core, eight at most, and these share the page's compiled program. A knob's runs
+//     end at their verdict. If a worker dies, the page says so and counts by itself.
 //   - Ebitengine's canvas lies behind the page, and input goes through the DOM, so that the canvas cannot trap the
 //     keyboard. Nothing is drawn while nothing moves. Where WebGL is emulated, the frames of a motion are drawn off
 //     screen, or the browser would wait for each. It does wait for the frame that belongs to a new caption.
 //   - The front page is plain links over an open lesson, so that window.tabletop works at any address.
 //   - Until the simulator runs, start/stills.js shows the pictures of the lesson's article and keeps the stop in the
 //     address.
-//   - For offline use, runtime/program.js caches the two Go programs and the recorded logs (recordings.zip) by their hash. The
-//     service worker caches the site's other files, except for the articles.
+//   - For offline use, runtime/program.js caches the page's program and the recorded lessons by their hash. The reader of
+//     logs is cached once it has been fetched. The service worker caches the site's other files, except for the articles.
 //   - The one-file page, tabletop.html, contains every file that it needs. Its content security policy forbids requests.
 //
 // # What the page keeps in localStorage

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/workerproto"
 	"tabletop/replay"
 	"tabletop/replay/formats"
 	"tabletop/replay/report"
@@ -18,7 +19,6 @@ import (
 	"tabletop/scenes/recorded"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
-	"tabletop/wasm/internal/workerproto"
 )
 
 // imported is what the worker makes of a recorded scene's logs, in the encoding in which the page receives it.

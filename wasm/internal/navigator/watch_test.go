@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/workerproto"
 	"tabletop/wasm/internal/output"
 	"tabletop/wasm/internal/protocol"
-	"tabletop/wasm/internal/workerproto"
 )
 
 func TestAnIncidentIsWatchedInStops(t *testing.T) {

@@ -12,11 +12,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/internal/operator"
+	"tabletop/internal/workerproto"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
-	"tabletop/wasm/internal/workerproto"
 )
 
 var rewrite = flag.Bool("rewrite", false, "write the TypeScript declarations")

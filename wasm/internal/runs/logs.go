@@ -9,11 +9,11 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/internal/workerproto"
 	"tabletop/render/view"
 	"tabletop/replay/report"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
-	"tabletop/wasm/internal/workerproto"
 )
 
 // Capture holds the result of importing some logs.

@@ -3,7 +3,8 @@
 import { button, element } from "../lib/controls.js";
 import { el, fill, setText } from "../lib/dom.js";
 import { thousands } from "../lib/format.js";
-import { Desk } from "../runtime/archive.js";
+import { Desk } from "../runtime/desk.js";
+import { pageProgram } from "../runtime/program.js";
 
 /** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Share } from "../shell/share.js" */
@@ -74,7 +75,7 @@ export class Classroom {
 
   async read() {
     this.desk?.end();
-    const desk = (this.desk = new Desk());
+    const desk = (this.desk = new Desk(pageProgram));
     const path = this.front.cards(".path a[data-course]").map((card) => card.dataset.scene);
     fill(this.tables);
     setText(this.status, "Running the solutions again…");

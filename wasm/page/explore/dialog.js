@@ -3,7 +3,8 @@
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 import { thousands } from "../lib/format.js";
-import { Desk } from "../runtime/archive.js";
+import { Desk } from "../runtime/desk.js";
+import { pageProgram } from "../runtime/program.js";
 
 /** @import { Cure, SearchChoices, SearchResult, Weakening } from "../protocol.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
@@ -139,7 +140,7 @@ export class SearchDialog {
     if (!this.dialog.open) this.dialog.showModal();
     try {
       /** @type {{answer: SearchChoices}} */
-      const { answer } = await (this.desk ??= new Desk()).ask({ type: "search-choices", ...subject });
+      const { answer } = await (this.desk ??= new Desk(pageProgram)).ask({ type: "search-choices", ...subject });
       if (!sameForm) this.offer(answer);
       this.guarantees = answer.guarantees;
       this.warn();
@@ -187,7 +188,7 @@ export class SearchDialog {
     this.busy(true);
     try {
       /** @type {{answer: SearchResult}} */
-      const { answer } = await (this.desk ??= new Desk()).ask({ type: "search", ...asked, runs: mostRuns }, [],
+      const { answer } = await (this.desk ??= new Desk(pageProgram)).ask({ type: "search", ...asked, runs: mostRuns }, [],
         (done = 0, all = 0) => {
         this.progress.value = runs = done;
         found = !all;

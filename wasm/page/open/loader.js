@@ -206,27 +206,28 @@ export class Loader {
    */
   async logsOf({ scene, file }) {
     const entry = this.simulator.catalogue.find((s) => s.id === scene);
-    if (entry?.kind === "recorded" && !this.archive.kept.has(scene)) return this.builtIn(entry.title, entry.id, entry.id);
+    if (entry?.kind === "recorded" && !this.archive.kept.has(scene)) return this.builtIn(entry.title, "", this.archive.lesson(entry.id));
     const example = exampleNamed(file);
     const isShown = this.simulator.lesson?.recorded && this.simulator.lesson.file === file;
-    return example && !scene && !isShown ? this.builtIn(example.title, example.logs, example.name) : undefined;
+    if (!example || scene || isShown) return undefined;
+    return this.builtIn(example.title, whyTheWorkerIsLate(), this.archive.example(example.logs, example.name));
   }
 
   /**
-   * Has the worker read one of the built-in recordings.
+   * Waits for one of the built-in recordings.
    * @param {string} title
-   * @param {string} folder
-   * @param {string} name the name under which the logs are shown
+   * @param {string} late a sentence that explains a long wait, or ""
+   * @param {Promise<number>} reading
    */
-  async builtIn(title, folder, name) {
+  async builtIn(title, late, reading) {
     // Cover the previous lesson with a notice, so that it is not mistaken for this one. Before the first lesson, the
     // page has its own loading message.
     const notice = element("opening");
     notice.hidden = !this.simulator.lesson;
     const cancel = button("Cancel", () => this.archive.cancel());
-    const words = `Loading the logs of “${title}”… ${whyTheWorkerIsLate()}`.trim();
+    const words = `Loading the logs of “${title}”… ${late}`.trim();
     fill(notice, el("p", {}, words), el("progress", { "aria-label": "Loading" }), cancel);
-    const reading = (this.recorded = this.archive.recorded(folder, undefined, name));
+    this.recorded = reading;
     try {
       return await reading;
     } finally {

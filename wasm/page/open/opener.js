@@ -1,6 +1,7 @@
 // Opening files of one's own: picked, a whole folder, dropped or pasted. They are read in this browser and sent nowhere.
 
 import { $, el } from "../lib/dom.js";
+import { prepareReader } from "../runtime/reader.js";
 import { exampleLinks } from "./examples.js";
 
 const mostFiles = 10000;
@@ -45,6 +46,7 @@ export class Opener {
   show(together, notice) {
     const box = $("opener");
     this.together = together;
+    prepareReader();
     const pick = (folder) => {
       const input = el("input", { type: "file", multiple: true, webkitdirectory: folder });
       input.addEventListener("change", () => {

@@ -1,7 +1,8 @@
 // Runs a sweep in workers. Each cell of the sweep is one combination of a variant and settings, and is run with many
 // seeds.
 
-import { Desk } from "../runtime/archive.js";
+import { Desk } from "../runtime/desk.js";
+import { pageProgram } from "../runtime/program.js";
 
 /** @import { HuntReport } from "../protocol.js" */
 
@@ -46,7 +47,7 @@ export class SweepRun {
   async run(progressed) {
     const waiting = [...this.cells], { text, seeds } = this;
     this.desks = Array.from({ length: Math.min(mostWorkers, navigator.hardwareConcurrency || 1, waiting.length) },
-      () => new Desk());
+      () => new Desk(pageProgram));
     try {
       await Promise.all(this.desks.map(async (desk) => {
         for (let next; this.running && (next = waiting.shift());) {

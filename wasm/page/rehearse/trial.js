@@ -1,7 +1,8 @@
 // Simulates one incident in its own worker, which computes the fit, the cures and the scene files.
 
 import { el } from "../lib/dom.js";
-import { Desk } from "../runtime/archive.js";
+import { Desk } from "../runtime/desk.js";
+import { readerProgram } from "../runtime/reader.js";
 
 /** @import { Archive } from "../runtime/archive.js" */
 /** @typedef {{head: string[] | null, rows: (string[] | null)[] | null}} Table */
@@ -71,7 +72,7 @@ export class Trial {
     try {
       this.incident ??= (await this.logs.ask({ type: "incident", ...this.choice })).answer;
       if (!this.running) return this.changed();
-      this.desk = new Desk();
+      this.desk = new Desk(readerProgram);
       this.changed();
       this.result = (await this.desk.ask({ type: "assess", incident: this.incident }, [], (done = 0, all = 1) => {
         this.progress.value = done / all;
@@ -134,7 +135,7 @@ export class Trial {
    * @returns {Promise<Scene>}
    */
   async scene(named) {
-    const desk = (this.desk ??= new Desk());
+    const desk = (this.desk ??= new Desk(readerProgram));
     return (await desk.ask({ type: "rehearse", incident: this.incident, named })).answer;
   }
 }

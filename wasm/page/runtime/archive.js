@@ -1,12 +1,15 @@
 // The way to the workers, which read logs. Their bytes go there and nowhere else. Each import has a worker of its own: the one
 // before keeps the logs that are shown until the new ones are read.
 
+import { cancelled, Desk } from "./desk.js";
+import { prepareReader, readerProgram, recordedLessons, recordedLogs } from "./reader.js";
+
 export class Archive {
   constructor(go) {
     this.go = go;
     this.imports = new Map();
     this.wishes = new Map(); // files of one's own that were read, by their name
-    this.kept = new Map(); // the recordings of a talk, by their scene; they share one worker
+    this.kept = new Map(); // the recordings of a talk, by their scene
   }
 
   // open has files read: {name, blob}. The answer is the number by which the page's "open" knows the logs.
@@ -22,17 +25,32 @@ export class Archive {
     return free;
   }
 
-  // recorded has the logs of a recorded scene read.
-  recorded(scene, progress, name = scene) {
-    return this.read({ request: { type: "recorded", scene }, name, files: [] }, progress);
+  // example has one of the built-in folders of logs read.
+  example(folder, name) {
+    return this.read({ request: { type: "recorded", scene: folder }, name, files: [] });
   }
 
-  // read has logs read, or read again in another way. What is being read is given up: the last wish counts.
-  async read(wish, progress) {
+  // lesson opens the logs of a recorded lesson, which were read when the site was built.
+  lesson(scene) {
+    const wish = wishOfLesson(scene);
+    return this.adopt(wish, new LessonDesk(wish), () => readInAdvance(scene));
+  }
+
+  // read has logs read, or read again in another way.
+  read(wish, progress) {
+    prepareReader();
+    const desk = new Desk(readerProgram, { keepsState: true });
+    return this.adopt(wish, desk, async () => desk.ask(wish.request, await filesOf(wish), progress));
+  }
+
+  // adopt makes what read returns the logs that are shown. What is being read is given up: the last wish counts.
+  async adopt(wish, desk, read) {
     this.cancel();
-    const desk = (this.reading = new Desk());
+    this.reading = desk;
+    const { promise: givenUp, reject } = Promise.withResolvers();
+    this.giveUp = reject;
     try {
-      const { answer, trace } = await desk.ask(wish.request, wish.files, progress);
+      const { answer, trace } = await Promise.race([read(), givenUp]);
       const number = await this.handOver(wish.name, answer, trace);
       if (this.reading !== desk) throw cancelled();
       this.reading = undefined;
@@ -55,16 +73,14 @@ export class Archive {
   }
 
   use(desk, wish) {
-    if (this.desk !== this.keeper) this.desk?.end();
+    this.desk?.end();
     this.desk = desk;
     this.last = wish;
   }
 
   // keep reads a recording for later, and returns its number.
   async keep(scene) {
-    const wish = (this.held = { request: { type: "recorded", scene }, name: scene, files: [] });
-    this.keeper ??= new Desk();
-    const { answer, trace } = await this.keeper.ask(wish.request);
+    const wish = wishOfLesson(scene), { answer, trace } = await readInAdvance(scene);
     const number = await this.handOver(scene, answer, trace);
     this.kept.set(scene, { number, wish, answer });
     return number;
@@ -75,10 +91,8 @@ export class Archive {
     const kept = this.kept.get(state.scene), changed = lesson.import !== this.shown;
     this.shown = lesson.import;
     if (!changed || kept?.number !== lesson.import) return;
-    this.use(this.keeper, kept.wish);
+    this.use(new LessonDesk(kept.wish), kept.wish);
     this.imports.set(kept.number, kept.answer);
-    if (this.held !== kept.wish) this.keeper.ask(kept.wish.request).catch(() => {}); // who asks for lines is told
-    this.held = kept.wish;
   }
 
   // report returns what was found out about the logs that are shown. Those before them are not needed any more.
@@ -99,50 +113,40 @@ export class Archive {
 
   // cancel gives up what is being read. What is shown stays.
   cancel() {
-    this.reading?.end(cancelled());
+    this.reading?.end();
+    this.giveUp?.(cancelled());
     this.reading = undefined;
   }
 }
 
-const cancelled = () => Object.assign(new Error("cancelled"), { cancelled: true });
+const wishOfLesson = (scene) => ({ request: { type: "recorded", scene }, name: scene, files: [] });
 
-// Desk is one worker and the questions that it has not answered yet.
-export class Desk {
-  constructor() {
-    this.waiting = new Map();
-    this.next = 1;
-    // in the bundle, import.meta.url is that of a script beside boot.js
-    this.worker = new Worker(new URL("worker.js", import.meta.url), { type: "module", name: document.documentElement.dataset.programs });
-    this.worker.onmessage = ({ data: { id, answer, trace, done, all, part } }) => {
-      const waits = this.waiting.get(id);
-      if (!waits) return;
-      if (part) return waits.onPart(JSON.parse(part));
-      if (answer === undefined) return waits.progress(done, all);
-      this.waiting.delete(id);
-      waits.resolve({ text: answer, trace });
-    };
-    const notLoaded = "it could not be loaded. If the site has been updated, reload the page";
-    this.worker.onerror = (event) => this.end(new Error(`the worker failed: ${event.message ?? notLoaded}`));
+// filesOf returns the files that a wish is about.
+const filesOf = async ({ request, files }) => (request.type === "recorded" ? [await recordedLogs()] : files);
+
+// LessonDesk stands for the worker that has a recorded lesson's logs. The lesson plays without it, so the reader is fetched
+// and started only when somebody asks for the lines.
+class LessonDesk extends Desk {
+  constructor(wish) {
+    super(readerProgram, { keepsState: true });
+    this.wish = wish;
   }
 
-  async ask(request, files = [], progress = (..._counts) => {}, onPart = (_part) => {}) {
-    if (this.ended) throw this.ended;
-    const id = this.next++;
-    const { text, trace } = await new Promise((resolve, reject) => {
-      this.waiting.set(id, { resolve, reject, progress, onPart });
-      this.worker.postMessage({ id, request, files });
+  async ask(...question) {
+    this.opened ??= filesOf(this.wish).then((files) => super.ask(this.wish.request, files));
+    await this.opened.catch((error) => {
+      this.opened = undefined;
+      throw error;
     });
-    const answer = JSON.parse(text);
-    if (answer.error) throw Object.assign(new Error(answer.error), { offline: answer.offline });
-    return { answer, trace };
+    return super.ask(...question);
   }
+}
 
-  end(why = cancelled()) {
-    this.ended = why;
-    this.worker.terminate();
-    for (const { reject } of this.waiting.values()) reject(why);
-    this.waiting.clear();
-  }
+// readInAdvance returns the answer and the trace of a recorded lesson.
+async function readInAdvance(scene) {
+  const lessons = await recordedLessons();
+  if (!Object.hasOwn(lessons, scene)) throw new Error(`${scene}: no logs of this scene are here`);
+  return { answer: lessons[scene].answer, trace: new TextEncoder().encode(lessons[scene].trace) };
 }
 
 // isLog tells logs from scenes and traces by how they begin. A trace that keeps the report of its logs opens as they do.

@@ -1,7 +1,13 @@
-// Fetches one of the two Go programs, or the recorded logs. A static site has gzipped copies, because its server may
+// Fetches one of the two Go programs, or the recordings. A static site has gzipped copies, because its server may
 // not compress. The browser caches those for offline visits, and the site's service worker removes old versions.
 
 const cacheName = "tabletop programs";
+
+/** @type {PromiseWithResolvers<WebAssembly.Module>} load.js resolves it. */
+export const loaded = Promise.withResolvers();
+
+/** Returns the page's own compiled program, which workers run too. */
+export const pageProgram = () => loaded.promise;
 
 /**
  * @typedef {object} Program
@@ -87,8 +93,8 @@ export async function unpacked(response) {
 }
 
 /**
- * Prepares a static site for offline visits. The worker's files are fetched after a delay, so that they do not slow
- * down a whole class that is loading the page.
+ * Prepares a static site for offline visits. The recorded lessons are fetched after a delay, so that they do not
+ * slow down a whole class that is loading the page. The reader of logs is fetched only to replace an earlier version.
  * @param {string | undefined} version
  */
 export function keepForOffline(version) {
@@ -97,7 +103,9 @@ export function keepForOffline(version) {
   (async () => {
     const registration = await navigator.serviceWorker.register("offline.js");
     await new Promise((resolve) => setTimeout(resolve, later));
-    for (const name of ["worker.wasm", "recordings.zip"]) {
+    const cache = await openCache();
+    for (const name of ["recordings.json", "worker.wasm", "recordings.zip"]) {
+      if (name !== "recordings.json" && !(await cache?.match(`${name}.gz`, { ignoreSearch: true }))) continue;
       const { response, keep } = await fetchProgram(name, version, "low");
       if (!response.headers.get("Content-Type")?.startsWith("text/html")) await keep();
     }

@@ -18,10 +18,7 @@ const untouchedMs = 1000;
 const idleRestMs = navigator.hardwareConcurrency > 2 ? 24 : 200;
 
 export class Counter {
-  /**
-   * The workers that run the seeds. The main thread runs seeds itself, in short slices, until a worker has answered. It
-   * goes on doing so if no worker can start, as in a saved page that is offline.
-   */
+  /** The workers that run the seeds. If one fails, the main thread runs them itself, in short slices. */
   workers = new Workers();
   failed = false;
   slice = 0;
@@ -64,7 +61,7 @@ export class Counter {
       if (!job || job.idle) return;
       this.ask(job);
     }
-    if (this.workers.hasAnswered || this.slice) return;
+    if (!this.failed || this.slice) return;
     const job = this.nextJob([]);
     if (job && !job.idle) this.slice = setTimeout(() => this.countHere(), restMs);
   }
@@ -81,19 +78,17 @@ export class Counter {
     this.goOn();
   }
 
-  /** @param {Error & {offline?: boolean}} error */
-  giveUpWorkers({ message, offline }) {
+  /** @param {Error} error */
+  giveUpWorkers({ message }) {
     if (this.failed) return;
     this.failed = true;
     this.workers.end();
-    if (!offline) {
-      this.toast.alert(`Counting in the background has stopped: ${message}. The page counts by itself, which is slower.`);
-    }
+    this.toast.alert(`Counting in the background has stopped: ${message}. The page counts by itself, which is slower.`);
   }
 
   countHere() {
     this.slice = 0;
-    if (this.workers.hasAnswered || this.simulator.stopped || !this.simulator.query("count")) return;
+    if (this.simulator.stopped || !this.simulator.query("count")) return;
     this.changed();
     this.goOn();
   }

@@ -98,7 +98,7 @@ func startBrowser(t testing.TB, more ...chromedp.ExecAllocatorOption) context.Co
 	return browser
 }
 
-// noLongTimers disables the page's long timers, such as those that hide a message or prefetch the worker. Whether they
+// noLongTimers disables the page's long timers, such as those that hide a message or end an idle worker. Whether they
 // fired before a test's next step would depend on the machine's speed.
 const noLongTimers = `{
 	const set = setTimeout;

@@ -15,14 +15,18 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// threeCores is a script that pretends the machine has three cores, and counts the workers that the page starts.
+// threeCores is a script that pretends the machine has three cores, and counts the workers that the page starts and ends.
 const threeCores = `
 	Object.defineProperty(navigator, "hardwareConcurrency", {value: 3});
-	globalThis.started = 0;
+	globalThis.started = globalThis.ended = 0;
 	globalThis.Worker = class extends Worker {
 		constructor(...args) {
 			super(...args);
 			started++;
+		}
+		terminate() {
+			super.terminate();
+			ended++;
 		}
 	};`
 
@@ -33,6 +37,23 @@ func TestACountUsesEveryCore(t *testing.T) {
 	p.ready()
 	require.Empty(t, p.do(`{type: "knob"}`))
 	p.until(`started === 3`)
+	p.quiet()
+}
+
+func TestIdleWorkersEndAndStartAgain(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=keeping-copies&cure=ask-majority&step=outcomes", 1280, 720)
+	const shortIdleTime = `{
+		const set = setTimeout;
+		globalThis.setTimeout = (call, ms, ...rest) => set(call, ms === 10000 ? 200 : ms, ...rest);
+	}`
+	p.run(beforeEachPage(threeCores+shortIdleTime), chromedp.Reload())
+	p.ready()
+	p.seesCount("changed")
+	p.until(`started > 0 && ended === started && (globalThis.before = started) > 0`)
+	require.Empty(t, p.do(`{type: "open", scene: "kudu-server-dies"}`))
+	require.Empty(t, p.do(`{type: "knob"}`))
+	p.until(`started > before`)
 	p.quiet()
 }
 

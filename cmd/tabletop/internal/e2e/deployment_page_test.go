@@ -39,7 +39,7 @@ func TestASlowScriptAfterADeploymentIsNotReplacedByTheOldOne(t *testing.T) {
 	p.until(`navigator.serviceWorker.controller !== null`)
 
 	deployNextVersion(t, dir)
-	// The page that is still open must not start the next version's worker.
+	// The page that is still open must not use the next version's recordings.
 	assert.Contains(t, p.do(`{type: "open", scene: "kudu-3266-log"}`), "reload the page")
 
 	server.slowBoot.Store(true)

@@ -19,6 +19,7 @@ import (
 	"github.com/gobwas/ws/wsutil"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/cmd/tabletop/internal/site"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/scenes"
 )
@@ -140,4 +141,29 @@ func TestALessonInFirefox(t *testing.T) {
 	f.until(`document.querySelector("#closing").textContent.includes("In the real system")`)
 	f.click("#onward .main")
 	f.until(`tabletop.state().scene === "raft-leader-election"`)
+}
+
+// pagesWithWorkers has an address at which workers count, and one at which a worker reads logs. Each comes with a condition that
+// is true once that is done.
+var pagesWithWorkers = [][2]string{
+	{"#scene=keeping-copies&cure=ask-majority&step=outcomes", allRunsCounted},
+	{"#file=example-slow-disk", `tabletop.state().source === "log"`},
+}
+
+const noAlert = `document.querySelector("#alert").hidden`
+
+func TestWorkersInFirefox(t *testing.T) {
+	t.Parallel()
+	f := startFirefox(t)
+	command(t)
+	dir := filepath.Join(work, "site")
+	for _, base := range []string{plainServer(t, dir).URL + "/course/", "file://" + filepath.Join(dir, site.SingleName)} {
+		for _, page := range pagesWithWorkers {
+			f.call("browsingContext.navigate", object{"context": f.context, "url": "about:blank", "wait": "complete"})
+			f.call("browsingContext.navigate", object{"context": f.context, "url": base + page[0], "wait": "complete"})
+			f.evaluate("tabletop.ready")
+			f.until(page[1])
+			require.Equal(t, true, f.evaluate(noAlert), "a worker has failed")
+		}
+	}
 }

@@ -152,7 +152,7 @@ func TestAnOfflineVisitAfterADeploymentGetsOneWholeVersion(t *testing.T) {
 	const storedVersions = `caches.open("tabletop programs").then((cache) => cache.keys())
 		.then((all) => all.map(({url}) => new URL(url).searchParams.get("v")).join(" "))`
 	awaitOfflineCopy := func(version string) {
-		p.until(fmt.Sprintf(`%s.then((stored) => stored === %q)`, storedVersions, version+" "+version+" "+version))
+		p.until(fmt.Sprintf(`%s.then((stored) => stored === %q)`, storedVersions, version+" "+version))
 		p.until(`navigator.serviceWorker.ready.then(({active}) => active.state === "activated")`)
 	}
 	takeALessonOffline := func() (version string) {
@@ -163,7 +163,7 @@ func TestAnOfflineVisitAfterADeploymentGetsOneWholeVersion(t *testing.T) {
 		p.ready()
 		require.Empty(t, p.do(`{type: "seek", step: 8}`))
 		assert.Contains(t, p.state().Caption, "no table-1")
-		require.Empty(t, p.do(`{type: "open", scene: "kudu-3266-recorded"}`), "this needs the worker and the recordings")
+		require.Empty(t, p.do(`{type: "open", scene: "kudu-3266-recorded"}`), "this needs the recordings, but not the reader of logs")
 		return p.attribute("html", "data-programs")
 	}
 
@@ -186,4 +186,42 @@ func TestAnOfflineVisitAfterADeploymentGetsOneWholeVersion(t *testing.T) {
 	p.ready()
 	awaitOfflineCopy(second)
 	assert.Equal(t, second, takeALessonOffline())
+}
+
+func TestTheReaderOfLogsIsFetchedOnlyForLogsAndThenKept(t *testing.T) {
+	testsize.NeedsFull(t)
+	t.Parallel()
+	command(t)
+	dir := t.TempDir()
+	require.NoError(t, os.CopyFS(dir, os.DirFS(filepath.Join(work, "site"))))
+	server := plainServer(t, dir)
+	p := person{openTab(t, sharedBrowser(t), server.URL+"/course/", "wasm/page/icon.svg", 1280, 720), "mouse"}
+	visit := func(address string) {
+		p.run(chromedp.Navigate("about:blank"), chromedp.Navigate(p.base+address))
+		p.ready()
+	}
+	awaitStored := func(files string) {
+		p.until(fmt.Sprintf(`caches.open("tabletop programs").then((cache) => cache.keys())
+			.then((all) => all.map(({url}) => url.replace(/.*\/|\.gz\?v=/g, " ")).sort().join("") === %q)`,
+			strings.ReplaceAll(files, "V", p.attribute("html", "data-programs"))))
+	}
+	const withReader = " main.wasm V recordings.json V recordings.zip V worker.wasm V"
+
+	p.run(beforeEachPage(shortDelays))
+	visit("#scene=keeping-copies&cure=ask-majority&step=outcomes")
+	p.seesCount("changed")
+	require.Empty(t, p.do(`{type: "open", scene: "kudu-3266-recorded"}`))
+	awaitStored(" main.wasm V recordings.json V")
+	p.until(`navigator.serviceWorker.controller !== null`)
+	t.Logf("a learner downloads %d bytes", server.sent.Load()-server.saved.Load())
+	assert.Less(t, server.sent.Load()-server.saved.Load(), int64(wholePageBudget))
+
+	visit("#file=example-stale-leader")
+	awaitStored(withReader)
+	deployOtherPrograms(t, dir)
+	visit("")
+	awaitStored(withReader)
+	server.down.Store(true)
+	visit("#file=example-slow-disk")
+	assert.Equal(t, "log", p.state().Source)
 }

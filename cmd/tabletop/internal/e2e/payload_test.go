@@ -23,7 +23,7 @@ import (
 	"tabletop/cmd/tabletop/internal/site"
 )
 
-const wholePageBudget = 8_000_000
+const wholePageBudget = 8_250_000
 
 // budgets are in bytes, for files that are compressed one by one, as a web server sends them.
 var budgets = []struct {
@@ -33,7 +33,7 @@ var budgets = []struct {
 	{part: "first step", gzip: 98_000},
 	{part: "first picture", gzip: 200_000},
 	{part: "whole page", gzip: wholePageBudget},
-	{part: "worker", gzip: 7_750_000},
+	{part: "reader of logs", gzip: 7_600_000},
 }
 
 var measuredSite = flag.String("site", "", "measure this bundle")
@@ -60,8 +60,8 @@ func payload(t *testing.T, files fs.FS) map[string][]string {
 		// The page does not load these copies and licences, or the list of the site's files.
 		case name == site.SingleName, strings.HasPrefix(name, ".tabletop-"), path.Ext(name) == ".gz", path.Ext(name) == ".txt":
 		case strings.HasPrefix(name, "lessons/"), name == "preview.png": // Articles are pages of their own.
-		case strings.Contains(name, "worker"):
-			parts["worker"] = append(parts["worker"], name)
+		case name == "worker.wasm", name == "recordings.zip":
+			parts["reader of logs"] = append(parts["reader of logs"], name)
 		default:
 			parts["whole page"] = append(parts["whole page"], name)
 		}
@@ -126,13 +126,13 @@ func TestScriptsThatLoadLaterAreNotInTheFirstStep(t *testing.T) {
 		"p/shared.js":  {},
 		"p/bare.js":    {},
 		"p/later.js":   {},
-		"p/worker.js":  {},
+		"worker.wasm":  {},
 		"main.wasm":    {},
 		"main.wasm.gz": {},
 	}
 	assert.Equal(t, map[string][]string{
-		"first step": {"index.html", "p/a.css", "p/boot.js", "p/shared.js", "p/bare.js"},
-		"whole page": {"index.html", "main.wasm", "p/a.css", "p/bare.js", "p/boot.js", "p/later.js", "p/shared.js"},
-		"worker":     {"p/worker.js"},
+		"first step":     {"index.html", "p/a.css", "p/boot.js", "p/shared.js", "p/bare.js"},
+		"whole page":     {"index.html", "main.wasm", "p/a.css", "p/bare.js", "p/boot.js", "p/later.js", "p/shared.js"},
+		"reader of logs": {"worker.wasm"},
 	}, payload(t, files))
 }

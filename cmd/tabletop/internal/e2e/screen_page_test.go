@@ -132,11 +132,12 @@ func TestARecordedLessonSaysThatItLoads(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=alter-delete-through-failover&at=2", 1280, 720)
 	const open = `location.hash = "#scene=kudu-3266-log"`
-	p.run(execute(`var post = Worker.prototype.postMessage; Worker.prototype.postMessage = () => {}; ` + open))
+	p.run(execute(`var arrive, arrived = new Promise((resolve) => (arrive = resolve)), get = fetch;
+		globalThis.fetch = (...request) => arrived.then(() => get(...request)); ` + open))
 	p.sees("#opening", "What the ticket's lines prove")
 	p.press("#opening button")
 	p.until(`document.querySelector("#opening").hidden && location.hash.startsWith("#scene=alter-delete-through-failover")`)
-	p.run(execute(`Worker.prototype.postMessage = post; ` + open))
+	p.run(execute(`arrive(); ` + open))
 	p.shows("kudu-3266-log")
 	p.holds(`document.querySelector("#opening").hidden && document.querySelector("#alert").hidden`)
 }

@@ -12,11 +12,13 @@ import (
 	"net/http"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/cmd/tabletop/internal/site"
 	"tabletop/internal/testkit/testsize"
 )
 
@@ -129,4 +131,18 @@ func TestALessonInWebKit(t *testing.T) {
 	w.click("#back")
 	w.click(`#stops [data-screen="remember"]`)
 	w.until(fmt.Sprintf(`document.querySelector("#closing").innerText.includes(%q)`, want.Scene.Remember[0]))
+}
+
+func TestWorkersInWebKit(t *testing.T) {
+	t.Parallel()
+	w := startWebKit(t)
+	for _, base := range []string{sharedServer(t), "file://" + filepath.Join(work, "site", site.SingleName)} {
+		for _, page := range pagesWithWorkers {
+			w.call(http.MethodPost, "/url", object{"url": "about:blank"})
+			w.call(http.MethodPost, "/url", object{"url": base + page[0]})
+			w.until(`document.querySelector("body:not(.starting)") !== null`)
+			w.until(page[1])
+			require.Equal(t, true, w.evaluate(noAlert), "a worker has failed")
+		}
+	}
 }

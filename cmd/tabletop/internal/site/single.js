@@ -16,14 +16,11 @@
   };
   globalThis.fetch = async (name) => (packed(name) ? unpack(...packed(name)) : new Response(null, { status: 404 }));
 
-  // A worker sees nothing of the document, so that what it fetches is written into its script.
+  // The worker's script is in the document too.
   const Thread = globalThis.Worker;
   let script;
   globalThis.Worker = function () {
-    script ??= URL.createObjectURL(new Blob([`const unpack = ${unpack};
-      const program = ${JSON.stringify(packed("worker.wasm"))}, recordings = ${JSON.stringify(packed("recordings.zip"))};
-      globalThis.fetch = async (address) => unpack(...(String(address).endsWith(".zip") ? recordings : program));\n`,
-      document.getElementById("worker-script").textContent], { type: "text/javascript" }));
+    script ??= URL.createObjectURL(new Blob([document.getElementById("worker-script").textContent], { type: "text/javascript" }));
     return new Thread(script); // opened from a file, the page may not start a module
   };
 

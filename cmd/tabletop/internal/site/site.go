@@ -11,8 +11,10 @@ import (
 	"maps"
 	"path"
 	"slices"
+	"sync"
 
 	"tabletop/cmd/tabletop/internal/wasmbuild"
+	"tabletop/internal/logreader"
 	"tabletop/scenes/recorded"
 )
 
@@ -26,12 +28,13 @@ const (
 	authorScript  = pageDir + "/author/drafts.js"
 	authorStyle   = pageDir + "/author/mistakes.css"
 	runtimeScript = "wasm_exec.js"
-	recordings    = "recordings.zip"
+	recordings    = "recordings.zip"  // the logs of the recorded lessons and of the examples
+	readLessons   = "recordings.json" // what the reader of logs makes of the lessons' logs
 )
 
 // largeFiles are the files that a Page stores gzipped. The browser fetches each on demand, and caches it for offline
 // visits.
-var largeFiles = []string{"main.wasm", "worker.wasm", recordings}
+var largeFiles = []string{"main.wasm", "worker.wasm", recordings, readLessons}
 
 // Page holds all files of the page. Its fields are exported because a packaged binary embeds it with encoding/gob.
 type Page struct {
@@ -50,11 +53,11 @@ func Assemble(sources fs.FS, programs wasmbuild.Programs) (*Page, error) {
 	p := &Page{Inline: map[string][]byte{}, Author: map[string][]byte{}, Files: map[string][]byte{
 		"main.wasm": programs.Main, "worker.wasm": programs.Worker, runtimeScript: programs.Runtime, sceneList: []byte("[]\n"),
 	}}
-	logs, err := recorded.Archive()
+	logs, err := recordedFiles()
 	if err != nil {
 		return nil, fmt.Errorf("build the page: %w", err)
 	}
-	p.Files[recordings] = pack(logs)
+	maps.Copy(p.Files, logs)
 	b := bundler{sources: sources, runtime: programs.Runtime}
 	scripts, err := b.split(bootScript)
 	if err != nil {
@@ -96,6 +99,16 @@ func Assemble(sources fs.FS, programs wasmbuild.Programs) (*Page, error) {
 	}
 	return p, nil
 }
+
+// recordedFiles returns the largeFiles that are made from the built-in logs.
+var recordedFiles = sync.OnceValues(func() (map[string][]byte, error) {
+	archive, err := recorded.Archive()
+	if err != nil {
+		return nil, err
+	}
+	lessons, err := thisProgramsCache().get(readLessons, func() ([]byte, error) { return logreader.ReadLessons(archive) })
+	return map[string][]byte{recordings: pack(archive), readLessons: pack(lessons)}, err
+})
 
 func gzipped(name string) bool { return slices.Contains(largeFiles, name) }
 

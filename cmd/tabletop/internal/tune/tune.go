@@ -5,6 +5,7 @@
 // a browser sees code in which any block may follow any other, and keeps next to nothing in registers. Here a jump becomes a branch
 // to its target, and the table is left to goroutines that resume (reloop.go). Bytes are searched, compared, copied and cleared with
 // the vector instructions that Go's assembler lacks (vector.go), and a place on the stack takes one instruction, not five (frame.go).
+// The pieces of the program's data are joined, so that they compress better (data.go).
 //
 // The package never moves a basic block and never changes a program counter or a frame, so stack traces, the garbage collector and
 // recover find what they expect. A function of any other form stays as it is.
@@ -61,6 +62,7 @@ func Program(program []byte) ([]byte, error) {
 		code.add(appendSized(nil, routine.body()))
 	}
 	types.add([]byte(routineType))
+	joinSegments(m.section(dataSection))
 	return m.encoded(), nil
 }
 
@@ -73,6 +75,7 @@ const (
 	importSection   = 2 // Go imports nothing but functions
 	functionSection = 3
 	codeSection     = 10
+	dataSection     = 11
 )
 
 // module is a program, section by section.

@@ -112,6 +112,25 @@ func TestAllThatGoCompilesIsRecognized(t *testing.T) {
 	assert.Greater(t, own, 200)
 }
 
+func TestJoinedSegmentsFillTheMemoryAlike(t *testing.T) {
+	sectionOf := func(segments ...segment) *section {
+		data := &section{}
+		for _, s := range segments {
+			data.add(appendSized(append(appendConstant([]byte{0}, s.address), opEnd), s.bytes))
+		}
+		return data
+	}
+	far := segment{5000, []byte{4}}
+	data := sectionOf(far, segment{100, []byte{1}}, segment{103, []byte{2, 3}})
+	joinSegments(data)
+	require.Equal(t, sectionOf(segment{100, []byte{1, 0, 0, 2, 3}}, far), data)
+
+	overlapping := []segment{{101, []byte{1}}, {100, []byte{2, 3}}}
+	data = sectionOf(overlapping...)
+	joinSegments(data)
+	require.Equal(t, sectionOf(overlapping...), data)
+}
+
 func TestWhatCannotBeTuned(t *testing.T) {
 	testsize.NeedsFull(t)
 	stripped := trial(t, "-s")

@@ -37,7 +37,9 @@ func buildFlags() []string {
 		"tabletop/wasm/internal/intent", "tabletop/internal/teaching/class", "tabletop/internal/drill", "tabletop/internal/teaching/course",
 		"tabletop/internal/text/proofread", "tabletop/scenes/internal/scriptwriter", "tabletop/internal/export/postmortem",
 		"tabletop/render/view/internal/text/statetext", "tabletop/internal/export/lessonpage", "tabletop/internal/teaching/curestory",
-		"tabletop/wasm/internal/inspect", "tabletop/wasm/internal/whatif", "tabletop/scenes/internal/stopsubject"} {
+		"tabletop/wasm/internal/inspect", "tabletop/wasm/internal/whatif", "tabletop/scenes/internal/stopsubject",
+		// A search spends its time in the engine.
+		"tabletop/scenes/explore", "tabletop/scenes/internal/search"} {
 		flags = append(flags, "-gcflags="+pattern+"=-l")
 	}
 	return flags

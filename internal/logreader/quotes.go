@@ -1,4 +1,4 @@
-package main
+package logreader
 
 import (
 	"tabletop/engine/trace"

@@ -1,4 +1,4 @@
-package main
+package logreader
 
 import (
 	"cmp"
@@ -11,6 +11,7 @@ import (
 	"tabletop/internal/rehearsal/recorded"
 	"tabletop/internal/rehearsal/sample"
 	"tabletop/internal/rehearsal/scenefile"
+	"tabletop/internal/workerproto"
 )
 
 // rehearsalRequest is a request about one incident in the logs.
@@ -27,7 +28,7 @@ type rehearsalRequest struct {
 
 // rehearse answers the requests about incidents. The worker that has the logs extracts an incident from them. Assessing
 // the incident takes long, so the page asks another worker for that, which it can terminate.
-func (d *desk) rehearse(kind, request string, progress func(done, all int64)) (any, error) {
+func (d *Desk) rehearse(kind, request string, progress func(done, all int64)) (any, error) {
 	var x rehearsalRequest
 	if err := json.Unmarshal([]byte(request), &x); err != nil {
 		return nil, err
@@ -48,14 +49,14 @@ func (d *desk) rehearse(kind, request string, progress func(done, all int64)) (a
 	case x.Sandbox:
 		return map[string]string{"text": scenefile.Sandbox(x.Incident.Named())}, nil
 	}
-	defer debug.SetGCPercent(debug.SetGCPercent(lazyCollection))
+	defer debug.SetGCPercent(debug.SetGCPercent(workerproto.LazyCollection))
 	tell := func(done, all int) { progress(int64(done), int64(all)) }
 	if kind == "rehearse" {
 		return scene(x, tell)
 	}
 	a, err := rehearsal.AssessByRows(x.Incident, sample.Affordable(x.Incident), tell, func(soFar *rehearsal.Assessment) {
-		if d.sendPart != nil {
-			d.sendPart(encode(map[string]any{"assessment": soFar, "figures": soFar.Figures()}))
+		if d.SendPart != nil {
+			d.SendPart(workerproto.Encode(map[string]any{"assessment": soFar, "figures": soFar.Figures()}))
 		}
 	})
 	if err != nil {
@@ -67,7 +68,7 @@ func (d *desk) rehearse(kind, request string, progress func(done, all int64)) (a
 	}, nil
 }
 
-func (d *desk) ticket(x rehearsalRequest) (any, error) {
+func (d *Desk) ticket(x rehearsalRequest) (any, error) {
 	number, err := recorded.Chosen(d.made, -1, recorded.Options{Incident: x.Number})
 	if err != nil {
 		return nil, err

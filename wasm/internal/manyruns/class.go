@@ -1,4 +1,4 @@
-package main
+package manyruns
 
 import (
 	"encoding/json"
@@ -6,13 +6,14 @@ import (
 	"strings"
 
 	"tabletop/internal/teaching/class"
+	"tabletop/internal/workerproto"
 	"tabletop/scenes"
 )
 
 // readClass builds a class's table of results from the learners' result links. The request includes the user's own
 // scenes.
 func readClass(request string, progress func(done, all int64)) (any, error) {
-	defer debug.SetGCPercent(debug.SetGCPercent(lazyCollection))
+	defer debug.SetGCPercent(debug.SetGCPercent(workerproto.LazyCollection))
 	var x struct {
 		Links        string
 		Scenes, Path []string // the texts of the user's scenes, and the ids of the course's lessons

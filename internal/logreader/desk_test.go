@@ -1,4 +1,4 @@
-package main
+package logreader
 
 import (
 	"bytes"
@@ -9,14 +9,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/workerproto"
 	"tabletop/replay/source"
 	"tabletop/scenes/recorded"
-	"tabletop/wasm/internal/workerproto"
 )
 
-func ask(t *testing.T, d *desk, text string, files []source.File, answer any) {
+func ask(t *testing.T, d *Desk, text string, files []source.File, answer any) {
 	t.Helper()
-	got, _ := d.answer(text, files, func(int64, int64) {})
+	got, _ := d.Answer(text, files, func(int64, int64) {})
 	require.NoError(t, json.Unmarshal([]byte(got), answer), got)
 }
 
@@ -28,9 +28,9 @@ func recordings(t *testing.T) []source.File {
 }
 
 func TestARecordedSceneAndItsLines(t *testing.T) {
-	d := &desk{}
+	d := &Desk{}
 	var a workerproto.Imported
-	text, ndjson := d.answer(`{"type":"recorded","scene":"kudu-3266-log"}`, recordings(t), func(int64, int64) {})
+	text, ndjson := d.Answer(`{"type":"recorded","scene":"kudu-3266-log"}`, recordings(t), func(int64, int64) {})
 	require.NoError(t, json.Unmarshal([]byte(text), &a), text)
 	read, err := trace.Read(bytes.NewReader(ndjson))
 	require.NoError(t, err)
@@ -45,7 +45,7 @@ func TestARecordedSceneAndItsLines(t *testing.T) {
 }
 
 func TestWhatTheWorkerRefuses(t *testing.T) {
-	d := &desk{}
+	d := &Desk{}
 	for text, want := range map[string]string{
 		`{"type":"dance"}`: "unknown request", `{`: "unexpected end", `{"type":"recorded","scene":"kudu-1"}`: "no logs of this scene",
 		`{"type":"open"}`: "no node found in any file",
@@ -63,4 +63,19 @@ func TestWhatTheWorkerRefuses(t *testing.T) {
 	require.Contains(t, a.Error, "no logs of this scene")
 	ask(t, d, `{"type":"recorded","scene":"kudu-3266-log"}`, []source.File{file}, &a)
 	require.Contains(t, a.Error, "not a valid zip file")
+}
+
+func TestALessonThatIsReadInAdvanceEqualsOneThatIsReadOnDemand(t *testing.T) {
+	archive, err := recorded.Archive()
+	require.NoError(t, err)
+	text, err := ReadLessons(archive)
+	require.NoError(t, err)
+	var all map[string]lesson
+	require.NoError(t, json.Unmarshal(text, &all))
+	answer, ndjson := new(Desk).Answer(`{"type":"recorded","scene":"kudu-3266-log"}`, recordings(t), nil)
+	require.JSONEq(t, answer, string(all["kudu-3266-log"].Answer))
+	require.Equal(t, string(ndjson), all["kudu-3266-log"].Trace)
+
+	_, err = ReadLessons([]byte("no archive"))
+	require.ErrorContains(t, err, "not a valid zip file")
 }

@@ -1,18 +1,29 @@
-package main
+// Package manyruns answers the page's requests that take many runs of a scene. The page's own program does that in workers,
+// so that the page never waits and nothing more is downloaded.
+//
+//	{"type":"hunt","text":"…","variant":"…","seeds":500}   → the report of a hunt: one cell of a sweep
+//	{"type":"count","text":"…","first":1,"seeds":10}       → the result of each seed: a part of a knob's bar, or of a cure's dots
+//	{"type":"class","links":"…"}                           → the table of a class's results
+//	{"type":"search-choices","text":"…"}                   → the targets and faults of a search of that scene
+//	{"type":"search","text":"…","from":1,"runs":5000}      → its first failure, as a scene
+package manyruns
 
 import (
 	"encoding/json"
+	"fmt"
 	"maps"
 	"runtime/debug"
 	"slices"
 
 	"tabletop/engine/trace"
 	"tabletop/internal/teaching/compare"
+	"tabletop/internal/workerproto"
 	"tabletop/scenes"
 )
 
 // simulation is a request to run a scene with many seeds, under one variant and one set of settings.
 type simulation struct {
+	Type     string            `json:"type"`
 	Text     string            `json:"text"` // the text of the scene file
 	Variant  string            `json:"variant"`
 	Settings map[string]string `json:"settings"`
@@ -21,37 +32,33 @@ type simulation struct {
 	Knob     bool              `json:"knob"`  // whether the runs are for one position of the scene's slider
 }
 
-// simulate answers the requests that need the engine.
-func (d *desk) simulate(kind, request string, progress func(done, all int64)) string {
+// Answer carries out a request, and returns the result as JSON. After an error, that is an object with the field error.
+func Answer(request string, progress func(done, all int64)) string {
 	var x simulation
 	var answer any
 	err := json.Unmarshal([]byte(request), &x)
 	switch {
 	case err != nil:
-	case slices.Contains([]string{"incident", "assess", "rehearse", "ticket"}, kind):
-		answer, err = d.rehearse(kind, request, progress)
-	case kind == "hunt":
+	case x.Type == "hunt":
 		answer, err = hunt(x, progress)
-	case kind == "class":
+	case x.Type == "class":
 		answer, err = readClass(request, progress)
-	case kind == "count":
+	case x.Type == "count":
 		answer, err = count(x)
+	case x.Type == "search", x.Type == "search-choices":
+		answer, err = search(x.Type, request, progress)
 	default:
-		answer, err = search(kind, request, progress)
+		err = fmt.Errorf("worker: unknown request %q", x.Type)
 	}
 	if err != nil {
-		return failed(err)
+		return workerproto.Failed(err)
 	}
-	return encode(answer)
+	return workerproto.Encode(answer)
 }
-
-// lazyCollection is the garbage collector's percentage for requests that simulate thousands of runs. Those allocate
-// much and keep little.
-const lazyCollection = 800
 
 // hunt runs the scene with seeds 1 to x.Seeds, and returns a report of the outcomes. That fills one cell of a sweep.
 func hunt(x simulation, progress func(done, all int64)) (any, error) {
-	defer debug.SetGCPercent(debug.SetGCPercent(lazyCollection))
+	defer debug.SetGCPercent(debug.SetGCPercent(workerproto.LazyCollection))
 	scene, err := scenes.Parse("the scene", []byte(x.Text))
 	if err != nil {
 		return nil, err

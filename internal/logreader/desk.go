@@ -1,7 +1,8 @@
-// Command worker reads captured logs and makes runs by the thousand for the page, in a thread of its own so that the page never waits.
+// Package logreader answers the page's requests about logs. In the browser it runs in a worker, as a program of its own that
+// is fetched only for logs. The site's build calls it too, to read the logs of the recorded lessons in advance.
 //
-// It is fetched when a recorded scene or a log is opened first. It knows nothing of the screen: it is asked with one JSON
-// object and answers with one; the bytes of logs stay in the worker, which hands out lines when they are looked at.
+// It knows nothing of the screen: it is asked with one JSON object and answers with one. The bytes of logs stay with it, and
+// it hands out lines when they are looked at.
 //
 //	{"type":"recorded","scene":"kudu-3266-log"}            → the report on a scene's logs in recordings.zip, and their trace
 //	{"type":"open","raw_clocks":true}                      → the same of files that were given, no stamp corrected
@@ -12,11 +13,7 @@
 //	{"type":"assess","incident":{…}}                       → how well that fits, and what would have helped
 //	{"type":"rehearse","incident":{…},"named":true}        → its scene file
 //	{"type":"ticket","number":1,"assessment":{…}}          → the incident as Markdown
-//	{"type":"hunt","text":"…","variant":"…","seeds":500}   → the report of a hunt: one cell of a sweep
-//	{"type":"count","text":"…","first":1,"seeds":10}       → the result of each seed: a part of a knob's bar, or of a cure's dots
-//	{"type":"search-choices","text":"…"}                   → the targets and faults of a search of that scene
-//	{"type":"search","text":"…","from":1,"runs":5000}      → its first failure, as a scene
-package main
+package logreader
 
 import (
 	"bytes"
@@ -26,24 +23,24 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/workerproto"
 	"tabletop/replay"
 	"tabletop/replay/formats"
 	"tabletop/replay/report"
 	"tabletop/replay/source"
 	"tabletop/scenes"
 	"tabletop/scenes/recorded"
-	"tabletop/wasm/internal/workerproto"
 )
 
-// desk answers the page.
-type desk struct {
+// Desk answers the requests about one set of logs. The zero value has none open.
+type Desk struct {
 	made  *replay.Import
 	files []source.File // that it was made from
-	// sendPart sends the page a part of the answer that is being worked on, as JSON. It may be nil.
-	sendPart func(string)
+	// SendPart sends the page a part of the answer that is being worked on, as JSON. It may be nil.
+	SendPart func(string)
 }
 
-func (d *desk) options(x workerproto.Request, progress func(done, all int64)) replay.Options {
+func (d *Desk) options(x workerproto.Request, progress func(done, all int64)) replay.Options {
 	o := formats.All()
 	o.ReportNames, o.Stops = true, true
 	o.StageNames = x.Type == "recorded" // the scripts of recorded lessons call nodes by their letters
@@ -54,18 +51,18 @@ func (d *desk) options(x workerproto.Request, progress func(done, all int64)) re
 	return o
 }
 
-// answer does what is asked and returns it as JSON, and the NDJSON form of the trace where one was made; what cannot be
+// Answer does what is asked and returns it as JSON, and the NDJSON form of the trace where one was made; what cannot be
 // done is an object with the field error.
-func (d *desk) answer(text string, files []source.File, progress func(done, all int64)) (answer string, ndjson []byte) {
+func (d *Desk) Answer(text string, files []source.File, progress func(done, all int64)) (answer string, ndjson []byte) {
 	var x workerproto.Request
 	if err := json.Unmarshal([]byte(text), &x); err != nil {
-		return failed(err), nil
+		return workerproto.Failed(err), nil
 	}
 	switch x.Type {
 	case "recorded":
 		logs, err := recordedLogs(files, x.Scene)
 		if err != nil {
-			return failed(err), nil
+			return workerproto.Failed(err), nil
 		}
 		return d.open(x, logs, progress)
 	case "open":
@@ -75,11 +72,15 @@ func (d *desk) answer(text string, files []source.File, progress func(done, all 
 	case "lines":
 		return d.lines(x), nil
 	case "cited":
-		return encode(d.cited(x.Refs)), nil
-	case "incident", "assess", "rehearse", "ticket", "hunt", "count", "class", "search-choices", "search":
-		return d.simulate(x.Type, text, progress), nil
+		return workerproto.Encode(d.cited(x.Refs)), nil
+	case "incident", "assess", "rehearse", "ticket":
+		result, err := d.rehearse(x.Type, text, progress)
+		if err != nil {
+			return workerproto.Failed(err), nil
+		}
+		return workerproto.Encode(result), nil
 	}
-	return failed(fmt.Errorf("worker: unknown request %q: recorded, open, lines, cited, incident, assess, rehearse, ticket, hunt, search-choices or search is expected", x.Type)), nil
+	return workerproto.Failed(fmt.Errorf("the reader of logs: unknown request %q", x.Type)), nil
 }
 
 // recordedLogs takes the logs of a scene out of the archive that comes with the request.
@@ -100,7 +101,7 @@ func recordedLogs(archives []source.File, scene string) ([]source.File, error) {
 	return logs, nil
 }
 
-func (d *desk) open(x workerproto.Request, files []source.File, progress func(done, all int64)) (answer string, ndjson []byte) {
+func (d *Desk) open(x workerproto.Request, files []source.File, progress func(done, all int64)) (answer string, ndjson []byte) {
 	made, err := replay.Read(files, d.options(x, progress))
 	if err != nil {
 		var why []string
@@ -110,14 +111,14 @@ func (d *desk) open(x workerproto.Request, files []source.File, progress func(do
 			}
 		}
 		if errors.Is(err, replay.ErrNoLog) { // Each file's own reason says more.
-			return failed(errors.New(gravest(&made.Report) + strings.Join(why, " · "))), nil
+			return workerproto.Failed(errors.New(gravest(&made.Report) + strings.Join(why, " · "))), nil
 		}
-		return failed(fmt.Errorf("%s%w. %s", gravest(&made.Report), err, strings.Join(why, " · "))), nil
+		return workerproto.Failed(fmt.Errorf("%s%w. %s", gravest(&made.Report), err, strings.Join(why, " · "))), nil
 	}
 	d.made, d.files = made, files
 	var b bytes.Buffer
 	if err := trace.Write(&b, made.Trace); err != nil {
-		return failed(err), nil
+		return workerproto.Failed(err), nil
 	}
 	marks := []workerproto.Mark{}
 	for _, k := range made.Marks() {
@@ -139,14 +140,14 @@ func (d *desk) open(x workerproto.Request, files []source.File, progress func(do
 	}
 	r.States = nil // the page draws the charts that the session makes of them
 	told := workerproto.Report{Report: r, Accidents: r.Accidents(), Places: places(made), Headlines: made.Headlines}
-	return encode(workerproto.Imported{Report: told, Logs: logs}), b.Bytes()
+	return workerproto.Encode(workerproto.Imported{Report: told, Logs: logs}), b.Bytes()
 }
 
 // traceToSave returns the trace of a cluster as replay --trace writes it, so that it has the hash that the page shows.
 // If the trace on the stage has the names of files, the logs are read once more for that.
-func (d *desk) traceToSave(x workerproto.Request, progress func(done, all int64)) (answer string, ndjson []byte) {
+func (d *Desk) traceToSave(x workerproto.Request, progress func(done, all int64)) (answer string, ndjson []byte) {
 	if d.made == nil {
-		return failed(errors.New("no logs are open")), nil
+		return workerproto.Failed(errors.New("no logs are open")), nil
 	}
 	t := d.made.Trace
 	if trace.Hash(t) != d.made.Report.TraceHash {
@@ -154,7 +155,7 @@ func (d *desk) traceToSave(x workerproto.Request, progress func(done, all int64)
 		o.ReportNames = false
 		lettered, err := replay.Read(d.files, o)
 		if err != nil || lettered.Report.TraceHash != d.made.Report.TraceHash {
-			return failed(errors.New("the logs have changed or moved since they were read: open them again")), nil
+			return workerproto.Failed(errors.New("the logs have changed or moved since they were read: open them again")), nil
 		}
 		t = lettered.Trace
 	}
@@ -163,7 +164,7 @@ func (d *desk) traceToSave(x workerproto.Request, progress func(done, all int64)
 	}
 	var b bytes.Buffer
 	if err := trace.Write(&b, t); err != nil {
-		return failed(err), nil
+		return workerproto.Failed(err), nil
 	}
 	return "{}", b.Bytes()
 }
@@ -196,25 +197,15 @@ func places(made *replay.Import) map[string]string {
 	return all
 }
 
-func (d *desk) lines(x workerproto.Request) string {
+func (d *Desk) lines(x workerproto.Request) string {
 	lines := []workerproto.Line{}
 	if d.made == nil {
-		return encode(lines)
+		return workerproto.Encode(lines)
 	}
 	origin := d.made.Origin + int64(d.made.Trace.Begins()[x.Cluster])
 	for _, l := range d.made.Lines(replay.Around{At: origin + x.AtUS, Before: min(x.Before, 200), After: min(x.After, 200),
 		Match: x.Match, Node: x.Node, Cluster: x.Cluster}) {
 		lines = append(lines, workerproto.Line{File: l.File, Line: l.Number, AtUS: l.At - origin, Node: l.Node, Text: l.Text, Copies: l.Copies})
 	}
-	return encode(lines)
-}
-
-func failed(err error) string { return encode(map[string]string{"error": err.Error()}) }
-
-func encode(v any) string {
-	text, err := json.Marshal(v)
-	if err != nil {
-		panic("worker: " + err.Error())
-	}
-	return string(text)
+	return workerproto.Encode(lines)
 }

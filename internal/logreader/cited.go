@@ -1,14 +1,14 @@
-package main
+package logreader
 
 import (
 	"bytes"
 	"slices"
 	"strings"
 
+	"tabletop/internal/workerproto"
 	"tabletop/replay/formats"
 	"tabletop/replay/report"
 	"tabletop/replay/source"
-	"tabletop/wasm/internal/workerproto"
 )
 
 // longestCited is how many bytes of a cited line are shown.
@@ -16,7 +16,7 @@ const longestCited = 2 << 10
 
 // cited returns the log lines that some references name. The lines may be far apart or in a client history, so they are
 // found by line number and not by time. A line that can no longer be read has no text.
-func (d *desk) cited(refs []report.Ref) []workerproto.Line {
+func (d *Desk) cited(refs []report.Ref) []workerproto.Line {
 	lines := make([]workerproto.Line, len(refs))
 	for i, r := range refs {
 		lines[i] = workerproto.Line{File: d.fullPath(r.File), Line: r.Line}
@@ -43,7 +43,7 @@ func (d *desk) cited(refs []report.Ref) []workerproto.Line {
 
 // fullPath returns the path under which a file was read. The stops of an incident leave out the folder that all files
 // have in common.
-func (d *desk) fullPath(file string) string {
+func (d *Desk) fullPath(file string) string {
 	if d.made == nil {
 		return file
 	}

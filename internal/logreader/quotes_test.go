@@ -1,4 +1,4 @@
-package main
+package logreader
 
 import (
 	"testing"
@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/workerproto"
 	"tabletop/scenes"
-	"tabletop/wasm/internal/workerproto"
 )
 
 func TestEachStopOfARecordedLessonHasALine(t *testing.T) {
@@ -18,7 +18,7 @@ func TestEachStopOfARecordedLessonHasALine(t *testing.T) {
 		}
 		sc, err := scenes.Find(outline.ID)
 		require.NoError(t, err)
-		d, answer := &desk{}, workerproto.Imported{}
+		d, answer := &Desk{}, workerproto.Imported{}
 		ask(t, d, `{"type":"recorded","scene":"`+sc.ID+`"}`, recordings(t), &answer)
 		for _, v := range sc.Variants {
 			run, err := sc.Play(d.made.Trace, v.ID)

@@ -1,4 +1,4 @@
-package main
+package manyruns
 
 import (
 	"encoding/json"
@@ -6,9 +6,9 @@ import (
 	"runtime/debug"
 	"slices"
 
+	"tabletop/internal/workerproto"
 	"tabletop/scenes"
 	"tabletop/scenes/explore"
-	"tabletop/wasm/internal/workerproto"
 )
 
 // search lists the choices for a search for failures, or runs such a search, depending on kind. It calls progress after
@@ -35,7 +35,7 @@ func search(kind, request string, progress func(done, all int64)) (any, error) {
 	if x.From == 0 || x.From > scenes.MaxSeed-min(x.Runs, scenes.MaxSeed) {
 		return nil, fmt.Errorf("search: seeds from 1 to %d are expected", uint64(scenes.MaxSeed))
 	}
-	defer debug.SetGCPercent(debug.SetGCPercent(lazyCollection))
+	defer debug.SetGCPercent(debug.SetGCPercent(workerproto.LazyCollection))
 	return findFailure(s, x, progress)
 }
 

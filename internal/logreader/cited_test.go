@@ -1,4 +1,4 @@
-package main
+package logreader
 
 import (
 	"bytes"
@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/workerproto"
 	"tabletop/replay/report"
 	"tabletop/replay/source"
-	"tabletop/wasm/internal/workerproto"
 )
 
 func TestCitedLinesAreFoundInAPackedLogOfSeveralRegions(t *testing.T) {
@@ -21,7 +21,7 @@ func TestCitedLinesAreFoundInAPackedLogOfSeveralRegions(t *testing.T) {
 		fmt.Fprintf(w, "line %d of a log that is long enough to have several regions\n", i+1)
 	}
 	require.NoError(t, w.Close())
-	d := &desk{files: []source.File{{Name: "a.log.gz", Size: int64(packed.Len()), ReaderAt: bytes.NewReader(packed.Bytes())}}}
+	d := &Desk{files: []source.File{{Name: "a.log.gz", Size: int64(packed.Len()), ReaderAt: bytes.NewReader(packed.Bytes())}}}
 	assert.Equal(t, []workerproto.Line{
 		{File: "a.log.gz", Line: 39_999, Text: "line 39999 of a log that is long enough to have several regions"},
 		{File: "gone", Line: 1},
