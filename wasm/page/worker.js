@@ -2,12 +2,13 @@
 
 import "../../wasm_exec.js";
 
-// The page's own program links Ebitengine, which looks for these when it starts. It draws nothing in a worker.
+// The page's own program links Ebitengine, which adds a canvas and listeners to the document when it is loaded. A worker has
+// no document, so Ebitengine gets an object that accepts every call and does nothing.
+const inert = new Proxy(() => {}, { get: () => inert, set: () => true, apply: () => inert });
 class Document {
   get hidden() { return true; }
-  hasFocus() { return false; }
 }
-Object.assign(globalThis, { window: globalThis, Document, document: new Document() });
+Object.assign(globalThis, { window: inert, document: inert, Document });
 
 const go = new globalThis.Go();
 let exited = false, started;
