@@ -20,8 +20,9 @@ func layers() [][]string {
 		{"engine", "assets"},
 		{"internal/calls", "internal/chronicle", "internal/drill", "internal/operator"},
 		{"replay", "render"},
-		{"scenes"},
+		{"scenes", "internal/workerproto"},
 		{"internal/rehearsal", "internal/teaching", "internal/export"},
+		{"internal/logreader"},
 		{"wasm", "internal/testkit"},
 		{"cmd"},
 	}

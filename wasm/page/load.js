@@ -1,7 +1,7 @@
 // Fetches the simulator, shows how far it is, and starts it. The answer is the object through which Go is called.
 
 import { prepareStage, startWithFrames } from "./runtime/host.js";
-import { compilable, fetchProgram, loaded, refusal } from "./runtime/program.js";
+import { compilable, fetchProgram, refusal, shareWithWorkers } from "./runtime/program.js";
 
 const megabyte = 1 << 20;
 const downloadFailed = "its download failed";
@@ -19,7 +19,7 @@ export async function load(progress) {
   const { instance, module } = await instantiate(compilable(response), go.importObject)
     .catch(async (error) => { throw await arrived ? error : new Error(downloadFailed); });
   await keep();
-  loaded.resolve(module);
+  shareWithWorkers(module);
   progress(1, "Starting…");
   return run(go, instance);
 }

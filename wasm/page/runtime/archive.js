@@ -47,8 +47,7 @@ export class Archive {
   async adopt(wish, desk, read) {
     this.cancel();
     this.reading = desk;
-    const { promise: givenUp, reject } = Promise.withResolvers();
-    this.giveUp = reject;
+    const givenUp = new Promise((_, reject) => (this.giveUp = reject));
     try {
       const { answer, trace } = await Promise.race([read(), givenUp]);
       const number = await this.handOver(wish.name, answer, trace);

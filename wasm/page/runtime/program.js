@@ -3,11 +3,16 @@
 
 const cacheName = "tabletop programs";
 
-/** @type {PromiseWithResolvers<WebAssembly.Module>} load.js resolves it. */
-export const loaded = Promise.withResolvers();
+/** @type {WebAssembly.Module} */
+let running;
+
+/** @param {WebAssembly.Module} module the page's own program */
+export function shareWithWorkers(module) {
+  running = module;
+}
 
 /** Returns the page's own compiled program, which workers run too. */
-export const pageProgram = () => loaded.promise;
+export const pageProgram = async () => running;
 
 /**
  * @typedef {object} Program
