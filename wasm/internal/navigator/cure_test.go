@@ -35,6 +35,7 @@ func drawnWords(n *Navigator) string {
 // causedByChange has, for each cure of a listed lesson, the message or value that only the run with the change draws.
 // A change that does not help may cause nothing at all, and the diagram must then say so.
 var causedByChange = map[string]string{
+	"etcd-add-member learner":                "learner, no vote",
 	"keeping-copies ask-majority":            `Am I up to date`,
 	"raft-partition check-quorum":            `A cut off .* term 1 follower`,
 	"raft-commit-rule own-term":              `A holds x = 1`,

@@ -16,12 +16,30 @@
   };
   globalThis.fetch = async (name) => (packed(name) ? unpack(...packed(name)) : new Response(null, { status: 404 }));
 
-  // The worker's script is in the document too.
-  const Thread = globalThis.Worker;
+  // In a page that was opened from a file, WebKit lets no worker read a blob. There the page reads each file whole, and the
+  // worker treats its bytes as a blob.
+  const blobsFail = location.protocol === "file:" && navigator.vendor.startsWith("Apple");
+  const bytesAsBlobs = `
+    Object.defineProperty(ArrayBuffer.prototype, "size", { get() { return this.byteLength; } });
+    globalThis.FileReaderSync = class { readAsArrayBuffer(bytes) { return bytes; } };`;
+  const readWhole = async ({ name, blob }) => ({ name, blob: await blob.arrayBuffer() });
+
+  // The worker's script is in the document too. Opened from a file, the page may not start it as a module.
   let script;
-  globalThis.Worker = function () {
-    script ??= URL.createObjectURL(new Blob([document.getElementById("worker-script").textContent], { type: "text/javascript" }));
-    return new Thread(script); // opened from a file, the page may not start a module
+  globalThis.Worker = class extends Worker {
+    sent = Promise.resolve();
+
+    constructor() {
+      const parts = [blobsFail ? bytesAsBlobs : "", document.getElementById("worker-script").textContent];
+      super((script ??= URL.createObjectURL(new Blob(parts, { type: "text/javascript" }))));
+    }
+
+    postMessage(message) {
+      if (!blobsFail) return super.postMessage(message);
+      this.sent = this.sent
+        .then(async () => super.postMessage({ ...message, files: await Promise.all(message.files.map(readWhole)) }))
+        .catch((error) => this.onerror(error));
+    }
   };
 
   if (hash && !location.hash) history.replaceState(null, "", hash);
