@@ -50,14 +50,29 @@ func (f *Frame) readClient(id trace.NodeID) Client {
 }
 
 // callsShown says which of a client's operations the picture shows: all of them (Calls), or only those that are not
-// part of a workload (UserCalls), since a workload's answers change faster than anybody can read. It returns Calls if
-// the stop points at this client's answer, and in any lesson in which no client keeps writing to tablets.
+// part of a workload (UserCalls), since a workload's answers change faster than anybody can read, and would be taken for
+// those of the client's other requests. A lesson shows a workload's operations if the stop points at the answer to one, or if
+// the client has no others and nobody keeps writing to tablets.
 func (r *Request) callsShown(client trace.NodeID) Topic {
-	isAnswer := func(s query.Subject) bool { return s.Kind == query.AnswerSubject && s.Node == client }
-	if !r.AsSandbox() && (slices.ContainsFunc(r.Focus.Subjects, isAnswer) || !r.History.HasWriters()) {
-		return Calls
+	if r.AsSandbox() {
+		return UserCalls
 	}
-	return UserCalls
+	isAnswer := func(s query.Subject) bool { return s.Kind == query.AnswerSubject && s.Node == client }
+	hasOwn := !r.History.HasWriters() && len(r.History.events[client][UserCalls]) > 0
+	if slices.ContainsFunc(r.Focus.Subjects, isAnswer) {
+		if invoke := query.InvokeBehind(r.Trace(), r.About); !hasOwn || invoke == trace.NoEvent || vocab.FromWorkload(r.Trace(), invoke) {
+			return Calls
+		}
+	}
+	if hasOwn || r.History.HasWriters() {
+		return UserCalls
+	}
+	return Calls
+}
+
+// SumsUpWorkload reports whether the client runs a workload whose single operations the picture leaves out.
+func (c *Client) SumsUpWorkload() bool {
+	return c.Frame.callsShown(c.ID) == UserCalls && c.HasWorkload()
 }
 
 // longestRest is how long a workload may make no request, and still count as running.

@@ -58,7 +58,7 @@ func (g *painter) drawClient(c *viewmodel.Client) {
 			rows = nil
 		}
 		rows = append(clientcard.OfWriters(c, writers), rows...)
-	} else if !c.Stranger() && g.Frame.AsSandbox() && c.HasWorkload() && !c.HasNews() {
+	} else if !c.Stranger() && c.SumsUpWorkload() && !c.HasNews() {
 		rows = clientcard.OfWorkload(c, g.workloadWords(c))
 	}
 	if g.Plan.Gliding {
