@@ -113,8 +113,8 @@ func (g *painter) ringAnnotations(n *viewmodel.Node, ring query.Ring, hints []an
 	}
 	if alarm {
 		all = append(all, alarming(words, cmp.Or(short, words)))
-	} else if hasRoom := all == nil || hints == nil; words != "" && hasRoom {
-		return slices.Concat(all, hints, []annotation.Annotation{muted(words)}) // What comes last gives way first.
+	} else if words != "" && hints == nil { // Two muted labels in a row would read as one.
+		return append(all, muted(words))
 	}
 	return append(all, hints...)
 }
