@@ -37,7 +37,8 @@ func (w *writer) narrate(m Moment) {
 		texts = conditionsOfCommand(w.run.Trace, w.run.Journal[given-1], mark)
 	default:
 		// Without a mark, a condition sees only the answer to the latest request. An answer counts only if it follows the mark.
-		if e := w.run.Trace.Events[m.Event]; e.Kind == trace.Return && given > 0 && int(e.Cause) < w.run.Journal[given-1].Before {
+		e := w.run.Trace.Events[m.Event]
+		if e.Kind == trace.Return && (w.passOtherAnswers(m.Event) || given > 0 && int(e.Cause) < w.run.Journal[given-1].Before) {
 			w.reach(w.script.Cluster().Position())
 			w.do("mark " + mark)
 			isMarked = true
@@ -76,6 +77,21 @@ func (w *writer) narrate(m Moment) {
 	if m.Opens {
 		w.print("  skip")
 	}
+}
+
+// passOtherAnswers runs the cluster past the other answers that a client gets while it waits for one, and reports whether there
+// are any. A condition does not name the value that a request writes, so it could take one of them for the awaited answer.
+func (w *writer) passOtherAnswers(answer trace.EventID) bool {
+	events, cluster := w.run.Trace.Events, w.script.Cluster()
+	for id := answer - 1; id > events[answer].Cause; id-- {
+		if events[id].Kind == trace.Return && events[id].Node == events[answer].Node {
+			for more := true; more && cluster.Record().Len() <= int(id); {
+				more = cluster.StepTowards(w.run.End)
+			}
+			return true
+		}
+	}
+	return false
 }
 
 // standIn returns the node whose process a stop may name for lack of a better condition. The picture highlights that node
