@@ -299,7 +299,7 @@ func (n *Narrator) judgeOutages() map[*group][]cost {
 		g.disturbed, workload.isExplained = n.step.at, false
 		n.judgeAt(c.busyUntil)
 		switch {
-		case last.Over && last.Open > 0:
+		case last.Over && (last.Open > 0 || n.othersHang(series, last)):
 			// A steady client's lost requests stay open until they time out. The length is told now, and the count then.
 			if workload.toldEnd != last.To {
 				n.announceEndOfOutage(g, series, last)
@@ -468,7 +468,9 @@ func (n *Narrator) explainReferral(f *fact, g *group, workload *workloadState) {
 // of the election or the regained majority that ended the outage. If there is no such news, it announces the end
 // separately.
 func (n *Narrator) announceEndOfOutage(g *group, series *service.Series, ended service.Outage) {
-	price := cost{Cost: ended.Cost, series: series, over: true, isUncounted: ended.Open > 0 || !isAlone(series, ended, n.now())}
+	othersHang := n.othersHang(series, ended)
+	price := cost{Cost: ended.Cost, series: series, over: true}
+	price.isUncounted = ended.Open > 0 || othersHang || !isAlone(series, ended, n.now())
 	if price.isUncounted && (ended.Stops == 0 || n.clients.workloads[series].toldEnd == ended.To) {
 		return
 	}
@@ -486,6 +488,9 @@ func (n *Narrator) announceEndOfOutage(g *group, series *service.Series, ended s
 			return
 		}
 	}
+	if othersHang && ended.Open == 0 { // The sentence would be taken for the end of the whole outage.
+		return
+	}
 	workload := n.clients.workloads[series]
 	if !price.isUncounted {
 		workload.repeated.add(repetition{cause: workload.cause, cost: price, from: ended.From}, ended.To, n.news.calmSince)
@@ -498,6 +503,17 @@ func (n *Narrator) announceEndOfOutage(g *group, series *service.Series, ended s
 	// The same goes for a ring, whose client keeps coming back to a coordinator that is cut off.
 	recurs := ended.Failed == 0 || g.name.isKey()
 	n.announce(f, func() bool { return !g.lacksMajority && (recurs || !workload.troubled) && isRecent() })
+}
+
+// othersHang reports whether the client's requests of another kind to the same group are left over from an outage. Its reads
+// may all have succeeded, for example, while its writes are yet to fail.
+func (n *Narrator) othersHang(series *service.Series, ended service.Outage) bool {
+	return slices.ContainsFunc(n.clients.log.Series, func(other *service.Series) bool {
+		workload := n.clients.workloads[other]
+		hangs := func(open *call) bool { return open.workload == workload && open.isSlow && open.began < ended.To }
+		isAlike := other != series && other.Client == series.Client && n.cluster.groupOf(other) == n.cluster.groupOf(series)
+		return isAlike && slices.ContainsFunc(n.clients.calls, hangs)
+	})
 }
 
 // isAlone reports whether an outage is the only one of its disturbance. Otherwise its count would be taken for that of the
