@@ -224,7 +224,9 @@ func (w wording) replicasOf(server trace.NodeID, tablets []groupName) string {
 // timer returns a clause that follows "In 4 min 52 s".
 func (w wording) timer(t timer) string {
 	replicas := w.name(t.server) + "'s replicas"
-	if t.tablet.isTablet() {
+	if t.isFirst {
+		replicas = "the first of " + replicas
+	} else if t.tablet.isTablet() {
 		replicas = w.replicasOf(t.server, []groupName{t.tablet})
 	}
 	switch t.kind {

@@ -55,7 +55,11 @@ var promises = []promise{
 		func(f future, _ []string) bool {
 			return !f.comesTrue(func() bool { return f.firstEvent(f.said, "is copied") < never })
 		}},
-	{pattern(`Then Kudu gives up on NODES`),
+	{pattern(`Then Kudu replaces the first of NODES's replicas`), func(f future, w []string) bool {
+		named := slices.DeleteFunc(slices.Clone(f.cluster.groups), func(g *group) bool { return !g.hasVoter(f.trace.Lookup(w[1])) })
+		return len(named) > 1 && slices.ContainsFunc(named, func(g *group) bool { return f.happensOnTime(vocab.FetchLabel + g.name.tablet) })
+	}},
+	{pattern(`Then Kudu gives up on (?:the first of )?NODES`),
 		func(f future, w []string) bool { return f.happensOnTime(w[1] + vocab.ConsideredFailedNote) }},
 	{pattern(`Then NODES finishes copying`), func(f future, _ []string) bool { return f.happensOnTime("is copied") }},
 	{pattern(`Then NODES presumes (?:NODES|\d servers) dead`), func(f future, w []string) bool {

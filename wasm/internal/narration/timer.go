@@ -34,7 +34,9 @@ type timer struct {
 	alike  int          // how many servers are presumed dead at about that time
 	tablet groupName    // zero if the timer concerns all of the server's replicas
 	table  string       // the table whose locations a client forgets
-	again  bool         // whether the server has recently got other hints
+	// isFirst says that the same is to happen later to other replicas of the server.
+	isFirst bool
+	again   bool // whether the server has recently got other hints
 }
 
 func (t timer) outranks(other timer) bool {
@@ -79,6 +81,9 @@ func (n *Narrator) nextTimer() timer {
 	if next.kind != copyTimer && c.concernsAllReplicas(next, all) {
 		next.tablet = groupName{}
 	}
+	next.isFirst = next.tablet.isTablet() && slices.ContainsFunc(all, func(t timer) bool {
+		return t.kind == next.kind && t.server == next.server && t.tablet != next.tablet
+	})
 	return next
 }
 
