@@ -17,7 +17,10 @@ type absence struct {
 	isAway bool    // whether the member has been away, and has not caught up since
 	// target is the last entry that the leader had when the member first heard from it again. Its index is 0 until then.
 	target entryID
-	got    int // how many entries up to target the member has got since
+	got    int // how many entries up to target the member has got since, and had missed
+	// witnessed is the term of the first leader that was elected since the member's return, or 0. The member has missed none
+	// of that leader's entries.
+	witnessed uint32
 	// delivery is the message with the first of those entries.
 	delivery trace.EventID
 	// lastAppend is the leader's latest request to append. A member that reads several messages before it writes its log may
@@ -42,13 +45,22 @@ func (n *Narrator) noteAbsences(g *group) {
 func (n *Narrator) followReturns(id trace.EventID) {
 	e := &n.trace.Events[id]
 	switch e.Kind {
+	case trace.Elected:
+		g := n.cluster.group(e.Group)
+		for _, v := range g.voters {
+			if m := &g.members[v.node]; m.isAway && n.cluster.reaches(e.Node, v.node) {
+				m.witnessed = cmp.Or(m.witnessed, e.Term)
+			}
+		}
 	case trace.Append:
 		g := n.cluster.group(e.Group)
 		m := &g.members[e.Node]
 		m.last = entryID{group: e.Group, term: e.Term, index: e.Index}
 		m.isAway = m.isAway && !(m.leads() && g.elected == e.Node)
 		if m.isAway && e.Index <= m.target.index {
-			m.got, m.delivery = m.got+1, cmp.Or(m.delivery, m.lastAppend)
+			if m.witnessed == 0 || e.Term < m.witnessed {
+				m.got, m.delivery = m.got+1, cmp.Or(m.delivery, m.lastAppend)
+			}
 			n.noteCaughtUp(g, e.Node, id)
 		}
 	case trace.Receive:
@@ -84,8 +96,9 @@ func (n *Narrator) noteCaughtUp(g *group, node trace.NodeID, id trace.EventID) {
 	if e := &n.trace.Events[id]; e.Kind == trace.Receive && f.count == 0 {
 		f.message = e.Cause
 	}
+	sawElection := m.witnessed != 0
 	m.restart(false)
-	if f.count == 0 && g.name.isTablet() { // The tablet is healthy again, which says as much.
+	if f.count == 0 && (g.name.isTablet() || sawElection) { // The news of a healthy tablet or of a new leader says as much.
 		return
 	}
 	n.announce(f, func() bool { return g.elected == leader && g.members[leader].leads() && !m.isAway })
