@@ -24,7 +24,7 @@ func (w wording) trouble(t trouble) protocol.Trouble {
 	if len(labels) > 0 {
 		out.Repair = capitalized(strings.Join(labels, ", "))
 	}
-	const longestLabel = 32
+	const longestLabel = 28 // The button has room for two short lines.
 	if len(out.Repair) > longestLabel {
 		out.Repair = "Repair all that"
 	}
