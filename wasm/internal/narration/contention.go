@@ -24,6 +24,7 @@ func (n *Narrator) noteBallot(send trace.EventID) {
 	if own == nil || !isOfUser(own) || e.Term <= own.ballot {
 		return
 	}
+	isRetry := own.ballot != 0
 	own.ballot = e.Term
 	keyOf := func(open *call) string {
 		return label.ParseOperation(n.trace.Text(n.trace.Events[open.invoke].Text)).Object
@@ -37,7 +38,7 @@ func (n *Narrator) noteBallot(send trace.EventID) {
 			continue // A quorum has accepted its value, so no ballot can take that back.
 		}
 		f := fact{topic: topic{kind: request, request: own.invoke}, event: own.invoke}
-		f.outbids = outbidding{ballot: own.ballot, lower: rival.ballot, rival: rival.coordinator}
+		f.outbids = outbidding{ballot: own.ballot, lower: rival.ballot, rival: rival.coordinator, isRetry: isRetry}
 		n.announce(f, func() bool { return c.callOf(own.invoke) != nil })
 		n.news.headline = n.news.find(f.topic)
 		// The rival's sentence must no longer say that its ballot is the higher one.
@@ -51,11 +52,15 @@ func (n *Narrator) noteBallot(send trace.EventID) {
 type outbidding struct {
 	ballot, lower uint32
 	rival         trace.NodeID
+	isRetry       bool // whether the coordinator has tried a lower ballot for the request before
 }
 
 func (w wording) outbidding(o outbidding) string {
 	if o.rival == 0 {
 		return ""
+	}
+	if o.isRetry {
+		return fmt.Sprintf("The coordinator's next ballot, %d, is higher than %s's %d.", o.ballot, w.trace.Node(o.rival).Name, o.lower)
 	}
 	return fmt.Sprintf("Its ballot %d is higher than %s's %d.", o.ballot, w.trace.Node(o.rival).Name, o.lower)
 }

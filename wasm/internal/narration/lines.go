@@ -41,6 +41,10 @@ func compareGroups(a, b groupName) int {
 		cmp.Compare(len(a.key), len(b.key)), cmp.Compare(a.key, b.key))
 }
 
+func (s story) has(t topic) bool {
+	return slices.ContainsFunc(s, func(f *fact) bool { return f.topic == t })
+}
+
 func (s story) groups() (all []groupName) {
 	for _, f := range s {
 		all = appendNew(all, f.group)
@@ -189,8 +193,16 @@ func (w wording) layOut(b *bulletin) *layout {
 }
 
 // addOwnRequest adds the user's request while it is open, and its answer until that has been read. The picture follows that
-// request, so the first line does too.
-func (w wording) addOwnRequest(l *layout, b *bulletin) { w.addFact(l, b, b.ownRequest()) }
+// request, so the first line does too. But if an answer arrives just after a later action of the user's, it gives way to a
+// lost majority, or that action would seem to have done no harm.
+func (w wording) addOwnRequest(l *layout, b *bulletin) {
+	f := b.ownRequest()
+	isOvertaken := f != nil && f.request < b.move && b.move < f.event && w.trace.TimeOf(f.event) < w.trace.TimeOf(b.move)+lastingTime
+	if isOvertaken && len(b.troubles) > 0 && b.troubles[0].effect <= majorityLost {
+		w.addTrouble(l, b, b.troubles[0])
+	}
+	w.addFact(l, b, f)
+}
 
 func (b *bulletin) ownRequest() *fact {
 	if b.isHeld && b.headline.kind == request {

@@ -3,6 +3,7 @@ package narration
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
@@ -70,6 +71,7 @@ func (n *Narrator) Moments(alarms []check.Finding) (all []scenes.Moment) {
 	told = append(told, n.closingMoment(told, alarms)...)
 	n.keepKeys(told)
 	for i, m := range told {
+		m.Caption = strings.TrimSpace(m.Caption + " " + n.unexplained(m))
 		if isInTotal := m.isCost && i+1 < len(told) && told[i+1].about.kind == allWell; !isInTotal {
 			all = append(all, m.Moment)
 		}
@@ -79,7 +81,7 @@ func (n *Narrator) Moments(alarms []check.Finding) (all []scenes.Moment) {
 
 func (n *Narrator) headlineMoments(alarms []check.Finding) (all []moment) {
 	for _, o := range n.occasions {
-		if o.kind == rejoined && o.group.isTablet() { // The picture has neither the logs of a tablet nor their messages.
+		if !n.canBeDrawn(o) {
 			continue
 		}
 		m := n.momentOf(o, alarms)
@@ -95,17 +97,27 @@ func (n *Narrator) headlineMoments(alarms []check.Finding) (all []moment) {
 		switch {
 		case i < 0:
 			all = append(all, m)
-		case o.kind == hintsDelivered && n.trace.TimeOf(m.Event) < n.trace.TimeOf(all[i].Event)+second/2:
-			all[i].Caption = m.Caption
 		// A sentence grows as other tablets follow the first, and as the requests of an outage get their results.
 		case m.isCost && (o.kind != served || o.costs[0].occasions > 1), o.kind == allWell,
 			n.trace.TimeOf(m.Event) < n.trace.TimeOf(all[i].Event)+second/2:
+			all[i] = m
+		case o.kind == givenUp, o.kind == copying: // One tablet shows the steps of a repair, and a later stop has the result for all.
+		case o.kind.rank().comes == inItsTurn && o.topic != all[i].about.topic && o.story.has(all[i].about.topic):
 			all[i] = m
 		case !slices.ContainsFunc(all, func(old moment) bool { return old.move == m.move && old.about.topic == o.topic }):
 			all = append(all, m)
 		}
 	}
 	return all
+}
+
+// canBeDrawn reports whether a still picture can show what the sentence about an occasion says.
+func (n *Narrator) canBeDrawn(o occasion) bool {
+	if o.outbids.rival != 0 {
+		// A higher ballot only adds to the stop at which the client asks. A stop of its own would look like a second request.
+		return !o.outbids.isRetry && o.move == o.request && n.firstPromise(o) != trace.NoEvent
+	}
+	return o.kind != rejoined || !o.group.isTablet() // The picture has neither the logs of a tablet nor their messages.
 }
 
 // calmAfter returns the event for the stop that says that all is well. That is a little after the recovery, so that the
@@ -141,8 +153,8 @@ func (n *Narrator) momentOf(o occasion, alarms []check.Finding) moment {
 	if promise := n.firstPromise(o); promise != trace.NoEvent {
 		m.Event, m.Node, m.OfState = promise, n.trace.Events[promise].Peer, true
 	}
-	if o.kind == hintsDelivered { // The step deletes the hints, which the picture is to show.
-		m.Event = o.first - 1
+	if o.kind == hintsDelivered {
+		m.Node = o.replica
 	}
 	if m.isCost && o.kind != served {
 		m.Caption = w.cost(o.story.costs())

@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/coordination"
+	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/internal/text/prose"
 )
@@ -28,6 +29,8 @@ func (n *Narrator) noteGossip(id trace.EventID) {
 	case e.Peer == 0:
 	case strings.HasPrefix(text, coordination.CannotJoin):
 		n.cluster.nodes[e.Node].refusedFor = e.Peer
+	case strings.HasSuffix(text, markedDown) && n.cluster.hearsOf(e.Node, e.Peer) && !n.cluster.isErratic():
+		// The silence is over, and the next round of gossip will end this view. The news would look like a new fault.
 	case strings.HasSuffix(text, markedDown) && !peer.countedDown:
 		f.kind, peer.countedDown = countedDown, true
 		n.announce(f, func() bool { return peer.countedDown })
@@ -79,6 +82,9 @@ func (n *Narrator) noteHints(hints coordination.HintsDelivered, id trace.EventID
 	replica.hintRounds = appendNew(replica.hintRounds, round)
 	about := topic{kind: hintsDelivered, node: hints.Holder, replica: hints.Replica}
 	f := fact{topic: about, event: id, count: hints.Count, again: replica.gotHintsBefore(n.step.at)}
+	if answer := query.MessageOf(n.trace, id); answer != trace.NoEvent {
+		f.message = vocab.RequestOf(n.trace, answer)
+	}
 	n.announce(f, func() bool { return slices.Max(replica.hintRounds) == round })
 }
 

@@ -2,6 +2,7 @@ package narration
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/service"
 	"tabletop/engine/trace/vocab"
 )
 
@@ -66,7 +68,7 @@ func (w wording) points(s story) (all []string) {
 	id := func(node trace.NodeID) string { return w.trace.Node(node).ID }
 	// A whole tablet is drawn with its leader in front, which is wrong for a sentence about another of its replicas.
 	isOfReplicas := false
-	for _, subject := range w.subjects(s) {
+	for _, subject := range append(w.subjects(s), w.deliveries(s)...) {
 		switch phrase := `"` + subject.Phrase + `" `; subject.Kind {
 		case query.MessageSubject:
 			name, _, _ := strings.Cut(w.trace.Text(w.trace.Events[subject.Event].Text), " ")
@@ -97,6 +99,64 @@ func (w wording) points(s story) (all []string) {
 		}
 	}
 	return all[:min(len(all), mostPoints)]
+}
+
+// deliveries returns the messages that have brought a replica its hints, if the facts are about those.
+func (w wording) deliveries(s story) (all []query.Subject) {
+	for _, f := range s {
+		if f.kind == hintsDelivered && f.message != 0 {
+			all = append(all, query.Subject{Kind: query.MessageSubject, Node: f.node, Peer: f.replica, Event: f.message, Phrase: "gets"})
+		}
+	}
+	return all
+}
+
+// unexplained returns a sentence about what a stop's picture shows, and what would seem to contradict its caption, or "".
+func (n *Narrator) unexplained(m moment) string {
+	f, t := m.about, n.trace
+	isAnswer := f.kind == request && f.event != f.request && f.event == m.Event
+	isMasterBack := f.kind.isOfReturn() && !f.group.isTablet() && len(n.cluster.servers) > 0
+	if !isAnswer && !isMasterBack {
+		return ""
+	}
+	state := t.Cursor()
+	state.Seek(m.Event)
+	if isAnswer {
+		return n.laterValue(state, f.event)
+	}
+	var missed []trace.NodeID
+	for cell := range query.Cells(t, state.Node(f.node), trace.Memory, vocab.Server) {
+		server, isOld := t.Lookup(cell.Name), t.TimeOf(m.Event)-t.TimeOf(cell.Source) >= n.cluster.presumedDead
+		if isOld && cell.Text != vocab.KnownFromDisk && trace.Process(state.Node(server).Process.V) == trace.Running {
+			missed = append(missed, server)
+		}
+	}
+	if len(missed) == 0 || n.cluster.nodes[f.node].oddClock {
+		return ""
+	}
+	return "It presumes " + wording{trace: t}.names(slices.Sorted(slices.Values(missed))) + " dead until their next heartbeats arrive."
+}
+
+// laterValue says that the member which has answered a request already holds another value, or returns "". That is usual after
+// an outage, when many requests are served at once.
+func (n *Narrator) laterValue(state *trace.Cursor, answer trace.EventID) string {
+	t := state.Trace()
+	end := &t.Events[answer]
+	asked, told := label.OperationOf(t, end.Cause), t.Text(end.Text)
+	if asked.Verb == label.Put {
+		told = asked.Value
+	}
+	now := service.Instant{Event: answer, At: end.At}
+	hasFailed := slices.ContainsFunc(n.clients.log.Series, func(s *service.Series) bool {
+		return slices.ContainsFunc(s.Requests, func(r service.Request) bool { return r.End == answer && r.OutcomeAt(now) == service.Failed })
+	})
+	if end.Peer == 0 || hasFailed || asked.Verb != label.Put && asked.Verb != label.Get {
+		return ""
+	}
+	if held, found := query.Find(t, state.Node(end.Peer), trace.Memory, vocab.Value.Key(asked.Object)); found && held.Text != told {
+		return fmt.Sprintf("Another write has since set %s to %s.", asked.Object, held.Text)
+	}
+	return ""
 }
 
 func (w wording) pointsAtTablets(groups []groupName) (all []string) {

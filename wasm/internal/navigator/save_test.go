@@ -162,7 +162,6 @@ func (v viewer) missingSubjects() (missing []string) {
 		if words := dropped.FindStringSubmatch(stop.Caption); words != nil && m.Focus.Diagram == query.LogDiagram {
 			check(strings.Contains(picture, words[1]), "the dropped entry")
 		}
-		check(!strings.Contains(stop.Caption, " had kept ") || strings.Contains(picture, " hint"), "the hints")
 		check(!strings.Contains(stop.Caption, " no quorum ") || !slices.Contains(drawn, "a quorum"), "the lack of a quorum")
 		if words := key.FindStringSubmatch(stop.Caption); words != nil {
 			call := m.Cursor.Event()
@@ -186,6 +185,8 @@ func (v viewer) missingSubjects() (missing []string) {
 
 var (
 	missedEntries = regexp.MustCompile(`the (\d+) entries that it missed`)
+	storedValue   = regexp.MustCompile(`set (x) to (\w+), and it is stored`)
+	higherBallot  = regexp.MustCompile(`[Ii]ts (ballot \d+) is higher`)
 	countsAsDown  = regexp.MustCompile(`^(node\d) has stopped hearing`)
 )
 
@@ -204,6 +205,15 @@ func undrawnClaims(stop scenes.Stop, picture string, t *trace.Trace) (all []stri
 		if !strings.Contains(picture, words[1]+" counts it as down") && !strings.Contains(picture, words[1]+" thinks: down") {
 			all = append(all, "the belief")
 		}
+	}
+	if words := storedValue.FindStringSubmatch(stop.Caption); words != nil && !strings.Contains(picture, words[1]+" = "+words[2]+" is") {
+		all = append(all, "the client's own answer")
+	}
+	if words := higherBallot.FindStringSubmatch(stop.Caption); words != nil && !strings.Contains(picture, words[1]) {
+		all = append(all, "the ballot")
+	}
+	if strings.Contains(stop.Caption, " had kept ") && !strings.Contains(picture, "| hints") {
+		all = append(all, "the delivery of the hints")
 	}
 	isAnswer := func(s query.Subject) bool { return s.Kind == query.AnswerSubject }
 	if strings.Contains(stop.Caption, "was told of a timeout") && !slices.ContainsFunc(stop.Focus().Subjects, isAnswer) {
