@@ -1,7 +1,6 @@
 package hunt
 
 import (
-	"io"
 	"runtime"
 	"testing"
 
@@ -19,7 +18,7 @@ func TestAllRunsEachSeedOnce(t *testing.T) {
 		job := Job{From: 5, Seeds: seeds}
 		want, err := InProcess(sc, job, func(int) {})
 		require.NoError(t, err)
-		got, err := All(sc, job, io.Discard)
+		got, err := All(sc, job, nil)
 		require.NoError(t, err)
 		assert.EqualValues(t, seeds, got.Runs)
 		assert.Equal(t, want.AnomalySeeds, got.AnomalySeeds)
