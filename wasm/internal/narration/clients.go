@@ -484,6 +484,7 @@ func (n *Narrator) announceEndOfOutage(g *group, series *service.Series, ended s
 			isReplaced := func(c cost) bool { return c.series == series && c.isUncounted }
 			f.costs = append(slices.DeleteFunc(slices.Clone(f.costs), isReplaced), price)
 			holds := it.holds
+			n.clients.workloads[series].repeated = repetition{} // A count of later outages begins after this one.
 			n.announce(f, func() bool { return holds() && isRecent() })
 			return
 		}

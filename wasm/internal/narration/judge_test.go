@@ -20,6 +20,7 @@ import (
 // judge checks sentences against the state that the picture is drawn from. It sees only their text, and shares no code
 // with the narrator's model of the cluster.
 type judge struct {
+	answerShown trace.Time // when the first line last had the answer to a request of the user's
 	query.State
 	trace *trace.Trace
 	main  trace.GroupID
@@ -236,7 +237,9 @@ func (j *judge) claims() (all []claim) {
 		return every(items(w[1]), func(name string) bool { return !j.canCoordinate(j.trace.Lookup(name), "0") })
 	})
 	add(`One more lost`, func(_ []string, g id) bool { return j.hasWorking("2", g) })
-	add(`GROUPS \w+ healthy again`, func(_ []string, g id) bool { return j.hasWorking("3", g) })
+	add(`GROUPS \w+ healthy again`, func(_ []string, g id) bool {
+		return j.hasWorking("3", g) || j.hasWorking("4", g) // The replaced server may have come back.
+	})
 	add(`NODES cop(?:y|ies) GROUPS`, func(w []string, g id) bool {
 		return slices.ContainsFunc(j.LatestConfig(g).Members(), func(m vocab.Member) bool {
 			return slices.Contains(items(w[1]), m.Node) && j.is(m.Node, trace.Running)
@@ -417,6 +420,11 @@ func (j *judge) misplacedHeadline(shown told) (all []string) {
 		if !isOfHarm && (hasLasted || ofSuccess.MatchString(main.Text) && !isOfLastOutage) {
 			all = append(all, "the first line is not about the outage of "+name)
 		}
+	}
+	if strings.HasPrefix(main.Text, "Client asked") { // Other news does not age while the user's own answer is being read.
+		j.answerShown = now
+	} else {
+		happened = max(happened, j.answerShown)
 	}
 	if now-happened > recentTime+second && !isTrouble && !ofPresent.MatchString(main.Text) {
 		all = append(all, "the first line tells of an old event")

@@ -15,13 +15,13 @@ type news struct {
 	heldUntil trace.Time
 	// answerUntil is when the last answer to a user's request stops holding other news back. That news does not age before.
 	answerUntil trace.Time
-	// recovers says that there have been troubles since troubledSince, and that their end has not been the headline.
-	recovers      bool
-	troubledSince trace.Time
-	calmSince     trace.Time    // when the list of troubles last became empty
-	hasBegun      bool          // whether there has ever been a headline
-	move          trace.EventID // the first event of the user's last action
-	due           trace.Time    // when judge must run again, even if nothing in the cluster has changed
+	// recovers says that there have been troubles since wellSince, and that their end has not been the headline.
+	recovers  bool
+	wellSince trace.Time    // when the headline last said that all is well
+	calmSince trace.Time    // when the list of troubles last became empty
+	hasBegun  bool          // whether there has ever been a headline
+	move      trace.EventID // the first event of the user's last action
+	due       trace.Time    // when judge must run again, even if nothing in the cluster has changed
 	// marked lists the recurring news at which Step has stopped since the user's last action, so that it stops only
 	// once.
 	marked []topic
@@ -229,7 +229,7 @@ func (n *Narrator) chooseHeadline() {
 			w.headline = w.items[next]
 			n.holdHeadline()
 			if w.headline.kind == allWell { // What is left in the second line would otherwise take the headline again.
-				w.recovers = false
+				w.recovers, w.wellSince = false, n.step.at
 				w.drop(func(it *item) bool { return it.holds != nil && it != w.headline && !n.isOpenRequest(it.fact) })
 			}
 			turn = w.heldUntil

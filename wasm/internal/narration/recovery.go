@@ -15,9 +15,7 @@ import (
 // judgeRecovery announces that all is well, once the last trouble is over and every request that it held up has a result.
 func (n *Narrator) judgeRecovery(troubles []trouble) {
 	w := &n.news
-	if len(troubles) > 0 && !w.recovers {
-		w.recovers, w.troubledSince = true, n.step.at
-	}
+	w.recovers = w.recovers || len(troubles) > 0
 	if len(troubles) == 0 && len(n.bulletinAt(n.step.last).troubles) > 0 {
 		w.calmSince = n.step.at
 	}
@@ -33,7 +31,7 @@ func (n *Narrator) judgeRecovery(troubles []trouble) {
 		w.recovers = true
 		w.drop(func(other *item) bool { return other == it })
 	case n.isScripted() || n.options.OutcomesOnly:
-		w.recovers = false
+		w.recovers, w.wellSince = false, n.step.at
 	case it == nil:
 		n.announce(n.total(), always)
 	}
@@ -49,9 +47,9 @@ func (n *Narrator) isSettled() bool {
 		!slices.ContainsFunc(n.clients.calls, hangs) && n.nextTimer().kind == noTimer
 }
 
-// total returns the fact that all is well. If the last troubles have cost anything, it has what the requests have suffered in
+// total returns the fact that all is well. If requests have suffered since that was last said, it has their costs in
 // the whole run, because the timeline beside the sentence shows the whole run too.
-func (n *Narrator) total() fact { return totalOf(&n.clients.log, n.news.troubledSince, n.now()) }
+func (n *Narrator) total() fact { return totalOf(&n.clients.log, n.news.wellSince, n.now()) }
 
 // totalOf returns a fact with the costs of the whole run, or with none if no workload has suffered since a time.
 func totalOf(log *service.Log, since trace.Time, now service.Instant) fact {
