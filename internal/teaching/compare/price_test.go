@@ -51,6 +51,7 @@ func effectOnBadRuns(original, changed int) effect {
 func claims() map[string][]effect {
 	return map[string][]effect{
 		"keeping-copies ask-majority":            {lower},
+		"etcd-add-member learner":                {lower},
 		"raft-partition check-quorum":            {same, lower},
 		"kudu-3266 retry":                        {same},
 		"kudu-3266 read-index":                   {lower, higher},

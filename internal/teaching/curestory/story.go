@@ -52,8 +52,8 @@ func New(original, changed *scenes.Run) Story {
 	return s
 }
 
-// addEnding adds the later stops that were written for the change alone, if all of them fit. A cure that takes several commands
-// is then played to its end.
+// addEnding adds the later stops that were written for the change alone, if they have further requests and all of them
+// fit. A cure that takes several commands is then played to its end.
 func (s *Story) addEnding(original *scenes.Run) {
 	var ending []int
 	for _, position := range s.Run.Path() {
@@ -63,7 +63,10 @@ func (s *Story) addEnding(original *scenes.Run) {
 			ending = append(ending, position)
 		}
 	}
-	if len(s.Stops)+len(ending) <= MostStops {
+	isFurther := func(o trace.Operation) bool {
+		return o.Invoke > eventOf(s.Run, s.answered) && o.Invoke < eventOf(s.Run, ending[len(ending)-1])
+	}
+	if len(ending) > 0 && len(s.Stops)+len(ending) <= MostStops && slices.ContainsFunc(trace.Operations(s.Run.Trace), isFurther) {
 		s.Stops = append(s.Stops, ending...)
 	}
 }

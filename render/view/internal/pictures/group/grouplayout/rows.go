@@ -227,7 +227,7 @@ func (p *Plan) withValues(s Spot) Spot {
 		s.Panel.Max.Y -= below + 2
 	case s.Band.Max.Y-s.Panel.Min.Y >= 2*below: // The values then take the card's padding too.
 		s.Values = between(s.Panel.Min.X, s.Band.Max.Y-below, s.Panel.Max.X, s.Band.Max.Y-2)
-		s.Panel.Min.Y, s.Panel.Max.Y = s.Panel.Min.Y-2, s.Values.Min.Y
+		s.Panel.Min.Y, s.Panel.Max.Y = max(s.Panel.Min.Y-2, s.Values.Min.Y-below-4), s.Values.Min.Y
 	}
 	return s
 }

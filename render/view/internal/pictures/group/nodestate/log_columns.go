@@ -104,8 +104,10 @@ func (p *Painter) fitting(all []column, logs []query.Log, room draw.Point) []col
 			first, last = entries[0].first, entries[len(entries)-1].last
 		}
 		fit := slices.Concat(p.ranges(1, first-1, logs), entries, p.ranges(last+1, end, logs))
+		// Beside more than two ranges, too little would be left of an entry. It then stays only if the stop points at it.
+		maySqueeze := len(entries) == 1 && (entries[0].isSubject || len(fit) <= 3)
 		switch {
-		case p.flow(fit, room), len(entries) == 1 && p.squeeze(fit, room):
+		case p.flow(fit, room), maySqueeze && p.squeeze(fit, room):
 			return fit
 		case len(entries) == 0: // The ranges alone are too wide, so they share the line equally.
 			for i := range fit {

@@ -22,6 +22,8 @@ type Payload struct {
 	// Slot is the part of the receiver's drawn state, such as a position in its log, into which the label moves when
 	// the message arrives. It is zero if the message changes nothing that is drawn.
 	Slot canvas.Slot
+	// Narrow has the lines to draw if there is no room for those of the message. It is nil if there is no narrower form.
+	Narrow []part.Value
 }
 
 // Content is what a message's label shows. That is a log entry, a written value, or text that may be followed by a
@@ -55,6 +57,8 @@ func (c Content) Payload(room float32) Payload {
 			label.Lines[len(label.Lines)-1].Words = "and " + trace.Counted(len(c.values)-mostValues+1, "more key")
 		}
 		label.Tone = part.Accent
+		values := label.Lines[len(label.Lines)-min(len(c.values), mostValues):]
+		return Payload{Message: label, Slot: c.slot, Narrow: append([]part.Value{{Words: vocab.Snapshot.String()}}, values...)}
 	case c.value != "":
 		value := depict.Proposed(c.value)
 		label = part.Message{Lines: part.Words(c.Words+" "+value.Words, room), Tone: value.Tone}

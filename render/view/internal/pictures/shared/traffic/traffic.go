@@ -164,6 +164,10 @@ func (t *Painter) drawLabel(trip *route.Trip, number int) bool {
 		return true
 	}
 	box, found := t.place(trip, carried, isLost && !endsAtNode)
+	if !found && carried.Narrow != nil {
+		carried.Lines = carried.Narrow
+		box, found = t.place(trip, carried, isLost && !endsAtNode)
+	}
 	if !found || t.coversState(box) && !t.Board.About(trip.Subject()) {
 		return false
 	}
