@@ -695,6 +695,7 @@ export interface Link {
   scene: string;
   file: string;
   fresh: boolean;
+  long: boolean;
   problems: string[];
 }
 

@@ -199,3 +199,14 @@ func FuzzIntent(f *testing.F) {
 		n.View()
 	})
 }
+
+func TestALinkSaysWhetherItTakesLongToOpen(t *testing.T) {
+	for address, isLong := range map[string]bool{
+		"#scene=kudu-live&at=600s":                     true,
+		"#scene=kudu-live&do=9s crash ts-1&until=600s": true,
+		"#scene=kudu-live&do=9s crash ts-1&until=20s":  false,
+		"#scene=kudu-3266&at=8":                        false,
+	} {
+		assert.Equal(t, isLong, Link(address).Long, address)
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/engine/trace"
 	"tabletop/internal/teaching/compare"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/activity"
@@ -13,6 +14,7 @@ import (
 	"tabletop/wasm/internal/incident"
 	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/lesson"
+	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/place"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
@@ -28,7 +30,13 @@ import (
 func Link(fragment string) protocol.Link {
 	p, problems := place.Parse(fragment)
 	isPlaced := p.Seek != nil || p.Screen != screen.Screen{} || p.Choice.Part > 0 && p.Open.Scene == ""
-	return protocol.Link{Scene: p.Open.Scene, File: p.Open.File, Fresh: !isPlaced && !p.Open.HasActions(), Problems: problems}
+	const longRun = 180_000_000
+	_, _, present, _ := live.ParseLink(p.Open.From, p.Open.Do, p.Open.Until) // Opening the link reports an error.
+	at, _ := p.Seek.(intent.Instant)
+	return protocol.Link{
+		Scene: p.Open.Scene, File: p.Open.File, Fresh: !isPlaced && !p.Open.HasActions(),
+		Long: p.Open.Scene != "" && max(present.At, trace.Time(at)) >= longRun, Problems: problems,
+	}
 }
 
 // Place returns where the user is. As text it is the page's address.

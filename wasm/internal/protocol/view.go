@@ -210,7 +210,9 @@ type Link struct {
 	Scene string `json:"scene"`
 	File  string `json:"file"`
 	// Fresh says that the address names no screen, position or action.
-	Fresh    bool     `json:"fresh"`
+	Fresh bool `json:"fresh"`
+	// Long says that minutes of a run must be simulated again, which can take seconds.
+	Long     bool     `json:"long"`
 	Problems []string `json:"problems"`
 }
 

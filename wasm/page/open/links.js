@@ -2,7 +2,7 @@
 
 import { sceneLink } from "../lesson/ending.js";
 import { takeNotice, writeAddress } from "../lib/address.js";
-import { el } from "../lib/dom.js";
+import { el, element, fill } from "../lib/dom.js";
 import { currentLayout, lowWindow } from "../lib/look.js";
 
 /** @import { Front } from "../course/front.js" */
@@ -83,6 +83,7 @@ export class Links {
       if (simulator.lesson && /** @type {Failure} */ (error).cancelled) return;
       problems.push(messageOf(error));
     }
+    if (link.long && simulator.lesson && !(await announceLongRun())) return;
     const lost = !open.files && !this.recalled(link, problems);
     const opens = (/** @type {Intent} */ intent) => {
       try {
@@ -168,4 +169,17 @@ export class Links {
     this.addressBar.hash = undefined;
     return this.follow();
   }
+}
+
+/**
+ * Covers the open run with a notice, because the simulator blocks the page while it repeats a long run. It resolves
+ * to false if the user has followed another link meanwhile.
+ */
+async function announceLongRun() {
+  const notice = element("opening"), { hash } = location, timeToPaintMs = 50;
+  fill(notice, el("p", {}, "Repeating the run up to this instant…"), el("progress", { "aria-label": "Loading" }));
+  notice.hidden = false;
+  await new Promise((resolve) => setTimeout(resolve, timeToPaintMs));
+  notice.hidden = true; // The browser paints that only when the run is open.
+  return location.hash === hash;
 }
