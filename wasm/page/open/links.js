@@ -2,7 +2,8 @@
 
 import { sceneLink } from "../lesson/ending.js";
 import { takeNotice, writeAddress } from "../lib/address.js";
-import { el, element, fill } from "../lib/dom.js";
+import { el, fill } from "../lib/dom.js";
+import { element } from "../lib/controls.js";
 import { currentLayout, lowWindow } from "../lib/look.js";
 
 /** @import { Front } from "../course/front.js" */
