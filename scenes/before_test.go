@@ -14,7 +14,8 @@ import (
 
 // What was shown before a fault by hand stays as it was: a crash or a pause at a stop changes nothing of it nor of those before.
 func TestFaultLeavesWhatCameBefore(t *testing.T) {
-	late := map[string]int{"kudu-1374": 3, "first-start": 1} // left: the script looks at these only some time after they came true
+	// The script looks at these stops only at the end of a wait, so a fault after their last event still comes before them.
+	late := map[string]int{"kudu-1374": 3, "first-start": 1, "kudu-1353-stuck-alter": 5, "kudu-3266-test": 9}
 	for _, s := range Catalogue() {
 		if s.Kind == Recorded || s.Sandbox || s.IsDrill() {
 			continue
