@@ -52,16 +52,19 @@ func New(original, changed *scenes.Run) Story {
 	return s
 }
 
-// addEnding adds the later stops that were written for the change alone, if they have further requests and all of them
+// addEnding adds the next stops that were written for the change alone, if they have further requests and all of them
 // fit. A cure that takes several commands is then played to its end.
 func (s *Story) addEnding(original *scenes.Run) {
 	var ending []int
 	for _, position := range s.Run.Path() {
 		stop := s.Run.Stops[position-1]
 		isShared := slices.ContainsFunc(original.Stops, func(other scenes.Stop) bool { return other.Line == stop.Line })
-		if position > s.Stops[len(s.Stops)-1] && stop.Occurred && !isShared {
-			ending = append(ending, position)
+		if position <= s.Stops[len(s.Stops)-1] {
+			continue
+		} else if isShared || !stop.Occurred {
+			break
 		}
+		ending = append(ending, position)
 	}
 	isFurther := func(o trace.Operation) bool {
 		return o.Invoke > eventOf(s.Run, s.answered) && o.Invoke < eventOf(s.Run, ending[len(ending)-1])
