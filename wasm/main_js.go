@@ -88,6 +88,7 @@ func (p *page) object() js.Value {
 	}
 	p.addQueries(object)
 	set("call", func(args []js.Value) any { return p.call(args[0].String()) })
+	p.addSlowCalls(set)
 	set("tick", func([]js.Value) any { return p.tick() })
 	// The arguments are those of picture.resize, the height of the audience's screen or 0, and the boxes of stage and lanes.
 	set("resize", func(args []js.Value) any {
@@ -301,6 +302,35 @@ func (p *page) call(text string) (answer string) {
 	}()
 	allowForFile(len(text))
 	reply := p.navigator.Ask([]byte(text))
+	p.showIntent()
+	return workerproto.Encode(reply)
+}
+
+// addSlowCalls adds the functions with which the page has an intent carried out a little at a time.
+func (p *page) addSlowCalls(set func(name string, call func(args []js.Value) any)) {
+	set("callSlowly", func(args []js.Value) any {
+		p.navigator.AskSlowly([]byte(args[0].String()))
+		return nil
+	})
+	set("goOn", func([]js.Value) any { return p.goOn() })
+	set("giveUp", func([]js.Value) any {
+		p.navigator.GiveUp()
+		return nil
+	})
+}
+
+// goOn works on the intent of callSlowly for a moment. The answer is a protocol.Underway.
+func (p *page) goOn() string {
+	defer p.recover()
+	progress := p.navigator.GoOn(slice(50_000))
+	if progress.Reply != nil {
+		p.showIntent()
+	}
+	return workerproto.Encode(progress)
+}
+
+// showIntent brings the picture up to date after an intent.
+func (p *page) showIntent() {
 	if palette := p.navigator.Palette; palette != p.palette {
 		p.palette = palette
 		p.picture.paintWith(palette)
@@ -308,7 +338,6 @@ func (p *page) call(text string) (answer string) {
 	if !p.navigator.KeptPicture() {
 		p.wake()
 	}
-	return workerproto.Encode(reply)
 }
 
 // wake tells the page that the stage must be drawn again. The page decides when.

@@ -695,7 +695,7 @@ export interface Link {
   scene: string;
   file: string;
   fresh: boolean;
-  long: boolean;
+  long_run_us: number;
   problems: string[];
 }
 
@@ -965,6 +965,7 @@ export interface Reference {
 
 export interface Reply {
   error?: string;
+  cancelled?: boolean;
   notice?: string;
   exit?: string;
   follow?: string;
@@ -1273,6 +1274,11 @@ export interface Turn {
   drag: boolean;
   command: string;
   hinted: boolean;
+}
+
+export interface Underway {
+  reached_us: number;
+  reply: Reply | null;
 }
 
 export interface Variant {

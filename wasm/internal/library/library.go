@@ -15,12 +15,15 @@ import (
 	"tabletop/internal/text/spelling"
 	"tabletop/internal/workerproto"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
 )
 
 // Library holds what can be opened: scenes, and the logs that the worker has read.
 type Library struct {
+	Slicer *live.Slicer // is given to every run that RunScript returns
+
 	catalogue []entry
 	received  map[int]*runs.Capture
 	imports   int                      // how many imports have been received
@@ -182,6 +185,7 @@ func (l *Library) RunScript(sc *scenes.Scene, o scenes.Options) (*runs.Scripted,
 		if err != nil {
 			return nil, err
 		}
+		run.Slicer = l.Slicer
 		l.lastRun, l.lastOptions = run, o
 	}
 	return l.lastRun, nil

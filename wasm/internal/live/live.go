@@ -28,6 +28,7 @@ type Run struct {
 	Journal []scenes.Action
 	Refused []string // commands of the journal that this replay could not carry out, each with its reason
 	Solved  *Solved  // nil until the goal of a challenge is reached
+	Slicer  *Slicer  // may suspend or end a long stretch of the run; nil for none
 
 	goal     *scenes.Goal
 	statuses []AttemptStatus
@@ -130,7 +131,7 @@ func (r *Run) Reach(p engine.Position) { r.Until(p, func() bool { return false }
 func (r *Run) Until(p engine.Position, done func() bool) {
 	p.At = min(p.At, MaxTime)
 	r.catchRaftPanic(func() {
-		for r.Stopped() == nil && !done() && r.cluster.StepTowards(p) {
+		for r.Stopped() == nil && !done() && r.Slicer.goesOn(r.cluster.Now()) && r.cluster.StepTowards(p) {
 			r.observe(false)
 		}
 	})

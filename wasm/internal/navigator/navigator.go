@@ -3,6 +3,7 @@ package navigator
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 
 	"tabletop/assets"
@@ -13,6 +14,7 @@ import (
 	"tabletop/wasm/internal/cure"
 	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/library"
+	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/place"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
@@ -40,6 +42,7 @@ type Navigator struct {
 	lastStop      *protocol.LastStop
 
 	reply       protocol.Reply // the reply to the intent that is being carried out
+	slowReply   protocol.Reply // the reply to the last intent of AskSlowly
 	err         string         // the error of the last intent
 	keptPicture bool
 }
@@ -49,6 +52,7 @@ func New() *Navigator {
 	n := &Navigator{Palette: assets.Dark(), sandboxes: map[sandboxKey]place.Place{}}
 	n.Page = activity.Page{Counter: seedcache.Counter{}, Prepared: runs.Prepared{}, Fixes: map[string][]string{}}
 	n.Page.Library, n.Page.Room.Size = library.New(), draw.Point{X: 860, Y: 568}
+	n.Page.Library.Slicer = new(live.Slicer)
 	n.talk = talk.Talk{Layout: &n.Page.Layout, Left: map[int]place.Place{}}
 	n.stage.Part.Talk = &n.talk
 	return n
@@ -71,6 +75,7 @@ func (n *Navigator) Ask(source []byte) protocol.Reply {
 		n.showCounts()
 		return protocol.Reply{}
 	}
+	n.GiveUp()
 	// Any intent ends a drag of the race's handle. Hovering over a word keeps the pictures that were prepared for the next.
 	if _, onlyPoints := r.Intent.(intent.Point); n.hand.IsHeld() {
 		n.show(n.hand.Release(n.current), false)
@@ -89,11 +94,14 @@ func (n *Navigator) do(r intent.Request) {
 		restoreRun = n.Session().Checkpoint()
 	}
 	next, err := n.dispatch(r)
+	if was.Library.Slicer.IsGivenUp() {
+		err = errGivenUp
+	}
 	if err != nil {
 		n.Page.Library, n.Page.Layout, n.talk, n.beforeDetails = was.Library, was.Layout, wasTalk, beforeDetails
 		restoreRun()
 		n.show(n.current, true)
-		n.reply = protocol.Reply{Error: err.Error()}
+		n.reply = protocol.Reply{Error: err.Error(), Cancelled: errors.Is(err, errGivenUp)}
 		return
 	}
 	if n.beforeDetails == beforeDetails && r.Effect != intent.KeepsScreen {
@@ -284,7 +292,9 @@ func (n *Navigator) Arrange(size draw.Point, lanes draw.Rect, leastLabel float32
 }
 
 // Tick lets time pass and reports whether the picture changed; now is the wall clock in microseconds.
-func (n *Navigator) Tick(now int64) bool { return n.current != nil && n.Session().Transport.Tick(now) }
+func (n *Navigator) Tick(now int64) bool {
+	return n.current != nil && !n.Page.Library.Slicer.IsBusy() && n.Session().Transport.Tick(now)
+}
 
 // Draw appends the stage and the lanes to a display list.
 func (n *Navigator) Draw(l *draw.List) {

@@ -207,6 +207,6 @@ func TestALinkSaysWhetherItTakesLongToOpen(t *testing.T) {
 		"#scene=kudu-live&do=9s crash ts-1&until=20s":  false,
 		"#scene=kudu-3266&at=8":                        false,
 	} {
-		assert.Equal(t, isLong, Link(address).Long, address)
+		assert.Equal(t, isLong, Link(address).LongRunUs > 0, address)
 	}
 }

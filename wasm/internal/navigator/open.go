@@ -30,13 +30,14 @@ import (
 func Link(fragment string) protocol.Link {
 	p, problems := place.Parse(fragment)
 	isPlaced := p.Seek != nil || p.Screen != screen.Screen{} || p.Choice.Part > 0 && p.Open.Scene == ""
-	const longRun = 180_000_000
+	const longRun = 120_000_000
 	_, _, present, _ := live.ParseLink(p.Open.From, p.Open.Do, p.Open.Until) // Opening the link reports an error.
 	at, _ := p.Seek.(intent.Instant)
-	return protocol.Link{
-		Scene: p.Open.Scene, File: p.Open.File, Fresh: !isPlaced && !p.Open.HasActions(),
-		Long: p.Open.Scene != "" && max(present.At, trace.Time(at)) >= longRun, Problems: problems,
+	link := protocol.Link{Scene: p.Open.Scene, File: p.Open.File, Fresh: !isPlaced && !p.Open.HasActions(), Problems: problems}
+	if end := max(present.At, trace.Time(at)); p.Open.Scene != "" && end >= longRun {
+		link.LongRunUs = min(end, live.MaxTime)
 	}
+	return link
 }
 
 // Place returns where the user is. As text it is the page's address.

@@ -87,7 +87,7 @@ func TestThePagesTypesAreCurrent(t *testing.T) {
 	d["Intent"] = d.intents()
 	for _, v := range []any{protocol.State{}, protocol.Lesson{}, protocol.Target{}, protocol.Action{}, protocol.Completion{},
 		protocol.Inspection{}, protocol.DiagramChoice{}, protocol.LegendEntry{}, protocol.CatalogueEntry{}, protocol.Census{},
-		protocol.Shortcut{}, protocol.SettingChange{}, protocol.View{}, protocol.Hand{}, protocol.Link{}, protocol.Reply{},
+		protocol.Shortcut{}, protocol.SettingChange{}, protocol.View{}, protocol.Hand{}, protocol.Underway{}, protocol.Link{}, protocol.Reply{},
 		protocol.CourseResults{}, operator.Output{}, scenes.Term{}, scenes.HuntReport{}, workerproto.SearchChoices{}, workerproto.SearchResult{}} {
 		d.typeOf(reflect.TypeOf(v))
 	}

@@ -211,17 +211,24 @@ type Link struct {
 	File  string `json:"file"`
 	// Fresh says that the address names no screen, position or action.
 	Fresh bool `json:"fresh"`
-	// Long says that minutes of a run must be simulated again, which can take seconds.
-	Long     bool     `json:"long"`
-	Problems []string `json:"problems"`
+	// LongRunUs is how far a run must be simulated again, if that can take seconds. Otherwise it is 0.
+	LongRunUs trace.Time `json:"long_run_us"`
+	Problems  []string   `json:"problems"`
+}
+
+// Underway says how far an intent is that is carried out a little at a time.
+type Underway struct {
+	ReachedUs trace.Time `json:"reached_us"`
+	Reply     *Reply     `json:"reply"` // nil until the intent is over
 }
 
 // Reply is the result of an intent.
 type Reply struct {
-	Error  string `json:"error,omitempty"`
-	Notice string `json:"notice,omitempty"`
-	Exit   Exit   `json:"exit,omitempty"`
-	Follow string `json:"follow,omitempty"` // an address that the page must open itself, because it needs files
+	Error     string `json:"error,omitempty"`
+	Cancelled bool   `json:"cancelled,omitempty"` // whether the error is only that the user has cancelled the intent
+	Notice    string `json:"notice,omitempty"`
+	Exit      Exit   `json:"exit,omitempty"`
+	Follow    string `json:"follow,omitempty"` // an address that the page must open itself, because it needs files
 	// Unplaced has the user's edits of the stops that are gone since logs were added.
 	Unplaced []Edit `json:"unplaced,omitempty"`
 }

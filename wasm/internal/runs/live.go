@@ -50,6 +50,7 @@ func (b *LiveBranch) replay(journal []scenes.Action) *live.Run {
 	if err != nil {
 		panic("runs: " + err.Error()) // This cannot happen: the script ran with the same configuration.
 	}
+	run.Slicer = b.script.Slicer
 	return run
 }
 

@@ -10,7 +10,10 @@ import (
 )
 
 // Scripted is a scene's script, with any commands given by hand, computed to its end before it is shown.
-type Scripted struct{ Content }
+type Scripted struct {
+	Content
+	Slicer *live.Slicer // for the live runs that continue the script; nil for none
+}
 
 // RunScript runs a scene to its end.
 func RunScript(sc *scenes.Scene, o scenes.Options) (*Scripted, error) {

@@ -3,11 +3,11 @@
 import { sceneLink } from "../lesson/ending.js";
 import { takeNotice, writeAddress } from "../lib/address.js";
 import { el, fill } from "../lib/dom.js";
-import { element } from "../lib/controls.js";
+import { button, element } from "../lib/controls.js";
 import { currentLayout, lowWindow } from "../lib/look.js";
 
 /** @import { Front } from "../course/front.js" */
-/** @import { Intent, Link } from "../protocol.js" */
+/** @import { Intent, Link, Reply } from "../protocol.js" */
 /** @import { Archive } from "../runtime/archive.js" */
 /** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Toast } from "../shell/toast.js" */
@@ -84,19 +84,26 @@ export class Links {
       if (simulator.lesson && /** @type {Failure} */ (error).cancelled) return;
       problems.push(messageOf(error));
     }
-    if (link.long && simulator.lesson && !(await announceLongRun())) return;
     const lost = !open.files && !this.recalled(link, problems);
+    let wasCancelled = false;
+    const report = (/** @type {unknown} */ error) => {
+      wasCancelled = !!(/** @type {Failure} */ (error).cancelled);
+      if (!problems.includes(messageOf(error))) problems.push(messageOf(error));
+      return false;
+    };
+    const accept = (/** @type {Reply} */ { notice }) => {
+      if (notice) problems.push(notice);
+      return true;
+    };
     const opens = (/** @type {Intent} */ intent) => {
       try {
-        const { notice } = simulator.call(intent);
-        if (notice) problems.push(notice);
-        return true;
+        return accept(simulator.call(intent));
       } catch (error) {
-        if (!problems.includes(messageOf(error))) problems.push(messageOf(error));
-        return false;
+        return report(error);
       }
     };
-    const isOpen = !lost && opens(open);
+    const isOpen = !lost && (link.long_run_us ? await this.openSlowly(open, link.long_run_us).then(accept, report) : opens(open));
+    if (wasCancelled && simulator.lesson) return;
     // The page must not stay empty. If a find is gone, it opens the sandbox, where the user can search again.
     const fellBack = !isOpen && !simulator.lesson && opens({ type: "open", scene: lost ? "kudu-live" : "" }) && !lost && !!scene;
     // The default scene could be taken for the one that was asked for, so the front page covers it.
@@ -108,6 +115,22 @@ export class Links {
     if (simulator.problem) this.toast.alert(fellBack ? this.withLinks(simulator.problem) : simulator.problem);
     const notice = takeNotice();
     if (notice) this.toast.say(notice, undefined);
+  }
+
+  /**
+   * Opens a link that repeats a long run, behind a notice with its progress and a Cancel button.
+   * @param {Intent} intent
+   * @param {number} end_us
+   */
+  async openSlowly(intent, end_us) {
+    const notice = element("opening"), bar = el("progress", { max: end_us, value: 0, "aria-label": "Run repeated" });
+    fill(notice, el("p", {}, "Repeating the run up to this instant…"), bar, button("Cancel", () => this.simulator.giveUp()));
+    notice.hidden = false;
+    try {
+      return await this.simulator.callSlowly(intent, (reached_us) => (bar.value = reached_us));
+    } finally {
+      if (bar.isConnected) notice.hidden = true; // Otherwise a later link is using the notice.
+    }
   }
 
   /**
@@ -170,17 +193,4 @@ export class Links {
     this.addressBar.hash = undefined;
     return this.follow();
   }
-}
-
-/**
- * Covers the open run with a notice, because the simulator blocks the page while it repeats a long run. It resolves
- * to false if the user has followed another link meanwhile.
- */
-async function announceLongRun() {
-  const notice = element("opening"), { hash } = location, timeToPaintMs = 50;
-  fill(notice, el("p", {}, "Repeating the run up to this instant…"), el("progress", { "aria-label": "Loading" }));
-  notice.hidden = false;
-  await new Promise((resolve) => setTimeout(resolve, timeToPaintMs));
-  notice.hidden = true; // The browser paints that only when the run is open.
-  return location.hash === hash;
 }

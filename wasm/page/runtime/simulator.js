@@ -34,6 +34,8 @@ export class Simulator {
   catalogue = [];
   /** @type {string | undefined} The error from opening the address, kept until the user's next action. */
   problem;
+  /** @type {Intent | undefined} */
+  slowIntent;
   stopped = false; // Whether the Go program has ended.
 
   /**
@@ -52,10 +54,40 @@ export class Simulator {
    * @returns {Reply}
    */
   call(intent) {
-    const answer = JSON.parse(this.go.call(JSON.stringify(intent)));
-    if (answer.error) throw new Error(answer.error);
-    if (intent) this.onIntent(intent, answer);
-    return answer;
+    return this.accept(intent, JSON.parse(this.go.call(JSON.stringify(intent))));
+  }
+
+  /**
+   * Like call, but lets the page paint and react meanwhile. It is cancelled by giveUp, and by any other intent of the user's.
+   * @param {Intent} intent
+   * @param {(reached_us: number) => void} progress
+   * @returns {Promise<Reply>}
+   */
+  async callSlowly(intent, progress) {
+    this.slowIntent = intent;
+    this.go.callSlowly(JSON.stringify(intent));
+    while (this.slowIntent === intent) {
+      /** @type {import("../protocol.js").Underway} */
+      const { reached_us, reply } = JSON.parse(this.go.goOn());
+      if (reply) return this.accept(intent, reply);
+      progress(reached_us);
+      await new Promise((resolve) => setTimeout(resolve));
+    }
+    throw Object.assign(new Error("cancelled"), { cancelled: true });
+  }
+
+  giveUp() {
+    this.go.giveUp();
+  }
+
+  /**
+   * @param {Intent | null} intent
+   * @param {Reply} reply
+   */
+  accept(intent, reply) {
+    if (reply.error) throw Object.assign(new Error(reply.error), { cancelled: reply.cancelled });
+    if (intent) this.onIntent(intent, reply);
+    return reply;
   }
 
   /**

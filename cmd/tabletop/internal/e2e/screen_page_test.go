@@ -141,3 +141,22 @@ func TestARecordedLessonSaysThatItLoads(t *testing.T) {
 	p.shows("kudu-3266-log")
 	p.holds(`document.querySelector("#opening").hidden && document.querySelector("#alert").hidden`)
 }
+
+func TestALinkToALongRunShowsProgressAndCanBeCancelled(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=alter-delete-through-failover&at=2", 1280, 720)
+	// The page continues after each slice of the run from a timer without a delay, so this holds it after the first.
+	p.run(execute(`var set = setTimeout, held = [];
+		globalThis.setTimeout = (call, ...delay) => (delay.length ? set(call, ...delay) : held.push(call));
+		location.hash = "#scene=kudu-live&at=600s"`))
+	p.sees("#opening", "Repeating the run")
+	p.until(`document.querySelector("#opening progress").position > 0`)
+	p.shot("long-link")
+	p.run(execute(`document.querySelector("#opening button").click(); globalThis.setTimeout = set; held.forEach((call) => call())`))
+	p.until(`document.querySelector("#opening").hidden && location.hash.startsWith("#scene=alter-delete-through-failover")`)
+	p.holds(`document.querySelector("#alert").hidden`)
+
+	p.run(execute(`location.hash = "#scene=sandbox-etcd&at=130s"`))
+	p.shows("sandbox-etcd")
+	p.holds(`document.querySelector("#opening").hidden && tabletop.state().at_us >= 130e6`)
+}
