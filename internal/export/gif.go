@@ -76,6 +76,7 @@ func withWordsOf(s slide.Story, stop int) *slide.Story {
 	told := s.Stops[stop-1]
 	s.Opening = cmp.Or(told.Instead, told.Caption)
 	s.Stops, s.Grounds = slices.Clone(s.Stops), slices.Clone(s.Grounds)
+	s.Stops[stop-1].Watch = "" // The caption may be the speaker's own.
 	for i := range stop - 1 {
 		s.Stops[i].Caption, s.Stops[i].Instead = told.Caption, told.Instead
 		if stop <= len(s.Grounds) {

@@ -199,9 +199,11 @@ func (c *Camera) caption() {
 	if 0 < n && n <= len(s.Grounds) && (c.says == "" || s.Stops[n-1].Event == event) {
 		box.Max.Y = c.grounds(box, s.Grounds[n-1])
 	}
-	switch {
+	switch _, inStep := c.Player.Played(); {
 	case c.says != "":
 		c.say(box, c.says)
+	case n > 0 && inStep && s.Stops[n-1].Watch != "": // The caption tells what is true only at the end of the step.
+		c.say(box, s.Stops[n-1].Watch)
 	case n > 0 && s.Stops[n-1].Instead != "":
 		c.missed(box, s.Stops[n-1])
 	case n > 0:

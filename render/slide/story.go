@@ -49,6 +49,8 @@ type Story struct {
 type Stop struct {
 	Event            trace.EventID
 	Caption, Instead string
+	// Watch is shown in place of the caption while the step to the stop plays. It may be empty.
+	Watch string
 	// Name is set for a stop that an address can name by a word.
 	Name string
 	// Skipped says that the page's Step button passes over the stop, so that it has no number.

@@ -19,7 +19,7 @@ func Of(run *scenes.Run, illegal map[trace.EventID]bool) slide.Story {
 	for i, event := range run.StopEvents() {
 		stop := run.Stops[i]
 		story.Stops = append(story.Stops, slide.Stop{
-			Event: event, Caption: stop.Caption, Instead: stop.Instead, Name: stop.Name, Skipped: stop.Skipped,
+			Event: event, Caption: stop.Caption, Instead: stop.Instead, Watch: stop.Watch, Name: stop.Name, Skipped: stop.Skipped,
 		})
 		story.Shown = append(story.Shown, stop.Focus())
 	}

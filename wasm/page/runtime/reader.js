@@ -29,11 +29,11 @@ function onDemand(name, offline, read) {
 }
 
 /** Returns the compiled program that reads logs and simulates their incidents. */
-export const readerProgram = onDemand("worker.wasm", "Logs need the network once, to fetch their reader",
+export const readerProgram = onDemand("worker.wasm", "Reading logs needs the network once. Connect, and try again",
   (response) => WebAssembly.compileStreaming(compilable(response)));
 
 /** Returns the archive with the logs of the recorded lessons and of the examples. */
-export const recordedLogs = onDemand("recordings.zip", "Recorded logs need the network once", async (response) => {
+export const recordedLogs = onDemand("recordings.zip", "Recorded logs need the network once. Connect, and try again", async (response) => {
   const blob = await new Response(await unpacked(response)).blob();
   if ((await blob.slice(0, 2).text()) !== "PK") throw new Error("recordings.zip: the server has sent something else");
   return { name: "recordings.zip", blob };
@@ -43,7 +43,7 @@ export const recordedLogs = onDemand("recordings.zip", "Recorded logs need the n
  * Returns what the reader made of each recorded lesson's logs when the site was built.
  * @type {() => Promise<Record<string, {answer: any, trace: string} | undefined>>}
  */
-export const recordedLessons = onDemand("recordings.json", "Recorded lessons need the network once",
+export const recordedLessons = onDemand("recordings.json", "Recorded lessons need the network once. Connect, and try again",
   async (response) => new Response(await unpacked(response)).json());
 
 /** Fetches the reader while the user is still choosing files. An error is reported when the reader is needed. */
