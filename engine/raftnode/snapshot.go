@@ -38,6 +38,9 @@ type liveStorage struct {
 
 func (s liveStorage) Snapshot() (*pb.Snapshot, error) {
 	now := s.takeSnapshot(s.host)
+	if now.Index == 0 { // Raft would panic. It asks so early only after a member has lost entries that it had acknowledged.
+		return nil, raft.ErrSnapshotTemporarilyUnavailable
+	}
 	data, err := json.Marshal(now)
 	return &pb.Snapshot{Metadata: now.metadata(), Data: data}, err
 }

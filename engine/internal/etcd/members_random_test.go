@@ -3,6 +3,7 @@ package etcd_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -120,8 +121,15 @@ func (r *randomRun) wait(span trace.Time) {
 func (r *randomRun) trace() *trace.Trace { return r.cluster.Record().Snapshot(r.cluster.Now()) }
 
 func (r *randomRun) isLinearizable() bool {
-	verdict := check.Linearizable(trace.Operations(r.trace()))
-	return verdict != nil && *verdict
+	operations := trace.Operations(r.trace())
+	if verdict := check.Linearizable(operations); verdict != nil {
+		return *verdict
+	}
+	// A run may lack a verdict only if no read or write has been answered.
+	return !slices.ContainsFunc(operations, func(o trace.Operation) bool {
+		isAnswered := !o.Open() && o.Result != vocab.ResultTimedOut && o.Result != vocab.ResultUnavailable
+		return isAnswered && !strings.HasPrefix(o.Verb, "member-")
+	})
 }
 
 func TestRandomChangesAndSnapshotsBreakNoInvariant(t *testing.T) {
