@@ -25,9 +25,10 @@ func (n *Narrator) judgeRecovery(troubles []trouble) {
 		}
 	}
 	it := w.find(topic{kind: allWell})
+	isTold := it != nil && it == w.headline // A timer is no trouble, so it delays the sentence but does not take it back.
 	switch {
 	case !w.recovers && it == nil:
-	case len(troubles) > 0 || !n.isSettled():
+	case len(troubles) > 0 || !n.isSettled() || !isTold && n.nextTimer().kind != noTimer:
 		w.recovers = true
 		w.drop(func(other *item) bool { return other == it })
 	case n.isScripted() || n.options.OutcomesOnly:
@@ -44,7 +45,7 @@ func (n *Narrator) isSettled() bool {
 	}
 	hangs := func(open *call) bool { return n.step.at-open.began >= service.SlowFrom }
 	return !n.cluster.isReplacing && !slices.ContainsFunc(n.news.items, isLeftOver) &&
-		!slices.ContainsFunc(n.clients.calls, hangs) && n.nextTimer().kind == noTimer
+		!slices.ContainsFunc(n.clients.calls, hangs)
 }
 
 // total returns the fact that all is well. If requests have suffered since that was last said, it has their costs in

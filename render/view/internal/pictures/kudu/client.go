@@ -26,7 +26,12 @@ func (k *painter) drawClient(c content.Client) {
 		if k.Layout.View == query.TimelineView { // The timeline shows the answers.
 			rows = nil
 		}
-		rows = append(clientcard.OfWriters(c.Client, c.Writers), rows...)
+		const narrowCard = 80 // Its words wrap, so with a trouble and the progress it would grow into the paths below it.
+		remarks := clientcard.OfWriters(c.Client, c.Writers)
+		if place.Box.Dx() < narrowCard {
+			remarks = remarks[max(0, len(remarks)-1):]
+		}
+		rows = append(remarks, rows...)
 	case c.Invoke == trace.NoEvent && c.HasWorkload():
 		rows = clientcard.OfWorkload(c.Client, eventtext.KeepsWorking)
 	case c.Locations != nil:

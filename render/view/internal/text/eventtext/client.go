@@ -122,7 +122,7 @@ func Unserved(c *viewmodel.Client) string {
 }
 
 // OpensAreStuck is the label of a client whose workload gets no answer from the masters.
-const OpensAreStuck = "opens are stuck"
+const OpensAreStuck = "opens stuck"
 
 // Writers summarizes a client's continuous writes to tablets in two labels. The label progress is set if the writes to
 // any tablet succeed. The label trouble says what the other writes are waiting for. Either may be empty.

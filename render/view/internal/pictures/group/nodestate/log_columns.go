@@ -103,7 +103,7 @@ func (p *Painter) fitting(all []column, logs []query.Log, room draw.Point) []col
 		if len(entries) > 0 {
 			first, last = entries[0].first, entries[len(entries)-1].last
 		}
-		fit := slices.Concat(p.ranges(1, first-1, logs), entries, p.ranges(last+1, end, logs))
+		fit := slices.Concat(p.ranges(1, first-1, logs, room.X), entries, p.ranges(last+1, end, logs, room.X))
 		// Beside more than two ranges, too little would be left of an entry. It then stays only if the stop points at it.
 		maySqueeze := len(entries) == 1 && (entries[0].isSubject || len(fit) <= 3)
 		switch {
@@ -150,8 +150,9 @@ func (p *Painter) squeeze(columns []column, room draw.Point) bool {
 
 // ranges returns the columns for the entries between two indexes. A new range begins where a log's compacted part ends,
 // and where a log ends, so that a log that is behind is also shorter.
-func (p *Painter) ranges(first, last uint64, logs []query.Log) (all []column) {
-	const narrowest, padding = 24, 5
+func (p *Painter) ranges(first, last uint64, logs []query.Log, width float32) (all []column) {
+	const narrowest = 24
+	padding := max(5, min(9, width/50)) // A narrow panel needs its room for entries.
 	ends := []uint64{last}
 	for _, log := range logs {
 		ends = append(ends, min(log.Last, last), min(log.Compacted, last))
