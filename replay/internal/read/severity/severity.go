@@ -96,7 +96,8 @@ func (w word) level() Level {
 		return Fatal
 	}
 	level := parseLevel(w.text)
-	if level == Unknown {
+	isKey := w.precedes("=") // Cassandra prints a row as "Row[info=…]".
+	if level == Unknown || isKey {
 		return Unknown
 	}
 	betweenTabs := w.follows("\t") && w.precedes("\t")

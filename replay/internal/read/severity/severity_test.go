@@ -18,6 +18,8 @@ var examples = map[string]Level{
 	`time="10:00:00" level=warning msg="panic: recovered"`:       Warning,
 	"I0305 06:10:02.300000  2200 a.cc:80] FATAL is a level":      Info,
 	"*** SIGTERM (@0x0) received by PID 7":                       Unknown,
+	"    Row[info=[ts=1795238506911000] ]: table_name=t":         Unknown,
+	"  Result[error=none]":                                       Unknown,
 	"see kudu-master.FATAL, and do not panic":                    Unknown,
 	"\t/usr/lib/go/src/runtime/panic.go:1038 +0x215":             Unknown,
 }
