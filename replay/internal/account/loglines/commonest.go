@@ -14,7 +14,7 @@ import (
 
 // Repetition is the lines of one message in one log.
 type Repetition struct {
-	First, Last Line
+	First, Last Line // These are the earliest and the latest of the lines.
 	Count       int
 	pieces      [][]byte // These are the parts of the message between its figures and IDs.
 }
@@ -30,6 +30,17 @@ func (r *Repetition) Has(line []byte) bool {
 	return len(r.pieces) > 0
 }
 
+// include moves First or Last to a line that lies outside them. A continuation line, which has no text, changes nothing.
+func (r *Repetition) include(l Line) {
+	switch {
+	case l.Text == "":
+	case l.At < r.First.At:
+		r.First = l
+	case l.At >= r.Last.At:
+		r.Last = l
+	}
+}
+
 // Commonest counts the message of level info that a sample of the log has most often. The import has counted only the
 // warnings. The result is empty if no message has a good part of the sample, because counting reads the whole log again.
 func (p *Pages) Commonest() (r Repetition) {
@@ -39,6 +50,8 @@ func (p *Pages) Commonest() (r Repetition) {
 		return r
 	}
 	r.pieces = bytes.Split([]byte(template), []byte("*"))
+	// Parsing takes longer than counting. Unless the stamps jump back, the two outer lines are enough.
+	jumpsBack := len(p.log.Sink.Parts) > 1
 	var last []byte
 	lines, lastNumber := bufio.NewReaderSize(io.NewSectionReader(p.log.Entry, 0, math.MaxInt64), 256<<10), 0
 	for number := 0; ; number++ {
@@ -49,6 +62,10 @@ func (p *Pages) Commonest() (r Repetition) {
 		if r.Has(line) {
 			if r.Count++; r.Count == 1 {
 				r.First, _ = p.parse(line, number)
+				r.Last = r.First
+			} else if jumpsBack {
+				l, _ := p.parse(line, number)
+				r.include(l)
 			}
 			last, lastNumber = append(last[:0], line...), number
 		}
@@ -56,9 +73,11 @@ func (p *Pages) Commonest() (r Repetition) {
 			_, more, _ = lines.ReadLine() // Reading the next line returns any error again.
 		}
 	}
-	if r.Last, _ = p.parse(last, lastNumber); r.First.Text == "" || r.Last.Text == "" {
+	final, isRecord := p.parse(last, lastNumber)
+	if r.First.Text == "" || !isRecord {
 		return Repetition{} // These are continuation lines.
 	}
+	r.include(final)
 	return r
 }
 

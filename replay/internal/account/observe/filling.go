@@ -43,24 +43,45 @@ func (s *Set) filling(log int) (loglines.Repetition, []entry) {
 	return r, []entry{e}
 }
 
+// fillingAllFiles keeps the entries whose message fills its writer's files taken together. A short burst may fill one
+// piece of a rotated log, and the report must not depend on where the log was cut.
+func (s *Set) fillingAllFiles(all []entry) []entry {
+	type message struct {
+		writer   roster.NodeIndex
+		template string
+	}
+	counts := map[message]int{}
+	for _, e := range all {
+		counts[message{e.writer, e.subject}] += e.count
+	}
+	return slices.DeleteFunc(all, func(e entry) bool {
+		return !fills(counts[message{e.writer, e.subject}], s.recordsOf(e.line.Log, with(nil, e.writer)))
+	})
+}
+
 // markFillers marks each observation that has most of the records in the logs of its writers.
 func (s *Set) markFillers() {
 	for _, o := range s.All {
 		if o.Quoted.Log < 0 || !fills(o.Count, s.Evidence.Roster.Logs[o.Quoted.Log].Sink.Headers) {
 			continue
 		}
-		records := 0
-		for i, l := range s.Evidence.Roster.Logs {
-			wrote := func(n roster.NodeIndex) bool {
-				_, found := s.Evidence.Node(n).FirstInLog[i]
-				return found
-			}
-			if i == int(o.Quoted.Log) || slices.ContainsFunc(o.Writers, wrote) {
-				records += l.Sink.Headers
-			}
-		}
+		records := s.recordsOf(o.Quoted.Log, o.Writers)
 		if o.FillsLog = records > 0 && fills(o.Count, records); o.FillsLog {
 			s.fillers = append(s.fillers, o)
 		}
 	}
+}
+
+// recordsOf counts the records in one log and in all other logs of some writers.
+func (s *Set) recordsOf(log int32, writers claim.Nodes) (records int) {
+	for i, l := range s.Evidence.Roster.Logs {
+		wrote := func(n roster.NodeIndex) bool {
+			_, found := s.Evidence.Node(n).FirstInLog[i]
+			return found
+		}
+		if i == int(log) || slices.ContainsFunc(writers, wrote) {
+			records += l.Sink.Headers
+		}
+	}
+	return records
 }

@@ -21,7 +21,7 @@ import (
 // This file observes the lines that no dialect understands.
 
 func (s *Set) addUnworded() {
-	var all []entry
+	var all, fillers []entry
 	for _, g := range s.Evidence.Warnings.Groups {
 		all = append(all, s.warnings(g)...)
 	}
@@ -32,12 +32,13 @@ func (s *Set) addUnworded() {
 			continue
 		}
 		filling, entries := s.filling(i)
-		if all = append(all, entries...); s.isExcerpt {
-			all = append(all, s.belowWarnings(i, &filling)...)
+		if s.isExcerpt {
+			all = append(append(all, entries...), s.belowWarnings(i, &filling)...)
 		} else {
-			all = append(all, s.atOnsets(i)...)
+			all, fillers = append(all, s.atOnsets(i)...), append(fillers, entries...)
 		}
 	}
+	all = append(all, s.fillingAllFiles(fillers)...)
 	slices.SortStableFunc(all, func(a, b entry) int { return cmp.Compare(a.From, b.From) })
 	for _, e := range all {
 		s.add(e)
