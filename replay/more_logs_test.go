@@ -52,6 +52,17 @@ func TestAddingALogRemovesNoStatedCause(t *testing.T) {
 	})
 }
 
+// onlyDownNodesWrote reports whether all of some logs belong to nodes whose processes a fault had ended.
+func onlyDownNodesWrote(logs []captured, fault report.Cause, whole report.Report) bool {
+	for _, node := range whole.Nodes {
+		wasDown := slices.ContainsFunc(whole.Downtimes, func(d report.Downtime) bool { return d.Node == node.ID })
+		if wasDown && slices.Contains(fault.Nodes, node.ID) {
+			logs = withoutLogsOf(logs, node, whole)
+		}
+	}
+	return len(logs) == 0
+}
+
 func TestACutThatHoldsAFaultIsNotCalledHealthy(t *testing.T) {
 	// The margin allows for the uncertainty of when a fault began.
 	const margin = 3 * time.Second
@@ -63,22 +74,25 @@ func TestACutThatHoldsAFaultIsNotCalledHealthy(t *testing.T) {
 			require.NoError(t, to.UnmarshalText([]byte(n.To)))
 			for range seeds(2) {
 				inside := from.Add(time.Duration(random.Int64N(int64(to.Sub(from)) + 1)))
-				if len(n.Cause.Nodes) == len(whole.Nodes) {
+				// In half of the cuts, one log is left out.
+				kept := slices.Clone(logs)
+				left := random.IntN(2 * len(logs))
+				if left < len(logs) {
+					kept = slices.Delete(kept, left, left+1)
+				}
+				isUnseen := len(n.Cause.Nodes) == len(whole.Nodes) || onlyDownNodesWrote(kept, n.Cause, whole)
+				if isUnseen {
 					// No node logs while all are down, so a later cut would show only a cluster that starts.
 					inside = from
 				}
 				until := inside.Add(10 * margin)
-				if len(n.Cause.Nodes) == len(whole.Nodes) && n.Cause.Spans[0].FromBound == chronicle.OrLater {
+				if isUnseen && n.Cause.Spans[0].FromBound == chronicle.OrLater {
 					// Nobody saw the nodes stop, so only a cut that reaches their restart is sure to hold the fault.
 					until = to.Add(margin)
 				}
-				// In half of the cuts, one log is left out as well.
-				left := random.IntN(2 * len(logs))
 				var cut []captured
-				for i, c := range logs {
-					if i != left {
-						cut = append(cut, linesBetween(c, inside.Add(-margin), until))
-					}
+				for _, c := range kept {
+					cut = append(cut, linesBetween(c, inside.Add(-margin), until))
 				}
 				// The cut may hold no line at all.
 				part, _ := readPart(t, cut)

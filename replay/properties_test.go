@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"tabletop/engine/check"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/replay/report"
 
@@ -220,7 +221,11 @@ func unsupportedClaims(t *testing.T, part, whole report.Report) (all []string) {
 		// Another log may show that a stated error or a slow disk was only the effect of a different fault.
 		stated := f.kind == report.CauseError || f.kind == report.CauseSlowDisk
 		definite := f.kind != report.CauseUnknown && latestID[f.node] != ""
-		if !definite || stated || stoppedAtEnd {
+		// Logs that begin with the cluster's first start list its first members' joins as findings, without an incident.
+		joined := f.kind == report.CauseMaintenance && slices.ContainsFunc(whole.Findings, func(join report.Finding) bool {
+			return join.Kind == check.JoinPhase && slices.Contains(join.Nodes, f.node) && f.From <= join.From && join.From <= f.To
+		})
+		if !definite || stated || stoppedAtEnd || joined {
 			continue
 		}
 		if !slices.ContainsFunc(nodeFaults(whole), same) && !wasReallyCutOff(t, f, whole) {
