@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"io"
 	"math"
+	"slices"
 	"strings"
 
 	"tabletop/replay/internal/read/logfile"
@@ -12,7 +13,7 @@ import (
 	"tabletop/replay/text"
 )
 
-// Repetition is the lines of one message in one log.
+// Repetition is the lines of one message.
 type Repetition struct {
 	First, Last Line // These are the earliest and the latest of the lines.
 	Count       int
@@ -41,15 +42,39 @@ func (r *Repetition) include(l Line) {
 	}
 }
 
+// Overlaps reports whether the times of two repetitions overlap. The pieces of a rotated log may share one stamp, which is
+// no overlap.
+func (r *Repetition) Overlaps(other Repetition) bool {
+	precedes := func(a, b *Repetition) bool { return a.Last.At <= b.First.At && a.First.At < b.Last.At }
+	return r.Count > 0 && other.Count > 0 && !precedes(r, &other) && !precedes(&other, r)
+}
+
+// Add counts the lines of the same message in another log too.
+func (r *Repetition) Add(other Repetition) {
+	if r.Count == 0 {
+		*r = other
+		return
+	}
+	r.Count += other.Count
+	r.include(other.First)
+	r.include(other.Last)
+}
+
 // Commonest counts the message of level info that a sample of the log has most often. The import has counted only the
 // warnings. The result is empty if no message has a good part of the sample, because counting reads the whole log again.
-func (p *Pages) Commonest() (r Repetition) {
+func (p *Pages) Commonest() Repetition {
 	const leastLetters = 12 // A shorter message may be a part of others.
 	template := p.commonestInSample()
 	if len(strings.ReplaceAll(template, "*", "")) < leastLetters {
-		return r
+		return Repetition{}
 	}
-	r.pieces = bytes.Split([]byte(template), []byte("*"))
+	return p.Count(Repetition{pieces: bytes.Split([]byte(template), []byte("*"))})
+}
+
+// Count returns the lines of this log that have the same message as a repetition, which may be from another log. It
+// leaves out the lines within the time of a repetition that is already counted.
+func (p *Pages) Count(same Repetition, counted ...Repetition) Repetition {
+	r := Repetition{pieces: same.pieces}
 	// Parsing takes longer than counting. Unless the stamps jump back, the two outer lines are enough.
 	jumpsBack := len(p.log.Sink.Parts) > 1
 	var last []byte
@@ -59,7 +84,7 @@ func (p *Pages) Commonest() (r Repetition) {
 		if err != nil {
 			break
 		}
-		if r.Has(line) {
+		if r.Has(line) && !p.isDuring(counted, line, number) {
 			if r.Count++; r.Count == 1 {
 				r.First, _ = p.parse(line, number)
 				r.Last = r.First
@@ -75,10 +100,18 @@ func (p *Pages) Commonest() (r Repetition) {
 	}
 	final, isRecord := p.parse(last, lastNumber)
 	if r.First.Text == "" || !isRecord {
-		return Repetition{} // These are continuation lines.
+		return Repetition{} // There are no such lines, or they are continuation lines.
 	}
 	r.include(final)
 	return r
+}
+
+func (p *Pages) isDuring(repetitions []Repetition, line []byte, number int) bool {
+	if len(repetitions) == 0 {
+		return false
+	}
+	l, _ := p.parse(line, number)
+	return slices.ContainsFunc(repetitions, func(r Repetition) bool { return r.First.At <= l.At && l.At <= r.Last.At })
 }
 
 // commonestInSample returns the template of a message of level info that a third of the sampled lines have, or "".

@@ -53,6 +53,7 @@ type Observation struct {
 	row        *meaning.Row // This is known for warnings, and for the other lines of an excerpt.
 	quoteRank  int64
 	longestGap int64
+	copies     int // These lines are in a second file too. Count has them once.
 }
 
 // source is a writer together with one of its message templates.
@@ -113,6 +114,7 @@ type entry struct {
 	source
 	line    logfile.Ref
 	count   int
+	copies  int // These lines are in a second file too, and count has them once.
 	level   severity.Level
 	gravity Gravity
 	row     *meaning.Row
@@ -223,7 +225,7 @@ func (s *Set) add(e entry) *Observation {
 	}
 	o.longestGap = max(o.longestGap, e.From.Sub(o.To))
 	o.From, o.To = min(cmp.Or(o.From, e.From), e.From), max(o.To, e.To)
-	o.Count, o.Level = o.Count+e.count, max(o.Level, e.level)
+	o.Count, o.copies, o.Level = o.Count+e.count, o.copies+e.copies, max(o.Level, e.level)
 	if !e.routine || statesFault {
 		o.Gravity = max(o.Gravity, e.gravity)
 	}

@@ -21,7 +21,8 @@ import (
 // This file observes the lines that no dialect understands.
 
 func (s *Set) addUnworded() {
-	var all, fillers []entry
+	var all []entry
+	fillers, fillerOf := s.filling()
 	for _, g := range s.Evidence.Warnings.Groups {
 		all = append(all, s.warnings(g)...)
 	}
@@ -31,14 +32,13 @@ func (s *Set) addUnworded() {
 			s.addUnknownFormat(int32(i), l)
 			continue
 		}
-		filling, entries := s.filling(i)
 		if s.isExcerpt {
-			all = append(append(all, entries...), s.belowWarnings(i, &filling)...)
+			all = append(all, s.belowWarnings(i, fillerOf[i])...)
 		} else {
-			all, fillers = append(all, s.atOnsets(i)...), append(fillers, entries...)
+			all = append(all, s.atOnsets(i)...)
 		}
 	}
-	all = append(all, s.fillingAllFiles(fillers)...)
+	all = append(all, fillers...)
 	slices.SortStableFunc(all, func(a, b entry) int { return cmp.Compare(a.From, b.From) })
 	for _, e := range all {
 		s.add(e)
@@ -140,7 +140,7 @@ func (s *Set) outsideRecords(number int32, l *logfile.Log) (all []entry) {
 }
 
 // belowWarnings returns the lines of an excerpt that may matter although their level is low.
-func (s *Set) belowWarnings(log int, filling *loglines.Repetition) []entry {
+func (s *Set) belowWarnings(log int, filling loglines.Repetition) []entry {
 	var all []entry
 	lastIsKept, understood := false, map[string]bool{}
 	isPasted := s.records <= mostPasted
