@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// infoLines returns one line for each second. Those that repeats chooses have the same message, and the others differ.
+// infoLines returns one line for each second. A line has the repeated message if repeats returns true for its second.
 func infoLines(seconds int, repeats func(second int) bool) (lines []string) {
 	for i := range seconds {
 		message := fmt.Sprintf("other.cc:10] Routine work on part %c of shelf %c", 'g'+i%20, 'g'+i/20%20)

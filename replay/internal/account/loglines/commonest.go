@@ -49,7 +49,7 @@ func (r *Repetition) Overlaps(other Repetition) bool {
 	return r.Count > 0 && other.Count > 0 && !precedes(r, &other) && !precedes(&other, r)
 }
 
-// Add counts the lines of the same message in another log too.
+// Add merges the lines of the same message from another log into r.
 func (r *Repetition) Add(other Repetition) {
 	if r.Count == 0 {
 		*r = other

@@ -112,8 +112,8 @@ func (s *Set) withoutCopies(pieces []loglines.Repetition) (total loglines.Repeti
 	return total, copies
 }
 
-// fillerOf returns the message of level info that fills one log. It is empty if there is none, or if that message is
-// observed by what it states.
+// fillerOf returns the message of level info that fills one log. It is empty if there is none, or if a dialect
+// understands that message, because it then has an observation of its own.
 func (s *Set) fillerOf(log int) loglines.Repetition {
 	l := s.Evidence.Roster.Logs[log]
 	others := l.Sink.Headers
