@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/assets"
-	"tabletop/internal/colors"
+	"tabletop/assets/colors"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"image/color"
 
-	"tabletop/internal/colors"
+	"tabletop/assets/colors"
 )
 
 // Colors is how many colours a palette has.

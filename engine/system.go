@@ -6,11 +6,11 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/prose"
 	"tabletop/engine/netsim"
 	"tabletop/engine/proc"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
-	"tabletop/internal/text/prose"
 )
 
 // System describes a simulated system: everything that scenes and the page must know about it before it runs. The verbs
@@ -95,7 +95,7 @@ func (e *SettingError) Error() string { return "setting " + e.Key + ": " + e.Pro
 func Systems() []System { return systems }
 
 // systems has the built-in systems. To add one, put its package below engine/internal, name it here, and list its lessons in
-// internal/chapter/chapter.go. To draw state that no other system has, declare its cells in engine/trace/vocab/cells.go, read
+// scenes/chapter/chapter.go. To draw state that no other system has, declare its cells in engine/trace/vocab/cells.go, read
 // them in engine/trace/query, and draw them in render/view/internal/pictures/group/nodestate.
 var systems = []System{kuduSystem(), cassandraSystem(), etcdSystem()}
 

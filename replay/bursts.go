@@ -2,8 +2,8 @@ package replay
 
 import (
 	"cmp"
-	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
 )
@@ -33,7 +33,7 @@ func (m *Import) Bursts() (all []Burst) {
 			})
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Burst) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortStableFunc(all, func(a, b Burst) int { return cmp.Compare(a.From, b.From) })
 	return mergeBursts(all)
 }
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/calls"
+	"tabletop/replay/calls"
 	"tabletop/replay/internal/account/compose"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/report"

@@ -63,7 +63,7 @@
 //
 // Packages election and lifecycle run more than once: votes align the clocks, aligned clocks decide who led, and a
 // pause can move the end of a process. Stages correct the facts in place, since copies would not fit in memory. For a
-// trace without a report, package retold builds the index of evidence from its events.
+// trace without a report, evidenceOfTrace builds the index of evidence from its events.
 //
 // Only the reading step and the dialects know the words of messages. Later stages go by a statement's Kind and Reason
 // and a node's text.Profile. For any other detail they call a decoder that returns a typed value, such as

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay"
 )
 

@@ -31,7 +31,7 @@ import (
 )
 
 // ErrNothing says that no file yielded a node.
-var ErrNothing = errors.New("no node found in any file: expected logs of Kudu, etcd or Cassandra, or a trace")
+var ErrNothing = errors.New("no node found in any file: expected logs of Kudu, etcd, Cassandra, Consul, Vault or Nomad, or a trace")
 
 // Read makes a trace of files. It fails with ErrNothing when no file yields a node; the Import then holds the report.
 // It also fails, with an empty report, if the files state too much to analyze in memory.

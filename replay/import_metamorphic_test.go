@@ -14,7 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/internal/testkit/capturetest"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/replay"

@@ -4,9 +4,10 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/internal/calls"
+	"tabletop/replay/calls"
 	"tabletop/replay/internal/account/loglines"
 	"tabletop/replay/internal/infer/settings"
 	"tabletop/replay/internal/read/logfile"
@@ -115,7 +116,7 @@ func (m *Import) Illegal() map[int][]trace.EventID {
 	found := map[int][]trace.EventID{}
 	for _, f := range m.Findings {
 		if _, done := found[f.Cluster]; !done && check.Contradicts(f.Kind) {
-			found[f.Cluster] = slices.Sorted(maps.Keys(check.Illegal(check.OfCluster(m.Trace, m.Findings, f.Cluster))))
+			found[f.Cluster] = sorting.Sorted(maps.Keys(check.Illegal(check.OfCluster(m.Trace, m.Findings, f.Cluster))))
 		}
 	}
 	return found

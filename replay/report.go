@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/account/compose"
@@ -242,7 +243,7 @@ func withUnread(files []report.File, unread []source.Skipped) []report.File {
 	for _, s := range unread {
 		files = append(files, report.File{Path: s.Path, Dialect: logfile.Unknown, Nodes: []string{}, Error: s.Reason})
 	}
-	slices.SortStableFunc(files, func(a, b report.File) int { return cmp.Compare(a.Path, b.Path) })
+	sorting.SortStableFunc(files, func(a, b report.File) int { return cmp.Compare(a.Path, b.Path) })
 	return files
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/account/loglines"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/report"
@@ -46,7 +47,7 @@ func (m *Import) Lines(q Around) []Line {
 		v := &viewing{Import: m, log: l, query: q, pages: m.logLines().Pages(i)}
 		all = append(all, v.around()...)
 	}
-	slices.SortStableFunc(all, func(a, b Line) int {
+	sorting.SortStableFunc(all, func(a, b Line) int {
 		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.File, b.File), cmp.Compare(a.Number, b.Number))
 	})
 	all = joinCopies(all)
@@ -97,7 +98,7 @@ func (v *viewing) around() []Line {
 	}
 	for i := at - 1; i >= 0 && (small || i == at-1 || len(before) < v.query.Before && (at-i)*pageSize < farthest); i-- {
 		page := v.page(i)
-		slices.SortStableFunc(page, func(a, b Line) int { return cmp.Compare(a.At, b.At) })
+		sorting.SortStableFunc(page, func(a, b Line) int { return cmp.Compare(a.At, b.At) })
 		k, _ := slices.BinarySearchFunc(page, v.query.At, func(l Line, at int64) int { return cmp.Compare(l.At, at+1) })
 		before = append(slices.Clone(page[:k]), before...)
 		after = append(slices.Clone(page[k:]), after...)
@@ -162,6 +163,6 @@ func (m *Import) Marks() (all []Mark) {
 			all = append(all, mark)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Mark) int { return cmp.Compare(a.At, b.At) })
+	sorting.SortStableFunc(all, func(a, b Mark) int { return cmp.Compare(a.At, b.At) })
 	return all
 }

@@ -14,7 +14,6 @@ import (
 	"tabletop/replay/internal/infer/analyze"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/leadership"
-	"tabletop/replay/internal/infer/retold"
 	"tabletop/replay/internal/infer/tables"
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/read/logfile"
@@ -77,7 +76,7 @@ func OfTrace(t *trace.Trace) (*Import, error) {
 // ofTrace makes the report of a trace. Its findings, incidents and summary are those that were stored with it, if any were.
 func (done *Import) ofTrace(skipped []source.Skipped, o Options) error {
 	t, origin := done.Trace, corrected.Time(done.Origin)
-	known, pauses := retold.Evidence(t, origin, done.logs, done.refs)
+	known, pauses := evidenceOfTrace(t, origin, done.logs, done.refs)
 	m := &inference{Composer: compose.Composer{Skipped: skipped, Origin: origin, Shown: t, ShownOrigin: done.Origin}}
 	m.Checked = check.CheckBy(t, agreeing(t), check.Shown(t))
 	m.Input = analyze.Input{Record: known, Refs: done.refs, Pauses: pauses, Causes: cause.OfTrace(known, pauses),

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/source"
 )
@@ -53,7 +54,7 @@ func MakePathsPortable(t *trace.Trace) {
 	// Where one path begins with another, the replacer must try the longer one first.
 	longestFirst := func(a, b string) int { return cmp.Or(cmp.Compare(len(b), len(a)), cmp.Compare(a, b)) }
 	var pairs []string
-	for _, old := range slices.SortedFunc(maps.Keys(renamed), longestFirst) {
+	for _, old := range sorting.SortedFunc(maps.Keys(renamed), longestFirst) {
 		pairs = append(pairs, inJSON(old), inJSON(renamed[old]))
 	}
 	t.Header.Report = []byte(strings.NewReplacer(pairs...).Replace(string(stored)))

@@ -14,8 +14,8 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
-	"tabletop/internal/chapter"
 	"tabletop/internal/testkit/testsize"
+	"tabletop/scenes/chapter"
 )
 
 const withATask = `lead A

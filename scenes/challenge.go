@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/prose"
 	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
-	"tabletop/internal/text/prose"
 )
 
 // Challenge turns a sandbox into an exercise. The scene's script sets up the cluster, and the learner has to reach a

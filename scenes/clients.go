@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 )
@@ -56,7 +57,7 @@ func (r *Run) noteAnswers() {
 				shown = append(shown, answer)
 			}
 		}
-		slices.Sort(shown)
+		sorting.Sort(shown)
 		if shown = slices.Compact(shown); len(shown) > 0 {
 			s.shown.answers = &shown
 		}

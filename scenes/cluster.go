@@ -7,9 +7,10 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/prose"
+	"tabletop/assets/sorting"
 	"tabletop/engine"
 	"tabletop/engine/trace"
-	"tabletop/internal/text/prose"
 )
 
 // nodes parses one line of the section "cluster": a kind of node, followed by the nodes of that kind.
@@ -48,7 +49,7 @@ func (p *parser) nodes(at int, text string) error {
 		return p.errorf(at, "%s is a role and cannot be a node's name", all[i])
 	}
 	n := len(all)
-	slices.Sort(all)
+	sorting.Sort(all)
 	if len(slices.Compact(all)) != n {
 		return p.errorf(at, "%s: a name stands twice", words[0])
 	}

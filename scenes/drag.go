@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine"
 	"tabletop/engine/trace"
 )
@@ -23,7 +24,7 @@ func (k *Knob) Positions() []trace.Time {
 	for at := (first/step + 1) * step; at < last; at += step {
 		all = append(all, at)
 	}
-	slices.Sort(all)
+	sorting.Sort(all)
 	return slices.Compact(all)
 }
 

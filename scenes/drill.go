@@ -5,11 +5,11 @@ import (
 	"slices"
 
 	"tabletop/engine/check"
+	"tabletop/engine/operator"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/internal/drill"
-	"tabletop/internal/operator"
+	"tabletop/scenes/drill"
 )
 
 // IsDrill reports whether the scene is a built-in drill: an exercise in which the learner diagnoses a fault that the

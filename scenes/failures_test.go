@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/chapter"
+	"tabletop/scenes/chapter"
 )
 
 func failureLessons() []string {

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
@@ -279,7 +280,7 @@ func (m *Measures) Add(o Measures) {
 	m.StaleReads += o.StaleReads
 	m.LastWon += o.LastWon
 	m.Detected += o.Detected
-	for _, key := range slices.Sorted(maps.Keys(o.Durations)) {
+	for _, key := range sorting.Sorted(maps.Keys(o.Durations)) {
 		m.addDurations(key, o.Durations[key])
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"tabletop/internal/text/prose"
+	"tabletop/assets/prose"
 )
 
 func (s *stop) skippedIn(variant string) bool {

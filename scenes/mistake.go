@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"tabletop/engine"
-	"tabletop/internal/text/proofread"
 	"tabletop/scenes/internal/stopsubject"
+	"tabletop/scenes/proofread"
 )
 
 // Mistake is one thing that is wrong in a scene file or a course file. It has the fields File, Line and Text, and in

@@ -14,7 +14,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/text/proofread"
+	"tabletop/scenes/proofread"
 )
 
 // The limits of a scene file.

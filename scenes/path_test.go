@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/chapter"
 	"tabletop/internal/testkit/testsize"
+	"tabletop/scenes/chapter"
 )
 
 func TestTheCorePathHasAllFourTickets(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/text/proofread"
+	"tabletop/scenes/proofread"
 )
 
 const proofed = `-- scene --

@@ -4,6 +4,8 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"slices"
+
+	"tabletop/assets/sorting"
 )
 
 // ID identifies a question by its text, its options and its right answer. The id stays the same when the question moves
@@ -14,7 +16,7 @@ func (q *Question) ID() string {
 	if q.Answer >= 0 {
 		answer = q.Options[q.Answer]
 	}
-	options := slices.Sorted(slices.Values(q.Options))
+	options := sorting.Sorted(slices.Values(q.Options))
 	return "q1-" + digest(append([]string{q.Text, answer}, options...)...)
 }
 

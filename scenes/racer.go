@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/scenes/internal/condition"
@@ -252,7 +253,7 @@ func (r filler) fillRace(run *Run, watched []watchedLine) {
 			run.race.Outcomes = append(run.race.Outcomes, RaceOutcome{Text: text, Bad: l.kind == badOutcomeLine, Event: l.met})
 		}
 	}
-	slices.SortStableFunc(run.race.Outcomes, func(a, b RaceOutcome) int { return int(a.Event - b.Event) })
+	sorting.SortStableFunc(run.race.Outcomes, func(a, b RaceOutcome) int { return int(a.Event - b.Event) })
 }
 
 // drawnRacer converts one of a race's two competing events to the form that the sequence diagram draws. It adds the

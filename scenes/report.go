@@ -6,7 +6,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/internal/chapter"
+	"tabletop/scenes/chapter"
 )
 
 // Report is a run as `tabletop run --json` prints it.

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"tabletop/engine"
-	"tabletop/internal/text/proofread"
 	"tabletop/scenes/internal/condition"
 	"tabletop/scenes/internal/scriptwriter"
+	"tabletop/scenes/proofread"
 )
 
 // Retelling is a run that a user steered by hand, and that is to be saved as a lesson.

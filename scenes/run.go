@@ -13,10 +13,10 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/check"
+	"tabletop/engine/operator"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/internal/operator"
 )
 
 // MaxSeed is the largest seed: the largest whole number that a browser's numbers hold exactly.

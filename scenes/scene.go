@@ -17,8 +17,8 @@ import (
 	"strconv"
 	"strings"
 
-	"tabletop/internal/chapter"
-	"tabletop/internal/text/spelling"
+	"tabletop/assets/spelling"
+	"tabletop/scenes/chapter"
 
 	"tabletop/engine"
 	"tabletop/engine/check"

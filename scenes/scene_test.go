@@ -12,8 +12,8 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/internal/chapter"
 	"tabletop/internal/testkit/testsize"
+	"tabletop/scenes/chapter"
 )
 
 func find(t testing.TB, id string) *Scene {

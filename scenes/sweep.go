@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 )
 
@@ -25,7 +26,7 @@ func (s *Scene) Cells(base Options, axes []Axis) ([]Options, error) {
 		switch {
 		case fixed || slices.ContainsFunc(axes[:i], func(other Axis) bool { return other.Key == a.Key }):
 			return nil, usage("%s is given twice: it can be either fixed or swept, once", a.Key)
-		case len(a.Values) == 0 || len(slices.Compact(slices.Sorted(slices.Values(a.Values)))) < len(a.Values):
+		case len(a.Values) == 0 || len(slices.Compact(sorting.Sorted(slices.Values(a.Values)))) < len(a.Values):
 			return nil, usage("sweep of %s: %q: want values that differ, with commas between them",
 				a.Key, strings.Join(a.Values, ","))
 		case len(cells)*len(a.Values) > maxCells:

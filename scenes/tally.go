@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 )
@@ -38,7 +39,7 @@ const mostSeeds = 100
 
 func lowestSeeds(lists ...[]uint64) []uint64 {
 	seeds := slices.Concat(lists...)
-	slices.Sort(seeds)
+	sorting.Sort(seeds)
 	return append([]uint64{}, seeds[:min(mostSeeds, len(seeds))]...)
 }
 
@@ -196,7 +197,7 @@ func distribute(all []trace.Time) *Distribution {
 	if len(all) == 0 {
 		return nil
 	}
-	s := slices.Sorted(slices.Values(all))
+	s := sorting.Sorted(slices.Values(all))
 	at := func(percent int) trace.Time { return s[(len(s)-1)*percent/100] }
 	return &Distribution{N: len(s), Min: s[0], P50: at(50), P90: at(90), Max: s[len(s)-1]}
 }

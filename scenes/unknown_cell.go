@@ -8,8 +8,8 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/text/proofread"
 	"tabletop/scenes/internal/stopsubject"
+	"tabletop/scenes/proofread"
 )
 
 // UnknownCell is a line "point" that names a cell which no node has at any time in a run. It is not a parse error,

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 	"tabletop/scenes/internal/condition"
@@ -66,7 +67,7 @@ func (r *runner) allWarnings(t *trace.Trace) []Warning {
 	if lines := r.scene.racerLines(r.variant.ID); len(lines) == 1 {
 		all = append(all, Warning{Line: lines[0], Text: "a race needs a second `racer`, so no diagram is drawn"})
 	}
-	slices.SortStableFunc(all, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })
+	sorting.SortStableFunc(all, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })
 	return all
 }
 

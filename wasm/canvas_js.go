@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"tabletop/assets"
+	"tabletop/assets/sorting"
 	"tabletop/render/draw"
 	"tabletop/render/raster"
 	"tabletop/wasm/internal/protocol"
@@ -72,7 +73,7 @@ func (c *canvas) paint() {
 func (c *canvas) stats() protocol.Frame {
 	out := protocol.Frame{Frames: c.frames, Backend: "raster"}
 	if n := len(c.took); n > 0 {
-		sorted := slices.Sorted(slices.Values(c.took))
+		sorted := sorting.Sorted(slices.Values(c.took))
 		out.DrawP50, out.DrawP95 = sorted[n/2], sorted[n*95/100]
 	}
 	return out

@@ -21,7 +21,6 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view"
 	"tabletop/replay/report"
-	"tabletop/wasm/internal/manyruns"
 	"tabletop/wasm/internal/navigator"
 	"tabletop/wasm/internal/output"
 	"tabletop/wasm/internal/protocol"
@@ -61,7 +60,7 @@ func allowForFile(size int) {
 
 func main() {
 	if thread.IsWorker() {
-		thread.Serve(func(c thread.Call) (string, []byte) { return manyruns.Answer(c.Request, c.Progress), nil })
+		thread.Serve(func(c thread.Call) (string, []byte) { return answerWithManyRuns(c.Request, c.Progress), nil })
 	}
 	debug.SetMemoryLimit(memoryLimit)
 	debug.SetGCPercent(300) // a collection takes as long as a frame, and the page holds some ten megabytes

@@ -5,21 +5,20 @@ package main
 import (
 	"tabletop/assets"
 	"tabletop/render/draw"
-	"tabletop/wasm/internal/ebitengine"
 	"tabletop/wasm/internal/protocol"
 )
 
 // screen paints the stage with the graphics card.
 type screen struct {
 	page  *page
-	game  *ebitengine.Game
+	game  *Game
 	dirty bool
 	ratio float32
 }
 
 func newScreen(p *page) *screen {
 	s := &screen{page: p, dirty: true, ratio: 1}
-	s.game = ebitengine.New(ebitengine.Options{
+	s.game = newGame(gameOptions{
 		Palette: p.palette,
 		Frame:   s.frame,
 		Failed:  func(err error) { p.host.Call("fail", err.Error()) },
@@ -28,7 +27,7 @@ func newScreen(p *page) *screen {
 	return s
 }
 
-func (s *screen) run() error { return ebitengine.Run(s.game) }
+func (s *screen) run() error { return runGame(s.game) }
 
 // frame writes the stage into the list when time or the person changed it.
 func (s *screen) frame(l *draw.List, _, _ float32) bool {

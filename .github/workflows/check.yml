@@ -24,12 +24,12 @@ jobs:
       # Browsers leave children to be reaped, and need more shared memory than a container's default.
       options: --init --shm-size=2g
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the lint compares with earlier releases
           persist-credentials: false
       # Debian's own Node.js is too old for the linters.
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: "26"
       # Git refuses a checkout, and Firefox a home, that belongs to another user.

@@ -119,7 +119,7 @@ func pure(own string) bool {
 	return allowed(own, []string{
 		"engine", "replay", "render/draw", "render/internal", "render/view", "render/player", "wasm/internal/live",
 		"scenes/explore", "scenes/internal/search", "scenes/internal/condition",
-		"internal/calls", "internal/teaching/compare", "internal/export/playback", "internal/text",
+		"internal/teaching/compare", "internal/export/playback", "assets/prose", "assets/sorting", "assets/spelling", "scenes/proofread",
 	})
 }
 
@@ -140,7 +140,8 @@ func TestPurePackagesKnowNoMachine(t *testing.T) {
 }
 
 func TestClocksAndGoroutines(t *testing.T) {
-	goroutines := []string{"replay/internal/read/logfile", "wasm", "cmd/tabletop", "cmd/tabletop/internal/hunt", "cmd/tabletop/internal/outfile", "cmd/tabletop/internal/parallel", "cmd/tabletop/internal/parallelsearch", "cmd/tabletop/internal/wasmbuild"}
+	goroutines := []string{"replay/internal/read/logfile", "wasm", "cmd/tabletop", "cmd/tabletop/internal/hunt", 
+		"cmd/tabletop/internal/outfile", "cmd/tabletop/internal/parallel", "cmd/internal/wasmbuild", "cmd/internal/localserver", "cmd/start"}
 	clocks := []string{"Now", "Since", "Until", "Sleep", "After", "AfterFunc", "Tick", "NewTimer", "NewTicker"}
 	everyPlatform(t, func(p listed) (found []string) {
 		own := p.own()
@@ -245,7 +246,7 @@ func TestFunctionsAndFilesAreShort(t *testing.T) {
 func TestVersionsArePinned(t *testing.T) {
 	mod, err := os.ReadFile(filepath.Join(root(t), "go.mod"))
 	require.NoError(t, err)
-	for _, want := range []string{"github.com/hajimehoshi/ebiten/v2 v2.10.4", "go.etcd.io/raft/v3 v3.7.0"} {
+	for _, want := range []string{"github.com/hajimehoshi/ebiten/v2 v2.10.6", "go.etcd.io/raft/v3 v3.7.0"} {
 		require.Regexp(t, `(?m)^(require )?\s*`+want+`\s*$`, string(mod))
 	}
 	require.NotRegexp(t, `(?m)^replace `, string(mod))

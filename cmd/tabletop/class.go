@@ -13,11 +13,11 @@ import (
 
 	"tabletop/cmd/tabletop/internal/outfile"
 	"tabletop/cmd/tabletop/internal/site"
-	"tabletop/internal/chapter"
 	"tabletop/internal/teaching/class"
 	"tabletop/internal/teaching/course"
-	"tabletop/internal/text/decode"
+	"tabletop/replay/decode"
 	"tabletop/scenes"
+	"tabletop/scenes/chapter"
 )
 
 type classFlags struct {

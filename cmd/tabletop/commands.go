@@ -112,6 +112,7 @@ const helpWidth = 80
 
 func init() {
 	cobra.EnableCommandSorting = false
+	cobra.AddTemplateFunc("flagUsages", flagUsages)
 	cobra.MousetrapHelpText = "" // A double click on Windows serves the page.
 }
 
@@ -124,7 +125,7 @@ func newRoot(s streams) *cobra.Command {
 		}}.command(s)
 	root.SilenceErrors, root.SilenceUsage, root.Version = true, true, version()
 	root.SetVersionTemplate("{{.Version}}\n")
-	root.SetUsageTemplate(strings.ReplaceAll(root.UsageTemplate(), ".FlagUsages ", ".FlagUsagesWrapped 80 "))
+	root.SetUsageTemplate(strings.ReplaceAll(root.UsageTemplate(), ".FlagUsages ", " | flagUsages "))
 	root.SetFlagErrorFunc(flagError)
 	root.SetOut(s.out)
 	root.SetErr(s.err)

@@ -13,7 +13,6 @@ import (
 
 	"tabletop/cmd/tabletop/internal/hunt"
 	"tabletop/cmd/tabletop/internal/outfile"
-	"tabletop/cmd/tabletop/internal/parallelsearch"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
@@ -98,7 +97,7 @@ func (f *exploreFlags) execute(args []string, s streams) error {
 		return err
 	}
 	target := args[0]
-	f.Variant, f.Settings, f.Cores = f.chosen.Variant, f.chosen.Settings, parallelsearch.Cores()
+	f.Variant, f.Settings, f.Cores = f.chosen.Variant, f.chosen.Settings, allCores()
 	sc, _, err := sceneOf(target, s)
 	switch {
 	case err != nil:
@@ -162,7 +161,7 @@ func runSearch(
 	line.alsoInFiles = true
 	defer line.clear()
 	showRuns := func(runs uint64) { line.show("explore: %d of %d runs", runs, f.runs) }
-	outcome, err := parallelsearch.Find(ctx, search.Try, f.from, f.runs, showRuns)
+	outcome, err := findFailingSeed(ctx, search.Try, f.from, f.runs, showRuns)
 	report := exploreReport{Found: outcome.Found, Runs: outcome.Runs, Aborted: outcome.Aborted, Find: f.Find,
 		Commands: []string{}, Undrawn: search.Undrawn()}
 	for _, fault := range search.Faults() {

@@ -21,7 +21,7 @@ import (
 	"tabletop/cmd/tabletop/internal/site"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/internal/export"
 	"tabletop/render/slide"
 	"tabletop/replay"

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/internal/export/postmortem"
 	"tabletop/internal/export/storyboard"
 	"tabletop/internal/teaching/course"

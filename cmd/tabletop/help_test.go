@@ -28,6 +28,7 @@ func TestHelpDescribesEveryFlag(t *testing.T) {
 		}
 		help := helpText(t, c.Name(), "--help")
 		assert.Contains(t, help, "Usage: tabletop "+c.Name())
+		assert.NotRegexp(t, `\[=|default false`, help, "a switch stands alone")
 		assert.Equal(t, help, helpText(t, c.Name(), "-h"))
 		assert.Equal(t, help, helpText(t, "help", c.Name()))
 		c.Flags().VisitAll(func(f *pflag.Flag) {
@@ -46,6 +47,7 @@ func TestHelpShowsGroupsArgumentsAndDefaults(t *testing.T) {
 		{"help", "Read your own cluster: replay Report"},
 		{"help", "Teach and share: export"},
 		{"help bundle", "tabletop bundle --out DIR"},
+		{"help bundle", "--force replace"},
 		{"help hunt", "--seeds N run N seeds (default 1000)"},
 		{"help view", `(default "127.0.0.1:8080")`},
 		{"run kudu-3266 --seed 1 --help", "(default: the scene's seed) --set"},

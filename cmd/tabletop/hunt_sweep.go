@@ -9,6 +9,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"tabletop/assets/sorting"
 	"tabletop/cmd/tabletop/internal/escape"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
@@ -52,7 +53,7 @@ func sweep(sc *scenes.Scene, f huntFlags, w io.Writer, status *statusLine) error
 func summarizeSweep(w io.Writer, f huntFlags, reports []scenes.HuntReport) {
 	say(w, "%s, seeds %d to %d in each row\n\n", reports[0].Scene, f.From, f.From+f.Seeds-1)
 	keys, shared := []string{}, []string{}
-	for _, key := range slices.Sorted(maps.Keys(reports[0].Settings)) {
+	for _, key := range sorting.Sorted(maps.Keys(reports[0].Settings)) {
 		value := reports[0].Settings[key]
 		swept := slices.ContainsFunc(f.axes, func(a scenes.Axis) bool { return a.Key == key })
 		differs := slices.ContainsFunc(reports, func(r scenes.HuntReport) bool { return r.Settings[key] != value })

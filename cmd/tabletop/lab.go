@@ -16,12 +16,13 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"tabletop/cmd/internal/localserver"
 	"tabletop/cmd/tabletop/internal/lab"
 	"tabletop/cmd/tabletop/internal/outfile"
 	"tabletop/cmd/tabletop/internal/replayprint"
 	"tabletop/cmd/tabletop/internal/site"
 	"tabletop/engine/trace"
-	"tabletop/internal/calls"
+	"tabletop/replay/calls"
 	"tabletop/replay/source"
 )
 
@@ -122,7 +123,7 @@ func (f *labFlags) execute(args []string, s streams) error {
 	replayprint.Calls(s.out, s.err, path, last.judged)
 	if f.open && !last.interrupted {
 		file := source.File{Name: filepath.Base(path), Size: int64(len(last.text)), ReaderAt: bytes.NewReader(last.text)}
-		options := &serveOptions{host: "127.0.0.1", port: 8080, open: true}
+		options := &serveOptions{addr: localserver.Addr{Host: "127.0.0.1", Port: 8080}, open: true}
 		err = servePage(s, options, func(page *site.Page) (http.Handler, string, error) {
 			return page.View(last.name, []source.File{file})
 		})

@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/txtar"
 
-	"tabletop/internal/calls"
 	"tabletop/internal/testkit/testsize"
+	"tabletop/replay/calls"
 )
 
 // editions convert the fake lab, which has the layout of the 2024 edition, into each edition.

@@ -12,20 +12,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// layers has the top-level folders and those of internal, lowest first. A package may import only its own folder and the
-// folders of lower layers. Tests may import what they like.
+// layers has the top-level folders, lowest first. A package may import only its own folder and the folders of lower
+// layers. Tests may import what they like.
 func layers() [][]string {
-	return [][]string{
-		{"", "internal/text", "internal/colors", "internal/manual", "internal/chapter", "internal/impact"},
-		{"engine", "assets"},
-		{"internal/calls", "internal/chronicle", "internal/drill", "internal/operator"},
-		{"replay", "render"},
-		{"scenes", "internal/workerproto"},
-		{"internal/rehearsal", "internal/teaching", "internal/export"},
-		{"internal/logreader"},
-		{"wasm", "internal/testkit"},
-		{"cmd"},
-	}
+	return [][]string{{"", "assets"}, {"engine"}, {"replay", "render"}, {"scenes"}, {"internal"}, {"wasm"}, {"cmd"}}
 }
 
 // thirdParties has the packages that may import other modules, with those modules.
@@ -38,38 +28,37 @@ func thirdParties() map[string][]string {
 		wordwrap = "github.com/mitchellh/go-wordwrap"
 	)
 	return map[string][]string{
-		"internal/text/decode":               {"golang.org/x/text"},
+		"replay/decode":                      {"golang.org/x/text"},
 		"engine/check":                       {"github.com/anishathalye/porcupine"},
 		"engine/raftnode":                    {"go.etcd.io/raft/v3", "google.golang.org/protobuf/proto"},
 		"replay/internal/casefile":           {txtar},
 		"replay/internal/read/edn":           {"olympos.io/encoding/edn"},
-		"replay/internal/read/unpack":        {"github.com/klauspost/compress", "github.com/mikelolasagasti/xz"},
+		"replay/formats":        {"github.com/klauspost/compress", "github.com/mikelolasagasti/xz"},
 		"render/internal/glyph":              {image, freetype},
 		"render/mesh":                        {image},
 		"render/raster":                      {image},
 		"render/slide":                       {image},
 		"scenes":                             {txtar},
 		"wasm":                               {ebiten},
-		"wasm/internal/ebitengine":           {ebiten},
 		"internal/testkit/capturetest":       {txtar},
 		"internal/testkit/testsize":          {"pgregory.net/rapid"},
-		"cmd/tabletop":                       {"github.com/spf13", "golang.org/x/term", "golang.org/x/sys", wordwrap},
+		"cmd/tabletop":                       {"github.com/spf13", "golang.org/x/term", "golang.org/x/sys", "golang.org/x/text/unicode/norm", wordwrap, image, freetype},
 		"cmd/tabletop/internal/brief":        {"github.com/mattn/go-runewidth", wordwrap},
-		"cmd/tabletop/internal/fallbackfont": {image, freetype, "golang.org/x/text/unicode/norm"},
 		"cmd/tabletop/internal/material":     {"github.com/yuin/goldmark", "github.com/bep/imagemeta", image, txtar},
-		"cmd/tabletop/internal/site":         {"github.com/evanw/esbuild"},
+		"cmd/internal/webpage":         {"github.com/evanw/esbuild"},
 	}
 }
 
 // publicPackages are the packages that other modules can import. A new package goes below a folder named internal.
 func publicPackages() []string {
-	return append(strings.Fields(`assets
-		engine engine/check engine/netsim engine/proc engine/protocol engine/raftnode engine/sim engine/trace
-		engine/trace/coordination engine/trace/fault engine/trace/label engine/trace/query engine/trace/quorum
+	return append(strings.Fields(`assets assets/colors assets/prose assets/sorting assets/spelling
+		engine engine/check engine/netsim engine/operator engine/proc engine/protocol engine/raftnode engine/sim engine/trace
+		engine/trace/chronicle engine/trace/coordination engine/trace/fault engine/trace/label engine/trace/query engine/trace/quorum
 		engine/trace/service engine/trace/vocab
 		render/draw render/mesh render/player render/raster render/reference render/slide render/view
-		replay replay/cassandra replay/etcd replay/formats replay/kudu replay/report replay/source replay/text
-		scenes scenes/explore scenes/recorded`), "")
+		replay replay/calls replay/cassandra replay/decode replay/etcd replay/formats replay/kudu replay/manual
+		replay/report replay/source replay/text
+		scenes scenes/chapter scenes/drill scenes/explore scenes/impact scenes/proofread scenes/recorded`), "")
 }
 
 // stages are the packages of an import. Each may import only those before it.
@@ -79,9 +68,9 @@ func stages() (all []string) {
 		reading   = "read/logfile read/roster read/timeline "
 		inferring = "infer/claim infer/failure infer/election infer/align infer/lifecycle infer/warning infer/coverage " +
 			"infer/evidence infer/support " +
-			"infer/verify infer/pause infer/retold infer/cause infer/leadership infer/paxos infer/tracegen infer/tables " +
+			"infer/verify infer/pause infer/cause infer/leadership infer/paxos infer/tracegen infer/tables " +
 			"infer/analyze infer/settings "
-		accounting = "account/advice account/words account/quote account/loglines account/states account/observe " +
+		accounting = "account/advice account/words account/loglines account/states account/observe " +
 			"account/incidents account/story " +
 			"account/summary account/compose account/store"
 	)
@@ -104,7 +93,7 @@ func viewSteps() (all []string) {
 	for _, group := range [][2]string{
 		{"parts", "legend paint part canvas"},
 		{"frame", "cassandra viewmodel content route"},
-		{"text", "machinetext eventtext frametext statetext"},
+		{"text", "machinetext eventtext statetext"},
 		{"pictures/shared", "depict annotation subject payload traffic finding highlight clientcard"},
 		{"pictures", "chart . group/grouplayout group/nodestate group coordinator ringreplicas lanes kudu/matrix " +
 			"timeline kudu/layout kudu sequence"},
@@ -134,11 +123,8 @@ func kuduLevels() map[string]int {
 
 // folderOf returns the folder by which a package stands in layers.
 func folderOf(own string) string {
-	parts := strings.Split(own, "/")
-	if parts[0] == "internal" {
-		return "internal/" + parts[1]
-	}
-	return parts[0]
+	folder, _, _ := strings.Cut(own, "/")
+	return folder
 }
 
 func layerOf(own string) int {
@@ -153,11 +139,13 @@ func whyForbidden(from, to string) string {
 		}
 	}
 	// Logs and simulations meet in the trace and in its checks, so that neither depends on how the other works.
-	knowsOnlyTraces := slices.Contains([]string{"replay", "render", "internal/calls", "internal/chronicle"}, folderOf(from))
+	knowsOnlyTraces := slices.Contains([]string{"replay", "render"}, folderOf(from))
 	isSimulator := folderOf(to) == "engine" && !allowed(to, []string{"engine/trace", "engine/check"})
 	switch levels := kuduLevels(); {
 	case folderOf(from) != folderOf(to) && layerOf(to) >= layerOf(from):
 		return "imports point downwards only"
+	case !allowed(from, []string{"internal/testkit", "cmd/tabletop/internal/bench"}) && allowed(to, []string{"internal/testkit"}):
+		return "that is for tests"
 	case knowsOnlyTraces && isSimulator:
 		return "it may know only traces, and not the simulator"
 	case levels[from] > 0 && levels[to] >= levels[from]:
@@ -194,7 +182,7 @@ func TestImportsPointDownwards(t *testing.T) {
 func TestAnImportThatPointsUpwardsOrSidewaysIsFound(t *testing.T) {
 	assert.Empty(t, whyForbidden("internal/teaching/class", "scenes"))
 	for _, c := range [][2]string{
-		{"scenes", "internal/teaching/class"}, {"internal/teaching/class", "internal/export"}, {"replay", "render/view"},
+		{"scenes", "internal/teaching/class"}, {"wasm", "internal/testkit/testsize"}, {"replay", "render/view"},
 		{"render/view", "engine/sim"}, {"replay/internal/infer/cause", "replay/internal/account/story"},
 		{"engine/internal/kudu/master", "engine/internal/kudu/tserver"},
 	} {
@@ -210,4 +198,16 @@ func TestOnlyTheListedPackagesArePublic(t *testing.T) {
 		}
 	}
 	assert.ElementsMatch(t, publicPackages(), public)
+}
+
+// Each package that the launcher imports delays the first address that a newcomer gets.
+func TestTheLauncherImportsNoneOfTheProduct(t *testing.T) {
+	mayImport := []string{"cmd/start", "cmd/internal", "assets/colors", "assets/sorting"}
+	for _, p := range list(t) {
+		for _, path := range p.Imports {
+			if to, isOurs := strings.CutPrefix(path, module); isOurs && allowed(p.own(), mayImport) {
+				assert.True(t, allowed(strings.TrimPrefix(to, "/"), mayImport), "%s imports %s", p.own(), path)
+			}
+		}
+	}
 }

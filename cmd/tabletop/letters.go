@@ -4,11 +4,10 @@ import (
 	"io"
 
 	"tabletop/assets"
-	"tabletop/cmd/tabletop/internal/fallbackfont"
 	"tabletop/engine/trace"
 )
 
-var spareLetters fallbackfont.Fallback
+var spareLetters fallbackFont
 
 func init() { assets.SetFallback(&spareLetters) }
 

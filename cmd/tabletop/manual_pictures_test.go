@@ -21,7 +21,7 @@ var _ = flag.Bool("rewrite", false, "draw the manual's pictures anew")
 var manualPictures = map[string]string{
 	"soft-state.png":        "soft-state --at 7 --to png --theme light",
 	"learn.png":             "kudu-3266 --at 8 --to png --theme light",
-	"own-raft.png":          "internal/calls/testdata/vote-for-older-log.ndjson --to png --theme light",
+	"own-raft.png":          "replay/calls/testdata/vote-for-older-log.ndjson --to png --theme light",
 	"cure.png":              "kudu-3266 --variant read-index --to cure --theme light",
 	"talk.png":              "raft-partition --at 6 --to png --theme light",
 	"talk/stale-answer.png": "kudu-3266 --at 8 --to png",

@@ -14,7 +14,7 @@ import (
 
 	"tabletop/cmd/tabletop/internal/replayprint"
 	"tabletop/engine/trace"
-	"tabletop/internal/calls"
+	"tabletop/replay/calls"
 	"tabletop/replay/source"
 )
 

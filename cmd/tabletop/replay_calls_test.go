@@ -13,7 +13,7 @@ import (
 	"tabletop/replay/report"
 )
 
-const callsSamples = "../../internal/calls/testdata/"
+const callsSamples = "../../replay/calls/testdata/"
 
 // changedCalls returns the path of a sample with some of its text replaced.
 func changedCalls(t *testing.T, name string, pairs ...string) string {

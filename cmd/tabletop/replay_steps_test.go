@@ -33,12 +33,12 @@ func TestOnlyReadingMatchesMessages(t *testing.T) {
 	// These packages and functions compare words that do not come from a server's log.
 	exempt := []string{
 		"words", "advice", // They expand the placeholders of their own sentences.
-		"compose.skipCompanions", // It compares the name of a format.
-		"cause.statedFailure",    // It compares the name of a system.
-		"observe.note",           // So does this.
-		"loglines.line",          // It looks at the name of a client.
-		"store.storyOfSteps",     // It reads a field of a stored report.
-		"quote.Operation",        // It picks the fields to show from a line of a client history.
+		"compose.skipCompanions",      // It compares the name of a format.
+		"cause.statedFailure",         // It compares the name of a system.
+		"observe.note",                // So does this.
+		"loglines.line",               // It looks at the name of a client.
+		"store.storyOfSteps",          // It reads a field of a stored report.
+		"loglines.excerptOfOperation", // It picks the fields to show from a line of a client history.
 	}
 	var found []string
 	for _, p := range list(t) {

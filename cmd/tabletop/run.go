@@ -22,8 +22,8 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/internal/export/postmortem"
 	"tabletop/internal/export/storyboard"
-	"tabletop/internal/text/decode"
 	"tabletop/replay"
+	"tabletop/replay/decode"
 	"tabletop/replay/source"
 	"tabletop/scenes"
 )

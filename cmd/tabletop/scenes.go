@@ -10,8 +10,8 @@ import (
 
 	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/cmd/tabletop/internal/runprint"
-	"tabletop/internal/chapter"
 	"tabletop/scenes"
+	"tabletop/scenes/chapter"
 )
 
 type scenesFlags struct{ asJSON, source bool }

@@ -13,11 +13,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/cmd/tabletop/internal/material"
-	"tabletop/internal/chapter"
 	"tabletop/internal/teaching/course"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/render/slide"
 	"tabletop/scenes"
+	"tabletop/scenes/chapter"
 )
 
 func TestASceneListsOneNumberForEachStop(t *testing.T) {

@@ -2,6 +2,8 @@ package main
 
 import (
 	"bufio"
+	"context"
+	"fmt"
 	"io"
 	"net"
 	"net/http"
@@ -12,6 +14,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"tabletop/cmd/internal/localserver"
 )
 
 // The server answers while the page is still being built, so this does not wait for the build.
@@ -50,10 +54,16 @@ func TestTakenPort(t *testing.T) {
 	require.NoError(t, err)
 	defer taken.Close()
 	port := taken.Addr().(*net.TCPAddr).Port
-	next, err := listen("127.0.0.1", port)
+	var stdout, stderr strings.Builder
+	ctx, cancel := context.WithCancel(t.Context())
+	server := localserver.Server{Addr: localserver.Addr{Host: "127.0.0.1", Port: port}, Stdout: &stdout, Stderr: &stderr,
+		Build: func() error { cancel(); return nil }}
+	require.NoError(t, server.Run(ctx))
+	var next int
+	_, err = fmt.Sscanf(stdout.String(), "http://127.0.0.1:%d/", &next)
 	require.NoError(t, err)
-	defer next.Close()
-	assert.Greater(t, next.Addr().(*net.TCPAddr).Port, port)
+	assert.Greater(t, next, port)
+	assert.Equal(t, fmt.Sprintf("tabletop: port %d is taken, so the page is on port %d\n", port, next), stderr.String())
 }
 
 func TestWithoutGoOneLinePointsToThePackage(t *testing.T) {

@@ -33,7 +33,7 @@ func namers() map[string]string {
 		"engine/trace/vocab/traits.go":   "what stored traces without traits have always meant",
 		"wasm/internal/runs/clusters.go": "the titles of logged clusters, which are only shown",
 		"wasm/page/open/examples.js":     "the titles of the examples, which are only shown",
-		"internal/drill/incident.go":     "it chooses a cluster of Kudu or of etcd",
+		"scenes/drill/incident.go":       "it chooses a cluster of Kudu or of etcd",
 		"internal/rehearsal/recorded":    "it chooses the engine of Kudu or of etcd",
 		"internal/rehearsal/remedy":      "its advice is for Kudu or for etcd",
 		"internal/rehearsal/scenefile":   "it writes a scene of Kudu or of etcd",

@@ -70,3 +70,20 @@ func flagNames(c *cobra.Command) string {
 	})
 	return strings.Join(names, ", ")
 }
+
+// flagUsages returns the help for some flags. A switch stands there as "--force", where pflag would write
+// "--force[=true|false]".
+func flagUsages(flags *pflag.FlagSet) string {
+	shown := pflag.NewFlagSet("", pflag.ContinueOnError)
+	shown.SortFlags = flags.SortFlags
+	flags.VisitAll(func(f *pflag.Flag) {
+		if f.Value.Type() == "bool" {
+			f = &pflag.Flag{Name: f.Name, Shorthand: f.Shorthand, Usage: f.Usage, Hidden: f.Hidden, Value: switchValue{f.Value}}
+		}
+		shown.AddFlag(f)
+	})
+	return shown.FlagUsagesWrapped(helpWidth)
+}
+
+// switchValue hides the method IsBoolFlag of a value, by which pflag decides to list true and false.
+type switchValue struct{ pflag.Value }

@@ -13,9 +13,9 @@ import (
 	"tabletop/cmd/tabletop/internal/replayprint"
 	"tabletop/cmd/tabletop/internal/site"
 	"tabletop/engine/trace"
-	"tabletop/internal/calls"
-	"tabletop/internal/text/decode"
 	"tabletop/replay"
+	"tabletop/replay/calls"
+	"tabletop/replay/decode"
 	"tabletop/replay/source"
 	"tabletop/scenes"
 )
@@ -36,11 +36,11 @@ func (f *viewFlags) execute(paths []string, s streams) (err error) {
 	if len(paths) == 0 {
 		return usagef("view: expected logs, a trace or a scene: files, folders or patterns, or - for standard input")
 	}
-	if o.host, o.port, err = splitAddr("view", o.addr); err != nil {
+	if err := o.parse("view"); err != nil {
 		return err
 	}
-	if !site.Loopback(o.host) {
-		return usagef("view: --addr %s: your files are served to this machine only; use 127.0.0.1, [::1] or localhost", o.addr)
+	if !site.Loopback(o.addr.Host) {
+		return usagef("view: --addr %s: your files are served to this machine only; use 127.0.0.1, [::1] or localhost", o.typedAddr)
 	}
 	if _, missing := os.Stat(paths[0]); missing != nil && len(paths) == 1 {
 		sc, unknown := scenes.Find(paths[0])

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"math"
 	"slices"
+
+	"tabletop/assets/sorting"
 )
 
 // This file decides most histories of plain writes and reads without a search. A client that does not wait for answers
@@ -24,7 +26,7 @@ func orderByValue(part []action) *bool {
 		return nil
 	}
 	blocks := blocksOf(part)
-	slices.SortFunc(blocks, func(a, b block) int {
+	sorting.SortFunc(blocks, func(a, b block) int {
 		return cmp.Compare(a.firstReturn+a.lastCall, b.firstReturn+b.lastCall)
 	})
 	latest := blocks[0]

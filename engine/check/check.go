@@ -19,6 +19,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 )
 
@@ -116,7 +117,7 @@ func (f finder) findings(t *trace.Trace, histories [][]trace.Operation) (finding
 	findings = append(findings, believed...)
 	findings = append(findings, f.elections.findings(t, anew)...)
 	findings = append(findings, f.logs.findings(t, anew)...)
-	slices.SortStableFunc(findings, func(a, b Finding) int {
+	sorting.SortStableFunc(findings, func(a, b Finding) int {
 		return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.Kind, b.Kind))
 	})
 	return findings
@@ -154,7 +155,7 @@ func placeOf(t *trace.Trace, n trace.NodeID, g trace.GroupID) place {
 
 // finding starts a finding of a raft group whose evidence is a few events.
 func (p place) finding(t *trace.Trace, kind, text string, events ...trace.EventID) Finding {
-	slices.Sort(events)
+	sorting.Sort(events)
 	f := Finding{Kind: kind, Cluster: p.cluster, Group: t.Group(p.group), Exact: true, Text: text, Events: events}
 	for _, e := range events {
 		if n := t.Events[e].Node; n != 0 && !slices.Contains(f.Nodes, n) {

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"math"
 	"slices"
+
+	"tabletop/assets/sorting"
 )
 
 // climb is when a counter may have reached each number, from the first that is known of it on. It goes up by one at a time, so that the order
@@ -35,7 +37,7 @@ func climbs(part []action) *bool {
 	if uint64(last-first) > uint64(len(part)) { // the difference may be more than an int64 holds
 		return new(false)
 	}
-	slices.Sort(unanswered)
+	sorting.Sort(unanswered)
 	rounds := 1 + most/(len(part)+int(last-first)+len(unanswered)+2)
 	// Unanswered updates may have raised the counter to the first number that was seen. Starting lower helps only to
 	// explain why an update from that number failed.
@@ -93,7 +95,7 @@ func (c *climb) hear(part []action, first int64) bool {
 			c.refused = append(c.refused, a)
 		}
 	}
-	slices.SortStableFunc(c.refused, func(a, b action) int { return cmp.Compare(b.number, a.number) }) // a step that is later makes those below it later
+	sorting.SortStableFunc(c.refused, func(a, b action) int { return cmp.Compare(b.number, a.number) }) // a step that is later makes those below it later
 	return true
 }
 

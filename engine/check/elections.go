@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 )
 
@@ -79,7 +80,7 @@ func (s *contests) findings(t *trace.Trace, anew renewals) []Finding {
 }
 
 func burnt(t *trace.Trace, order []*contest) []Finding {
-	slices.SortStableFunc(order, func(a, b *contest) int {
+	sorting.SortStableFunc(order, func(a, b *contest) int {
 		return cmp.Or(cmp.Compare(a.place.cluster, b.place.cluster), cmp.Compare(a.place.group, b.place.group),
 			cmp.Compare(a.age, b.age), cmp.Compare(a.term, b.term))
 	})

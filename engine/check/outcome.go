@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 )
 
@@ -94,7 +95,7 @@ func contradictionsOf(all []action) []contradiction {
 	for _, register := range accesses(all) {
 		found = append(found, judge(register)...)
 	}
-	slices.SortStableFunc(found, func(a, b contradiction) int { return cmp.Compare(a.operation, b.operation) })
+	sorting.SortStableFunc(found, func(a, b contradiction) int { return cmp.Compare(a.operation, b.operation) })
 	return slices.CompactFunc(found, func(a, b contradiction) bool { return a.operation == b.operation })
 }
 
@@ -192,7 +193,7 @@ func (x *access) counter(a action) {
 //     each other even when they overlap, and so do a present and an absent that no create can have come between.
 func judge(all []access) []contradiction {
 	answered := slices.DeleteFunc(slices.Clone(all), func(x access) bool { return x.after == "" })
-	slices.SortStableFunc(answered, func(a, b access) int { return cmp.Compare(a.ret, b.ret) })
+	sorting.SortStableFunc(answered, func(a, b access) int { return cmp.Compare(a.ret, b.ret) })
 	writers := map[string][]access{}
 	for _, x := range all {
 		if x.anyValue {
@@ -211,7 +212,7 @@ func judge(all []access) []contradiction {
 			x.needed >= y.left && slices.ContainsFunc(writers[""], can)
 	}
 	byCall := slices.Clone(all)
-	slices.SortStableFunc(byCall, func(a, b access) int { return cmp.Compare(a.call, b.call) })
+	sorting.SortStableFunc(byCall, func(a, b access) int { return cmp.Compare(a.call, b.call) })
 	var found []contradiction
 	latest, n, wrong := [2]int{-1, -1}, 0, map[int]bool{}
 	for _, x := range byCall {

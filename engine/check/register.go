@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 )
 
@@ -172,7 +173,7 @@ func (s registerState) without(value string) (bool, registerState) {
 		return s.value != value, s
 	}
 	all := append(strings.Split(s.excluded, "\n"), strconv.Quote(value))
-	slices.Sort(all)
+	sorting.Sort(all)
 	s.excluded = strings.Join(slices.Compact(all), "\n")
 	return !s.nilOrZero || s.mayHold(notFound) || s.mayHold("0"), s
 }

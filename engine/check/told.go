@@ -6,8 +6,9 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/prose"
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/internal/text/prose"
 )
 
 // contradictionFindings tells the contradictions of a history in words. An answer that only contradicts one found wrong
@@ -34,7 +35,7 @@ func contradictionFindings(t *trace.Trace, history []trace.Operation, clocks Clo
 			f.Beside = true
 			f.blame(t, x, believed[i], clocks)
 		}
-		slices.Sort(f.Events)
+		sorting.Sort(f.Events)
 		out = append(out, f)
 	}
 	return out

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/vocab"
@@ -103,7 +104,7 @@ func arguments(o trace.Operation) []string {
 	for _, word := range words {
 		words = append(words, strings.FieldsFunc(word, func(r rune) bool { return r == ':' })...)
 	}
-	slices.Sort(words)
+	sorting.Sort(words)
 	return slices.Compact(words)
 }
 

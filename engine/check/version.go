@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"tabletop/assets/sorting"
 )
 
 // Saved traces contain versionMark, so it must not change.
@@ -144,8 +146,8 @@ func (s *versionSearch) add(a action) bool {
 }
 
 func versionFloors(part []action) map[int]int64 {
-	byCall := slices.SortedFunc(slices.Values(part), func(a, b action) int { return cmp.Compare(a.call, b.call) })
-	byReturn := slices.SortedFunc(slices.Values(part), func(a, b action) int { return cmp.Compare(a.ret, b.ret) })
+	byCall := sorting.SortedFunc(slices.Values(part), func(a, b action) int { return cmp.Compare(a.call, b.call) })
+	byReturn := sorting.SortedFunc(slices.Values(part), func(a, b action) int { return cmp.Compare(a.ret, b.ret) })
 	floors, floor := map[int]int64{}, int64(0)
 	for _, a := range byCall {
 		for ; byReturn[0].ret < a.call && len(byReturn) > 1; byReturn = byReturn[1:] {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
 )
@@ -18,7 +19,7 @@ func (n *Network) Pending(from, to trace.NodeID, arrived []*Message) []*Message 
 		}
 	}
 	all = slices.DeleteFunc(all, func(m *Message) bool { return m.withdrawn || m.serial == 0 || m.From != from || m.To != to })
-	slices.SortFunc(all, func(a, b *Message) int { return cmp.Compare(a.serial, b.serial) })
+	sorting.SortFunc(all, func(a, b *Message) int { return cmp.Compare(a.serial, b.serial) })
 	return all
 }
 

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/internal/client"
 	"tabletop/engine/netsim"
 	"tabletop/engine/proc"
@@ -90,7 +91,7 @@ func (e *Env) Load(key string) string { return e.disk[key] }
 
 // Stored returns the keys on the disk that begin with a prefix, sorted.
 func (e *Env) Stored(prefix string) []string {
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(e.disk)), func(key string) bool { return !strings.HasPrefix(key, prefix) })
+	return slices.DeleteFunc(sorting.Sorted(maps.Keys(e.disk)), func(key string) bool { return !strings.HasPrefix(key, prefix) })
 }
 
 // Show displays a value in the picture as part of the node's memory, until the node crashes. An empty value removes the

@@ -1,8 +1,7 @@
 package raftnode
 
 import (
-	"slices"
-
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 )
@@ -30,7 +29,7 @@ func (n *Node) leaseEnd() (end trace.Time, has bool) {
 	if len(acked) < quorum {
 		return 0, false
 	}
-	slices.Sort(acked)
+	sorting.Sort(acked)
 	return acked[len(acked)-quorum] + n.leaseLength(), true
 }
 

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"tabletop/assets"
+	"tabletop/assets/sorting"
 	"tabletop/render/raster"
 	"tabletop/render/slide"
 )
@@ -52,7 +53,7 @@ func choose(s *slide.Story, p assets.Palette) colors {
 // pixels have them. What is too like one that was chosen waits until the others have had their turn: text has hundreds of
 // shades, and a term's mark a few pixels.
 func fill(p assets.Palette, seen map[rgb]int) colors {
-	all := slices.SortedFunc(maps.Keys(seen), func(a, b rgb) int {
+	all := sorting.SortedFunc(maps.Keys(seen), func(a, b rgb) int {
 		return cmp.Or(seen[b]-seen[a], cmp.Compare(bits.ReverseBytes32(uint32(a)), bits.ReverseBytes32(uint32(b))))
 	})
 	c := colors{0}

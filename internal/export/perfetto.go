@@ -77,7 +77,7 @@ type perfetto struct {
 	states  []state // by node
 }
 
-// state is what a node has been since an event; without a name nothing is known.
+// state is a node's current role or process state, and the event that began it. An empty name means that it is unknown.
 type state struct {
 	name  string
 	since trace.EventID

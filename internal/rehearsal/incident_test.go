@@ -16,7 +16,6 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/internal/drill"
 	"tabletop/internal/rehearsal/cure"
 	"tabletop/internal/rehearsal/recorded"
 	"tabletop/internal/rehearsal/scenefile"
@@ -26,6 +25,7 @@ import (
 	"tabletop/replay/formats"
 	"tabletop/replay/source"
 	"tabletop/scenes"
+	"tabletop/scenes/drill"
 )
 
 var rewrite = flag.Bool("rewrite", false, "write the golden scene")

@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chronicle"
 	"tabletop/internal/rehearsal/cure"
 	"tabletop/internal/rehearsal/recorded"
 	"tabletop/internal/rehearsal/remedy"

@@ -4,7 +4,7 @@ package workerproto
 
 import (
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/report"
 )
 

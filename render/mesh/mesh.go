@@ -18,7 +18,7 @@ import (
 	"slices"
 
 	"tabletop/assets"
-	"tabletop/internal/colors"
+	"tabletop/assets/colors"
 	"tabletop/render/draw"
 	"tabletop/render/internal/glyph"
 )

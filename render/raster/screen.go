@@ -26,7 +26,8 @@ type Screen struct {
 	tiles   []tile
 	shapes  map[string]*coverage
 	frame   int
-	// solid is the mask of every piece that is covered whole. So the inside of a shape that grows stays unchanged.
+	// solid is the one mask for all tiles that a shape covers completely. Masks are compared by address, so such a tile is
+	// not painted again when the shape grows.
 	solid *image.Alpha
 
 	key     []byte

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"tabletop/assets"
-	"tabletop/internal/colors"
+	"tabletop/assets/colors"
 	"tabletop/render/draw"
 )
 

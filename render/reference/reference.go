@@ -12,6 +12,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"tabletop/assets/sorting"
 	"tabletop/render/draw"
 )
 
@@ -33,7 +34,7 @@ type Span struct {
 func Split(sentence string, references []Reference) []Span {
 	spans := []Span{{Text: sentence}}
 	longestFirst := func(a, b Reference) int { return cmp.Compare(len(b.Words), len(a.Words)) }
-	for _, r := range slices.SortedStableFunc(slices.Values(references), longestFirst) {
+	for _, r := range sorting.SortedStableFunc(slices.Values(references), longestFirst) {
 		for i, span := range spans {
 			start := Index(span.Text, r.Words)
 			if span.Reference != nil || start < 0 {

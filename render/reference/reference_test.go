@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"tabletop/assets/colors"
 	"tabletop/render/draw"
 )
 
@@ -34,7 +35,11 @@ func TestEachReferenceGetsTheFirstPlaceWhereItsWordsStandWhole(t *testing.T) {
 func TestHTMLEscapesTheSentenceAndKeepsTheColours(t *testing.T) {
 	answer := Reference{Words: "<b>", Color: draw.Alarm, Number: 2}
 	assert.Equal(t, `a &amp; <b class="reference" data-color="alarm" data-number="2">&lt;b&gt;</b>`, HTML("a & <b>", []Reference{answer}))
-	assert.Contains(t, StyleSheet(), ".reference[data-color=alarm]{color:var(--alarmtext)}")
+	assert.Contains(t, colors.ReferenceStyleSheet(), ".reference[data-color=alarm]{color:var(--alarmtext)}")
+	for term := range uint32(colors.DataColors) {
+		_, digits := Reference{Color: draw.Term(term)}.Inks()
+		assert.Equal(t, draw.TermInk(term), digits)
+	}
 }
 
 func FuzzSplitLosesNothing(f *testing.F) {

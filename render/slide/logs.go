@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -22,7 +23,7 @@ func OfLogs(title string, t *trace.Trace, findings []check.Finding, cluster int)
 	for _, n := range t.Nodes() {
 		all = append(all, n.Cluster)
 	}
-	slices.Sort(all)
+	sorting.Sort(all)
 	all = slices.Compact(all)
 	switch {
 	case len(all) == 0:
@@ -77,9 +78,9 @@ func noticed(t *trace.Trace, findings []check.Finding) []Stop {
 		}
 		all = append(all, place{Stop{Event: shows(t, f), Caption: check.Caption(f.Kind, f.Text)}, rank, f.Kind, f.From})
 	}
-	slices.SortStableFunc(all, func(a, b place) int { return a.rank - b.rank })
+	sorting.SortStableFunc(all, func(a, b place) int { return a.rank - b.rank })
 	all = all[:min(len(all), mostNoticed)]
-	slices.SortStableFunc(all, func(a, b place) int { return cmp.Compare(a.Event, b.Event) })
+	sorting.SortStableFunc(all, func(a, b place) int { return cmp.Compare(a.Event, b.Event) })
 	all = slices.CompactFunc(all, func(a, b place) bool { return a.Event == b.Event })
 	var stops []Stop
 	for _, p := range all {

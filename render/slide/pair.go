@@ -2,7 +2,7 @@ package slide
 
 import (
 	"tabletop/assets"
-	"tabletop/internal/colors"
+	"tabletop/assets/colors"
 	"tabletop/render/draw"
 )
 

@@ -3,8 +3,9 @@ package view
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/frame/viewmodel"
 	"tabletop/render/view/internal/parts/paint"
@@ -98,7 +99,7 @@ func (m *Model) Logs(layout Layout, mostLines int) *Logs {
 	for i := next - 1; i >= 0; i-- {
 		choose(i)
 	}
-	slices.Sort(chosen)
+	sorting.Sort(chosen)
 	for _, i := range chosen {
 		out.Lines = append(out.Lines, *now.Events[i].Line)
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"tabletop/assets/colors"
 	"tabletop/engine/trace"
-	"tabletop/internal/colors"
 	"tabletop/internal/testkit/drawtest"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/render/draw"

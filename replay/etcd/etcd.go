@@ -34,7 +34,7 @@ package etcd
 import (
 	"cmp"
 
-	"tabletop/internal/text/jsonscan"
+	"tabletop/replay/internal/jsonscan"
 	"tabletop/replay/internal/read/message"
 	"tabletop/replay/internal/read/stamp"
 	"tabletop/replay/text"

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/text/jsonscan"
+	"tabletop/replay/internal/jsonscan"
 	"tabletop/replay/internal/read/message"
 	"tabletop/replay/internal/read/stamp"
 	"tabletop/replay/text"

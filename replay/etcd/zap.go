@@ -3,7 +3,7 @@ package etcd
 import (
 	"bytes"
 
-	"tabletop/internal/text/jsonscan"
+	"tabletop/replay/internal/jsonscan"
 	"tabletop/replay/internal/read/message"
 	"tabletop/replay/internal/read/stamp"
 	"tabletop/replay/text"

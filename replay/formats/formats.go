@@ -12,16 +12,16 @@ import (
 	"tabletop/replay/cassandra"
 	"tabletop/replay/etcd"
 	"tabletop/replay/internal/read/hashicorp"
-	"tabletop/replay/internal/read/unpack"
 	"tabletop/replay/kudu"
 	"tabletop/replay/source"
 )
 
-// All returns options with every dialect and every packing.
+// All returns options with every dialect and every packing. The decoders start no goroutine, and allocate at most 64 MiB
+// for what a header claims.
 func All() replay.Options {
 	return replay.Options{
 		Dialects: []replay.Dialect{kudu.Dialect{}, etcd.Zap{}, etcd.Capnslog{}, cassandra.Dialect{}, etcd.Journal{}, etcd.Raft{}, hashicorp.Dialect{}},
 		Source: source.Options{Tar: source.Tar(), Zip: source.Zip(),
-			Decoders: source.Decoders{Gzip: unpack.Gzip, Zstd: unpack.Zstd, Deflate: unpack.Deflate, XZ: unpack.XZ, Bzip2: unpack.Bzip2}},
+			Decoders: source.Decoders{Gzip: unpackGzip, Zstd: unpackZstd, Deflate: unpackDeflate, XZ: unpackXZ, Bzip2: unpackBzip2}},
 	}
 }

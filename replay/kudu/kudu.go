@@ -1,4 +1,4 @@
-// Package kudu reads the lines that Apache Kudu's servers write through glog, from 1.0 to 1.17.
+// Package kudu reads the lines that Apache Kudu's servers write through glog, from 1.0 to 1.18.
 //
 // Each header line of a file is counted and dated; those whose text says something about raft, the catalog, the process
 // or its disk become statements, in the words of replay/text. A line speaks for itself alone, so that a file may be

@@ -3,10 +3,10 @@ package report
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 )
@@ -64,7 +64,7 @@ func (r *Report) Accidents() []Accident {
 		}
 		all = append(all, Accident{"end", e.Node, e.At, cmp.Or(names[e.Node], e.Node) + ended + " and did not start again", why, ""})
 	}
-	slices.SortStableFunc(all, func(a, b Accident) int { return strings.Compare(a.At, b.At) })
+	sorting.SortStableFunc(all, func(a, b Accident) int { return strings.Compare(a.At, b.At) })
 	return all
 }
 

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"tabletop/assets/sorting"
 )
 
 // Account is the description of one incident. The terminal, the page, the ticket and the post-mortem all show the same
@@ -109,7 +111,7 @@ func (r *Report) Ranked() (indexes []int) {
 			}
 		}
 	}
-	slices.SortStableFunc(indexes, func(a, b int) int { return r.Incidents[a].Rank - r.Incidents[b].Rank })
+	sorting.SortStableFunc(indexes, func(a, b int) int { return r.Incidents[a].Rank - r.Incidents[b].Rank })
 	return indexes
 }
 

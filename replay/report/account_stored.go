@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/withdrawn"
 )
 

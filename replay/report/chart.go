@@ -5,8 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/numeric"
 )
 
@@ -111,9 +112,9 @@ func nodeLanes(c *chronicle.Chronicle) (lanes []chronicle.Lane) {
 		lasts := c.Moment(c.End).State(l.Node).Condition.IsFault()
 		return []int{numeric.Bit(l.Blamed), numeric.Bit(hasFault), numeric.Bit(lasts)}
 	}
-	slices.SortStableFunc(lanes, func(a, b chronicle.Lane) int { return slices.Compare(urgency(b), urgency(a)) })
+	sorting.SortStableFunc(lanes, func(a, b chronicle.Lane) int { return slices.Compare(urgency(b), urgency(a)) })
 	lanes = lanes[:min(len(lanes), maxNodeLanes)]
-	slices.SortStableFunc(lanes, func(a, b chronicle.Lane) int {
+	sorting.SortStableFunc(lanes, func(a, b chronicle.Lane) int {
 		mastersFirst := numeric.Bit(c.Node(a.Node).TabletServer) - numeric.Bit(c.Node(b.Node).TabletServer)
 		return cmp.Or(mastersFirst, chronicle.CompareNames(a.Name, b.Name))
 	})

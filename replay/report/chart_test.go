@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 )
 
 // TextChart is a chart drawn in fixed-width characters.

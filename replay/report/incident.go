@@ -2,7 +2,7 @@ package report
 
 import (
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 )
 
 // Incident is one cause together with its effects on the cluster and its clients.

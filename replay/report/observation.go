@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 )
 
 // Observation is one kind of log message about one peer or subject. It claims no more than its lines do.

@@ -1,9 +1,9 @@
 package report
 
 import (
-	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 )
 
@@ -71,7 +71,7 @@ func Ends(t *trace.Trace, least trace.Time) []End {
 			all = append(all, End{Node: node.ID, At: wall(t, at), Abrupt: !t.ShutDown(id)})
 		}
 	}
-	slices.SortStableFunc(all, func(a, b End) int { return strings.Compare(a.At, b.At) })
+	sorting.SortStableFunc(all, func(a, b End) int { return strings.Compare(a.At, b.At) })
 	return all
 }
 

@@ -16,7 +16,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 )
 
 // Report is an import as `tabletop replay --json` prints it. Times are RFC 3339 in UTC with nanoseconds, corrected by

@@ -3,7 +3,7 @@ package report
 import (
 	"slices"
 
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 )
 
 // States is the JSON form of a cluster's chronicle: the state of the cluster and its nodes over the whole time of the logs.

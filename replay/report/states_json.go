@@ -3,8 +3,9 @@ package report
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 )
 
 // This file converts between a chronicle and its JSON form, whose words users' programs and stored traces rely on.
@@ -76,7 +77,7 @@ func NodeStatesIn(c *chronicle.Chronicle, n chronicle.NodeRef) NodeStates {
 			failing[cut.To]--
 		}
 	}
-	slices.Sort(edges)
+	sorting.Sort(edges)
 	var before chronicle.Period
 	badLinks := 0
 	for _, at := range slices.Compact(edges) {

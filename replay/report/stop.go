@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 )
 
 // Story is what the playback of an incident shows.

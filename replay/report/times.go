@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 )
 
 // Stamp writes microseconds since 1970 as the times of a report are written: RFC 3339 with nanoseconds. Those of four-digit years

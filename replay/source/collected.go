@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"tabletop/internal/text/jsonscan"
+	"tabletop/replay/internal/jsonscan"
 )
 
 // place is where a collected line comes from, as the collector names it.

@@ -13,13 +13,13 @@ import (
 	"github.com/klauspost/compress/zstd"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/replay/internal/read/unpack"
+	"tabletop/replay/formats"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
 )
 
 func decoders() source.Decoders {
-	return source.Decoders{Gzip: unpack.Gzip, Zstd: unpack.Zstd, Deflate: unpack.Deflate}
+	return source.Decoders{Gzip: formats.All().Source.Decoders.Gzip, Zstd: formats.All().Source.Decoders.Zstd, Deflate: formats.All().Source.Decoders.Deflate}
 }
 
 // file is one of bytes.

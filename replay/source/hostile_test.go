@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/internal/testkit/testsize"
-	"tabletop/replay/internal/read/unpack"
+	"tabletop/replay/formats"
 	"tabletop/replay/source"
 )
 
@@ -264,7 +264,7 @@ func TestManyMembersOfAStream(t *testing.T) {
 	d := decoders()
 	d.Gzip = func(r io.Reader) (io.Reader, error) {
 		opened++
-		return unpack.Gzip(r)
+		return formats.All().Source.Decoders.Gzip(r)
 	}
 	entries, _ := source.Open([]source.File{file("x", gz(tarred(items...)))},
 		source.Options{Limits: source.Limits{KeepEntry: 1}, Decoders: d, Tar: source.Tar()})

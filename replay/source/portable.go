@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"tabletop/assets/sorting"
 )
 
 // PortablePaths returns what each of some files and folders is called in a trace that is passed on. Their paths have
@@ -25,7 +27,7 @@ import (
 func PortablePaths(named []string) map[string]string {
 	var outermost []string
 	holder := map[string]string{}
-	for _, p := range slices.Compact(slices.Sorted(slices.Values(named))) {
+	for _, p := range slices.Compact(sorting.Sorted(slices.Values(named))) {
 		last := len(outermost) - 1
 		if last < 0 || !strings.HasSuffix(outermost[last], "/") || !strings.HasPrefix(p, outermost[last]) {
 			outermost = append(outermost, p)
@@ -87,7 +89,7 @@ func folderLabels(paths []string, common string) map[string]string {
 		}
 	}
 	labels, number := map[string]string{}, 0
-	for _, folder := range slices.Sorted(maps.Keys(folders)) {
+	for _, folder := range sorting.Sorted(maps.Keys(folders)) {
 		label := ""
 		hasNamesake := slices.ContainsFunc(folders[folder], func(name string) bool { return names[name] > 1 })
 		if hasNamesake && len(tails) == 1 && len(folders) > 1 && common != "" {

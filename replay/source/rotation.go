@@ -3,9 +3,10 @@ package source
 import (
 	"cmp"
 	"path"
-	"slices"
 	"strconv"
 	"strings"
+
+	"tabletop/assets/sorting"
 )
 
 // Sets groups entries that are, by their names, pieces of one log, oldest first; an entry that is alone is a set of its
@@ -29,7 +30,7 @@ func Sets(entries []Entry) [][]int {
 		sets[n] = append(sets[n], i)
 	}
 	for _, set := range sets {
-		slices.SortStableFunc(set, func(a, b int) int { return pieces[a].compare(pieces[b]) })
+		sorting.SortStableFunc(set, func(a, b int) int { return pieces[a].compare(pieces[b]) })
 	}
 	return sets
 }

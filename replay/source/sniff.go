@@ -5,7 +5,7 @@ import (
 	"encoding/binary"
 	"unicode/utf8"
 
-	"tabletop/internal/text/decode"
+	"tabletop/replay/decode"
 	"tabletop/replay/internal/read/history"
 )
 

@@ -4,7 +4,7 @@
 // It never opens a path, never writes, never trusts a name or a size that a file states about itself, and never refuses
 // a log for its size alone. What it could not read it says, with the reason.
 //
-//	entries, skipped := source.Open(files, source.Options{Decoders: source.Decoders{Gzip: unpack.Gzip}, Tar: source.Tar()})
+//	entries, skipped := source.Open(files, formats.All().Source)
 //	err := entries[0].Scan(0, new(source.Window), func(p source.Piece) {
 //		dialect.Parse(p.Region, sink) // p.Offset is where p.Bytes begin in the log
 //	})
@@ -27,8 +27,9 @@ package source
 import (
 	"fmt"
 	"io"
-	"slices"
 	"strings"
+
+	"tabletop/assets/sorting"
 )
 
 // File is a log or an archive as it lies somewhere.
@@ -160,8 +161,8 @@ func Open(files []File, o Options) ([]Entry, []Skipped) {
 	for i := range w.entries {
 		w.markBroken(&w.entries[i])
 	}
-	slices.SortStableFunc(w.entries, func(a, b Entry) int { return strings.Compare(a.Path, b.Path) })
-	slices.SortStableFunc(w.skipped, func(a, b Skipped) int { return strings.Compare(a.Path, b.Path) })
+	sorting.SortStableFunc(w.entries, func(a, b Entry) int { return strings.Compare(a.Path, b.Path) })
+	sorting.SortStableFunc(w.skipped, func(a, b Skipped) int { return strings.Compare(a.Path, b.Path) })
 	return w.entries, w.skipped
 }
 

@@ -11,7 +11,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"tabletop/internal/text/decode"
+	"tabletop/replay/decode"
 	"tabletop/replay/internal/read/history"
 )
 

@@ -3,7 +3,7 @@ package source
 import (
 	"bytes"
 
-	"tabletop/internal/text/jsonscan"
+	"tabletop/replay/internal/jsonscan"
 )
 
 // output is where a container wrote a line; the lines of one are cut and go on apart from the other's.

@@ -5,6 +5,7 @@ import (
 	"math/bits"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/read/severity"
 )
 
@@ -353,4 +354,4 @@ func (a *Activity) append(b Activity) {
 }
 
 // WriterIDs returns the writers in the order of their numbers.
-func (s *Sink) WriterIDs() []uint64 { return slices.Sorted(maps.Keys(s.Writers)) }
+func (s *Sink) WriterIDs() []uint64 { return sorting.Sorted(maps.Keys(s.Writers)) }

@@ -4,12 +4,13 @@ import (
 	"fmt"
 	"slices"
 
+	"tabletop/assets/prose"
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/internal/text/prose"
 	"tabletop/scenes"
 	"tabletop/scenes/internal/search"
 )
@@ -170,7 +171,7 @@ func (x finishedRun) ofRing(answers ...trace.EventID) cause {
 				unknown = append(unknown, withoutBraces(x.Trace.Node(n.Node).Name))
 			}
 		}
-		slices.Sort(unknown)
+		sorting.Sort(unknown)
 		if unknown != nil {
 			return staleRing(withoutBraces(x.Trace.Node(answer.Peer).Name), unknown)
 		}

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/impact"
 	"tabletop/scenes"
+	"tabletop/scenes/impact"
 	"tabletop/scenes/internal/search"
 )
 

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/prose"
 	"tabletop/engine"
 	"tabletop/engine/trace"
-	"tabletop/internal/text/prose"
 	"tabletop/scenes/internal/search"
 )
 

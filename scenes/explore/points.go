@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/prose"
 	"tabletop/engine/trace"
-	"tabletop/internal/text/prose"
 	"tabletop/scenes/internal/search"
 )
 

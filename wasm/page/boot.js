@@ -10,7 +10,7 @@ import { renderLearn, wantsLearn } from "./lib/learning.js";
 import { Drops } from "./open/drops.js";
 import { listenToDeck } from "./present/deck.js";
 import { watchIdleness } from "./present/idle.js";
-import { servedWhileBuilding, waitForSimulator, waitForWorker, whyTheWorkerIsLate } from "./runtime/build.js";
+import { cameLate, isBuilt, waitFor } from "./runtime/build.js";
 import { fetchExtra } from "./runtime/extra.js";
 import { keepForOffline } from "./runtime/program.js";
 import { viewedFiles } from "./runtime/viewed.js";
@@ -103,18 +103,15 @@ async function start() {
     const code = import("./app.js");
     // told below, when the simulator has come
     code.catch(() => {});
-    await waitForSimulator(showProgress);
+    await waitFor("main.wasm", (why, share) => showProgress(share, `${why} It starts by itself.`));
     // After a build the bar stays full: loading from this machine takes only a moment.
-    const go = await load(servedWhileBuilding() ? () => showProgress(1, "Starting…") : showProgress);
+    const go = await load(cameLate("main.wasm") ? () => showProgress(1, "Starting…") : showProgress);
     const [{ createApp }] = await Promise.all([code, addFonts(go)]);
     app = createApp(go, front, await extra);
-    followWorkerBuild();
+    followBuild();
     const viewed = viewedFiles(showProgress);
     const opensLogs = await viewed.then(app.anyLog, () => false); // the app tells why files could not be fetched
-    if (opensLogs && whyTheWorkerIsLate()) {
-      showProgress(1, whyTheWorkerIsLate());
-      await waitForWorker();
-    }
+    if (opensLogs) await waitFor("worker.wasm", (why, share) => showProgress(share, why));
     await app.start(() => viewed);
     drops.handTo(app.openDropped);
     performance.mark("interactive");
@@ -128,14 +125,13 @@ async function start() {
   }
 }
 
-// followWorkerBuild tells why a page that opens with logs has not started yet, and of a build that fails late.
-async function followWorkerBuild() {
-  if (!whyTheWorkerIsLate()) return;
-  showProgress(1, `Starting… ${whyTheWorkerIsLate()}`);
+// followBuild tells of a build that fails after the simulator has started.
+async function followBuild() {
   try {
-    await waitForWorker();
+    await waitFor("worker.wasm");
+    await waitFor("command");
   } catch (error) {
-    app?.alert(`Logs cannot be read: ${error.message}`);
+    app?.alert(`${isBuilt("worker.wasm") ? "There are no articles or recorded logs" : "Logs cannot be read"}: ${error.message}`);
   }
 }
 

@@ -10,6 +10,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"tabletop/assets/sorting"
 )
 
 var licenceFile = regexp.MustCompile(`(?i)^(licen[cs]e|copying|notice|patents)|^ftl\.txt$|-OFL\.txt$`)
@@ -38,7 +40,7 @@ func thirdPartyLicences(checkout, goos, goarch string) ([]byte, error) {
 	works = append(works,
 		licensed{name: "Go", dir: goLicenceDir(strings.TrimSpace(goroot))},
 		licensed{name: "Fonts", dir: filepath.Join(checkout, "assets", "fonts")})
-	slices.SortFunc(works, func(a, b licensed) int { return strings.Compare(a.name, b.name) })
+	sorting.SortFunc(works, func(a, b licensed) int { return strings.Compare(a.name, b.name) })
 
 	var out bytes.Buffer
 	for _, work := range slices.Compact(works) {

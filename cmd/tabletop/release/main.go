@@ -21,8 +21,8 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/cmd/internal/wasmbuild"
 	"tabletop/cmd/tabletop/internal/site"
-	"tabletop/cmd/tabletop/internal/wasmbuild"
 )
 
 const allPlatforms = "linux/amd64,linux/arm64,darwin/amd64,darwin/arm64,windows/amd64,windows/arm64"

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 )
@@ -38,7 +39,7 @@ func (k key) token() int64 {
 func EvenToken(i, n int) int64 { return math.MinInt64 + 1 + int64(i+1)*2*(math.MaxInt64/int64(n)) }
 
 func sortByToken(ids []trace.NodeID, members []Member) {
-	slices.SortFunc(ids, func(a, b trace.NodeID) int { return cmp.Compare(members[a-1].Token, members[b-1].Token) })
+	sorting.SortFunc(ids, func(a, b trace.NodeID) int { return cmp.Compare(members[a-1].Token, members[b-1].Token) })
 }
 
 // ring is one node's token metadata. It holds the status of every node, indexed by NodeID-1. The status is empty for a

@@ -3,6 +3,8 @@ package catalog
 import (
 	"cmp"
 	"slices"
+
+	"tabletop/assets/sorting"
 )
 
 // CreateTable is what a client asks for with a new table.
@@ -79,7 +81,7 @@ func (c CreateTable) ranges() []Range {
 	if len(c.Ranges) == 0 {
 		return []Range{{}}
 	}
-	return slices.SortedStableFunc(slices.Values(c.Ranges), func(a, b Range) int { return cmp.Compare(a.From, b.From) })
+	return sorting.SortedStableFunc(slices.Values(c.Ranges), func(a, b Range) int { return cmp.Compare(a.From, b.From) })
 }
 
 // overlap reports whether a value lies in two of the ranges, which are in order, or one holds none.

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/netsim"
 	"tabletop/engine/raftnode"
 	"tabletop/engine/trace"
@@ -31,12 +32,12 @@ func (m *member) Restore(state []byte, index uint64) {
 	if m.record.Outline() {
 		return
 	}
-	for _, key := range slices.Sorted(maps.Keys(old)) {
+	for _, key := range sorting.Sorted(maps.Keys(old)) {
 		if _, kept := m.store.Values[key]; !kept {
 			m.record.RemoveCell(m.process.ID, m.config.Group, trace.Memory, vocab.Value.Key(key))
 		}
 	}
-	for _, key := range slices.Sorted(maps.Keys(m.store.Values)) {
+	for _, key := range sorting.Sorted(maps.Keys(m.store.Values)) {
 		m.record.SetCell(m.process.ID, m.config.Group, trace.Memory, vocab.Value.Key(key), m.store.Values[key])
 	}
 }
@@ -56,7 +57,7 @@ func (m *member) sendSnapshot(message *netsim.Message, p raftnode.Packet, cause 
 	m.process.Send(message, cause)
 	if m.record.Detailed() {
 		var content vocab.SnapshotContent
-		for _, key := range slices.Sorted(maps.Keys(m.store.Values)) {
+		for _, key := range sorting.Sorted(maps.Keys(m.store.Values)) {
 			content.Values = append(content.Values, key+" = "+m.store.Values[key])
 		}
 		m.record.Annotate(m.process.ID, m.config.Group, content)

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/prose"
 	"tabletop/engine/trace"
-	"tabletop/internal/text/prose"
 )
 
 // Verb defines a fault or a recovery.

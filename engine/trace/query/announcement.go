@@ -12,18 +12,18 @@ type announcement struct {
 // Announced reports whether a simulated etcd member has caught up with a leader since its last start. Until then it
 // answers no client, not even one that asks for its status.
 func (s State) Announced(n trace.NodeID) bool {
-	done, _ := s.index.announcements[n].done.at(s.Event())
+	done, _ := versionAt(s.index.announcements[n].done, s.Event())
 	return done
 }
 
 // readAnnouncement needs the logs as they are after the event.
 func (x *Index) readAnnouncement(id trace.EventID, e *trace.Event) {
 	a := x.announcements[e.Node]
-	if done, _ := a.done.last(); done && e.Kind != trace.Start {
+	if done, _ := lastVersion(a.done); done && e.Kind != trace.Start {
 		return
 	}
 	logOf := func(n trace.NodeID) Log {
-		l, _ := x.member(n, e.Group).log.last()
+		l, _ := lastVersion(x.member(n, e.Group).log)
 		return l
 	}
 	switch e.Kind {
@@ -43,7 +43,7 @@ func (x *Index) readAnnouncement(id trace.EventID, e *trace.Event) {
 		return
 	}
 	if a.awaited != 0 && logOf(e.Node).Applied >= a.awaited {
-		a.done.set(id, true)
+		setVersion(&a.done, id, true)
 	}
 	x.announcements[e.Node] = a
 }

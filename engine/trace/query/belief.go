@@ -3,6 +3,7 @@ package query
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 )
@@ -239,7 +240,7 @@ func (s State) Tables(n trace.NodeID, shelf trace.Shelf) (names []string) {
 			names = append(names, c.Name)
 		}
 	}
-	slices.Sort(names)
+	sorting.Sort(names)
 	return names
 }
 

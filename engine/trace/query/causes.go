@@ -3,6 +3,7 @@ package query
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 )
@@ -191,7 +192,7 @@ func FaultsDuring(t *trace.Trace, from, to trace.EventID) (faults []trace.EventI
 			}
 		}
 	}
-	slices.Sort(faults)
+	sorting.Sort(faults)
 	faults = slices.Compact(faults)
 	return faults[max(0, len(faults)-most):]
 }

@@ -22,20 +22,20 @@ func (c *clientCaches) note(event trace.EventID, client trace.NodeID, change voc
 	}
 	key := cachedTablet{client: client, tablet: change.Tablet}
 	leaders := c.leaders[key]
-	leaders.set(event, change.Leader)
+	setVersion(&leaders, event, change.Leader)
 	c.leaders[key] = leaders
-	c.changes.set(event, struct{}{})
+	setVersion(&c.changes, event, struct{}{})
 }
 
 // CachedLeader returns the leader that a client last guessed for a tablet, or "" if the client has since discarded its
 // guess. It also returns the event of that change, or NoEvent if the client has made none.
 func (s State) CachedLeader(client trace.NodeID, tablet string) (leader string, since trace.EventID) {
-	return s.index.clientCaches.leaders[cachedTablet{client: client, tablet: tablet}].at(s.Event())
+	return versionAt(s.index.clientCaches.leaders[cachedTablet{client: client, tablet: tablet}], s.Event())
 }
 
 // LastCacheChange returns the latest event at which any client changed its cached leader of a tablet without asking a
 // master, or NoEvent.
 func (s State) LastCacheChange() trace.EventID {
-	_, since := s.index.clientCaches.changes.at(s.Event())
+	_, since := versionAt(s.index.clientCaches.changes, s.Event())
 	return since
 }

@@ -59,7 +59,7 @@ type Gap struct {
 // LastGap returns the gap that ended with a group's last election. It returns false if the previous leader had not
 // stopped by then.
 func (s State) LastGap(g trace.GroupID) (Gap, bool) {
-	t, elections := s.Trace(), s.index.elections[g].upTo(s.Event())
+	t, elections := s.Trace(), versionsUpTo(s.index.elections[g], s.Event())
 	if len(elections) < 2 {
 		return Gap{}, false
 	}

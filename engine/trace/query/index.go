@@ -16,7 +16,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// history holds the successive versions of a value, sorted by the event that set each.
+// history holds the successive versions of a value, sorted by the event that set each. It has no methods, because the
+// compiler would make a copy of each for every T in every package that imports this one.
 type history[T any] []version[T]
 
 type version[T any] struct {
@@ -24,27 +25,29 @@ type version[T any] struct {
 	value T
 }
 
-func (h *history[T]) set(e trace.EventID, value T) {
+func setVersion[T any](h *history[T], e trace.EventID, value T) {
 	if n := len(*h); n > 0 && (*h)[n-1].since == e {
 		*h = (*h)[:n-1]
 	}
 	*h = append(*h, version[T]{e, value})
 }
 
-// upTo returns the versions that were set at or before an event.
-func (h history[T]) upTo(e trace.EventID) history[T] {
+// versionsUpTo returns the versions that were set at or before an event.
+func versionsUpTo[T any](h history[T], e trace.EventID) history[T] {
 	return h[:sort.Search(len(h), func(i int) bool { return h[i].since > e })]
 }
 
-// last returns the latest value, and the event that set it or NoEvent.
-func (h history[T]) last() (value T, since trace.EventID) {
+// lastVersion returns the latest value, and the event that set it or NoEvent.
+func lastVersion[T any](h history[T]) (value T, since trace.EventID) {
 	if len(h) == 0 {
 		return value, trace.NoEvent
 	}
 	return h[len(h)-1].value, h[len(h)-1].since
 }
 
-func (h history[T]) at(e trace.EventID) (T, trace.EventID) { return h.upTo(e).last() }
+func versionAt[T any](h history[T], e trace.EventID) (T, trace.EventID) {
+	return lastVersion(versionsUpTo(h, e))
+}
 
 // member is the history of one node in one raft group.
 type member struct {
@@ -210,11 +213,11 @@ func (x *Index) readEvent(id trace.EventID) {
 func (x *Index) wipe(id trace.EventID, e *trace.Event) {
 	for g := range trace.GroupID(len(x.trace.Groups())) {
 		if m := x.members[memberKey{e.Node, g + 1}]; m != nil && (e.Group == 0 || e.Group == g+1) {
-			m.log.set(id, Log{Known: true})
-			m.configs.set(id, vocab.Config{})
-			m.storedServers.set(id, nil)
+			setVersion(&m.log, id, Log{Known: true})
+			setVersion(&m.configs, id, vocab.Config{})
+			setVersion(&m.storedServers, id, nil)
 			if e.Group == 0 {
-				m.identities.set(id, vocab.Identity{})
+				setVersion(&m.identities, id, vocab.Identity{})
 			}
 		}
 	}
@@ -226,8 +229,8 @@ func (x *Index) readAnnotation(a trace.Annotation) {
 	case vocab.DiskLog:
 		m.replaceLog(a.Event, v)
 	case vocab.Config:
-		if had, _ := m.configs.last(); had.Index != v.Index || !slices.Equal(had.Members(), v.Members()) {
-			m.configs.set(a.Event, v)
+		if had, _ := lastVersion(m.configs); had.Index != v.Index || !slices.Equal(had.Members(), v.Members()) {
+			setVersion(&m.configs, a.Event, v)
 		}
 	case vocab.EntryName:
 		x.entries[entryKey{a.Group, v.EntryID}] = v.Name
@@ -240,7 +243,7 @@ func (x *Index) readAnnotation(a trace.Annotation) {
 		m.noteFullReport(a.Event, v)
 	case vocab.StoredServers:
 		x.storesServers = true
-		m.storedServers.set(a.Event, v.Names)
+		setVersion(&m.storedServers, a.Event, v.Names)
 	case vocab.Identity:
 		setIfChanged(&m.identities, a.Event, v)
 	case vocab.Match:
@@ -251,14 +254,14 @@ func (x *Index) readAnnotation(a trace.Annotation) {
 		h := x.tablets[v.Tablet]
 		setIfChanged(&h, a.Event, v)
 		x.tablets[v.Tablet] = h
-		x.cache.changes.set(a.Event, struct{}{})
+		setVersion(&x.cache.changes, a.Event, struct{}{})
 	default:
 		x.tabletFacts.read(a)
 	}
 }
 
 func setIfChanged[T comparable](h *history[T], e trace.EventID, value T) {
-	if had, _ := h.last(); had != value {
-		h.set(e, value)
+	if had, _ := lastVersion(*h); had != value {
+		setVersion(h, e, value)
 	}
 }

@@ -15,7 +15,7 @@ func (s State) Lease(n trace.NodeID, g trace.GroupID, now trace.Time) (Lease, bo
 	if m == nil {
 		return Lease{}, false
 	}
-	lease, _ := m.leases.upTo(s.Event()).last()
+	lease, _ := lastVersion(versionsUpTo(m.leases, s.Event()))
 	local := now + s.Clock(n, now).Ahead
 	return Lease{Term: lease.Term, Length: lease.Length, Left: lease.Ends - local}, lease.Length > 0
 }

@@ -86,14 +86,14 @@ func (s State) Log(n trace.NodeID, g trace.GroupID) Log { return s.LogAt(s.Event
 
 // LogAt returns a member's log as of another event.
 func (s State) LogAt(e trace.EventID, n trace.NodeID, g trace.GroupID) Log {
-	l, _ := s.member(n, g).log.at(e)
+	l, _ := versionAt(s.member(n, g).log, e)
 	l.Known = l.Known || !s.Logged()
 	l.group, l.names = g, s.index.entries
 	return l
 }
 
 func (m *member) changeLog(id trace.EventID, e *trace.Event, name string) {
-	l, _ := m.log.last()
+	l, _ := lastVersion(m.log)
 	l.Known = true
 	switch before := max(e.Index, 1) - 1; e.Kind {
 	case trace.Append:
@@ -112,25 +112,25 @@ func (m *member) changeLog(id trace.EventID, e *trace.Event, name string) {
 	case trace.Apply:
 		l.Applied, l.AppliedTerm = e.Index, uint64(e.Term)
 	}
-	m.log.set(id, l)
+	setVersion(&m.log, id, l)
 }
 
 func (m *member) compact(id trace.EventID, index uint64) {
-	l, _ := m.log.last()
+	l, _ := lastVersion(m.log)
 	l.Compacted = min(index, l.Last)
-	m.log.set(id, l)
+	setVersion(&m.log, id, l)
 }
 
 func (m *member) restore(id trace.EventID, index uint64) {
-	l, _ := m.log.last()
+	l, _ := lastVersion(m.log)
 	l.Restored = index
-	m.log.set(id, l)
+	setVersion(&m.log, id, l)
 }
 
 // replaceLog replaces a member's log with the one on its disk. Unchanged entries keep their source events, so that they
 // do not look new after a restart.
 func (m *member) replaceLog(id trace.EventID, disk vocab.DiskLog) {
-	had, _ := m.log.last()
+	had, _ := lastVersion(m.log)
 	l := Log{Known: true, Compacted: disk.Compacted, Last: disk.Compacted + uint64(len(disk.Terms)),
 		Commit: disk.Commit, Applied: disk.Applied, AppliedTerm: had.AppliedTerm, Restored: min(had.Restored, disk.Compacted)}
 	entries := had.Entries(disk.Compacted + 1)
@@ -141,7 +141,7 @@ func (m *member) replaceLog(id trace.EventID, disk vocab.DiskLog) {
 		}
 		l.tail = e
 	}
-	m.log.set(id, l)
+	setVersion(&m.log, id, l)
 }
 
 // Match returns the index up to which a leader knows that a member's log agrees with its own, and whether the trace
@@ -164,7 +164,7 @@ func (s State) Match(leader, follower trace.NodeID, g trace.GroupID) (index uint
 	// Raft forgets a member's progress when it is removed, so what was acknowledged before it was last added does not count.
 	m, id, added := s.member(leader, g), s.Trace().Node(follower).ID, trace.NoEvent
 	var listed vocab.Member
-	for _, v := range slices.Backward(m.configs.upTo(s.Event())) {
+	for _, v := range slices.Backward(versionsUpTo(m.configs, s.Event())) {
 		members := v.value.Members()
 		i := slices.IndexFunc(members, func(m vocab.Member) bool { return m.Node == id })
 		if i < 0 || known && members[i] != listed {
@@ -172,7 +172,7 @@ func (s State) Match(leader, follower trace.NodeID, g trace.GroupID) (index uint
 		}
 		listed, added, known = members[i], v.since, true
 	}
-	if match, since := m.matches[follower].at(s.Event()); known && match.Term == term && since > added {
+	if match, since := versionAt(m.matches[follower], s.Event()); known && match.Term == term && since > added {
 		index = match.Index
 	}
 	return index, known

@@ -59,13 +59,13 @@ func (m machine) at(now trace.Time) machine {
 
 // Disk returns the faults of a node's disk.
 func (s State) Disk(n trace.NodeID) Disk {
-	m, _ := s.index.machines[n].at(s.Event())
+	m, _ := versionAt(s.index.machines[n], s.Event())
 	return m.disk
 }
 
 // Clock returns how a node's clock differs from true time at an instant, which may be later than the cursor's event.
 func (s State) Clock(n trace.NodeID, now trace.Time) Clock {
-	m, _ := s.index.machines[n].at(s.Event())
+	m, _ := versionAt(s.index.machines[n], s.Event())
 	return m.at(now).clock
 }
 
@@ -89,7 +89,7 @@ func (x *Index) readMachine(id trace.EventID, e *trace.Event) {
 		return
 	}
 	h := x.machines[node]
-	was, _ := h.last()
+	was, _ := lastVersion(h)
 	was = was.at(e.At)
 	m := was
 	switch text := t.Text(e.Text); {
@@ -113,7 +113,7 @@ func (x *Index) readMachine(id trace.EventID, e *trace.Event) {
 		m.disk = Disk{Every: m.disk.Every, Next: m.disk.Next}
 	}
 	if m != was {
-		h.set(id, m)
+		setVersion(&h, id, m)
 		x.machines[node] = h
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 )
@@ -12,7 +13,7 @@ import (
 // Config returns the committed configuration on a member's disk, and the event that set it. The event is NoEvent if the
 // member has no configuration, or if the trace does not show it.
 func (s State) Config(n trace.NodeID, g trace.GroupID) (vocab.Config, trace.EventID) {
-	if c, since := s.member(n, g).configs.at(s.Event()); len(c.Voters) > 0 {
+	if c, since := versionAt(s.member(n, g).configs, s.Event()); len(c.Voters) > 0 {
 		return c, since
 	}
 	if cell, ok := s.diskCell(n, g, vocab.KeyConfig); ok {
@@ -78,7 +79,7 @@ func (s State) Hosts(g trace.GroupID) (all []trace.NodeID) {
 // Leader returns the node that won the highest term, and that term. The node is 0 if it no longer believes that it
 // leads.
 func (s State) Leader(g trace.GroupID) (leader trace.NodeID, term uint64) {
-	if election, since := s.index.elections[g].at(s.Event()); since != trace.NoEvent {
+	if election, since := versionAt(s.index.elections[g], s.Event()); since != trace.NoEvent {
 		term = uint64(s.Trace().Events[election].Term)
 	}
 	for i := range s.Trace().Nodes() {
@@ -91,7 +92,7 @@ func (s State) Leader(g trace.GroupID) (leader trace.NodeID, term uint64) {
 
 // ElectedIn returns the node that has won a term of a group so far, or 0.
 func (s State) ElectedIn(g trace.GroupID, term uint64) trace.NodeID {
-	for _, election := range slices.Backward(s.index.elections[g].upTo(s.Event())) {
+	for _, election := range slices.Backward(versionsUpTo(s.index.elections[g], s.Event())) {
 		if e := &s.Trace().Events[election.value]; uint64(e.Term) == term {
 			return e.Node
 		}
@@ -147,13 +148,13 @@ func (s State) Membership(g trace.GroupID) (m Membership) {
 			}
 		}
 		self := s.eachStanding(n, g, hold)
-		for _, v := range s.member(n, g).identities.upTo(s.Event()) {
+		for _, v := range versionsUpTo(s.member(n, g).identities, s.Event()) {
 			uuids[v.value.Member] = v.value.UUID
 		}
 		config, _ := s.Config(n, g)
 		m.Views, views = append(m.Views, View{Node: n, Self: self, Config: config}), append(views, view)
 	}
-	slices.SortStableFunc(m.Members, func(a, b vocab.Identity) int {
+	sorting.SortStableFunc(m.Members, func(a, b vocab.Identity) int {
 		return cmp.Or(cmp.Compare(s.named(a.Node), s.named(b.Node)), cmp.Compare(a.Generation, b.Generation))
 	})
 	for i, member := range m.Members {
@@ -171,8 +172,8 @@ func (s State) Membership(g trace.GroupID) (m Membership) {
 // identity.
 func (s State) eachStanding(n trace.NodeID, g trace.GroupID, hold func(vocab.Member, Standing, trace.EventID)) vocab.Member {
 	m := s.member(n, g)
-	self, made := m.identities.at(s.Event())
-	configs := m.configs.upTo(s.Event())
+	self, made := versionAt(m.identities, s.Event())
+	configs := versionsUpTo(m.configs, s.Event())
 	for i, v := range slices.Backward(configs) {
 		// An empty configuration marks a wiped disk, so the earlier ones do not count.
 		if len(v.value.Voters) == 0 {
@@ -209,7 +210,7 @@ func (s State) eachStanding(n trace.NodeID, g trace.GroupID, hold func(vocab.Mem
 			if c.Text != vocab.Unknown {
 				standing = UUIDKnown
 			}
-			for _, v := range s.member(s.named(c.Name), g).identities.upTo(s.Event()) {
+			for _, v := range versionsUpTo(s.member(s.named(c.Name), g).identities, s.Event()) {
 				if v.value.UUID == c.Text {
 					peer = v.value.Member
 				}
@@ -226,7 +227,7 @@ func (s State) DefaultSubject(g trace.GroupID) trace.NodeID {
 	if leader, _ := s.Leader(g); leader != 0 {
 		return leader
 	}
-	if election, since := s.index.elections[g].at(s.Event()); since != trace.NoEvent {
+	if election, since := versionAt(s.index.elections[g], s.Event()); since != trace.NoEvent {
 		return s.Trace().Events[election].Node
 	}
 	return append(s.NodesOf(trace.Master, trace.Member), 0)[0]
@@ -234,14 +235,14 @@ func (s State) DefaultSubject(g trace.GroupID) trace.NodeID {
 
 // Generation returns how many disks a master had before its present one.
 func (s State) Generation(n trace.NodeID, g trace.GroupID) int {
-	self, _ := s.member(n, g).identities.at(s.Event())
+	self, _ := versionAt(s.member(n, g).identities, s.Event())
 	return self.Generation
 }
 
 // ListsFormer reports whether n's configuration lists the other node only under an old identity, from before that
 // node's disk was wiped. What n knows about that member then says nothing about the node as it is now.
 func (s State) ListsFormer(n, other trace.NodeID, g trace.GroupID) bool {
-	self, since := s.member(other, g).identities.at(s.Event())
+	self, since := versionAt(s.member(other, g).identities, s.Event())
 	if n == 0 || since == trace.NoEvent {
 		return false
 	}

@@ -17,12 +17,12 @@ type campaign struct {
 func (x *Index) readElection(id trace.EventID, e *trace.Event) {
 	switch e.Kind {
 	case trace.PreCampaign, trace.Campaign:
-		x.member(e.Node, e.Group).campaigns.set(id,
+		setVersion(&x.member(e.Node, e.Group).campaigns, id,
 			campaign{uint64(e.Term), e.Kind == trace.PreCampaign, []trace.NodeID{e.Node}})
 	case trace.Elected:
 		h := x.elections[e.Group]
-		if last, since := h.last(); since == trace.NoEvent || x.trace.Events[last].Term <= e.Term {
-			h.set(id, id)
+		if last, since := lastVersion(h); since == trace.NoEvent || x.trace.Events[last].Term <= e.Term {
+			setVersion(&h, id, id)
 			x.elections[e.Group] = h
 		}
 	case trace.Receive:
@@ -35,11 +35,11 @@ func (x *Index) readElection(id trace.EventID, e *trace.Event) {
 			return
 		}
 		m := x.member(e.Node, answer.Group)
-		c, _ := m.campaigns.last()
+		c, _ := lastVersion(m.campaigns)
 		sameCampaign := c.term == uint64(answer.Term) && c.pre == (kind == vocab.PreVote)
 		if sameCampaign && !slices.Contains(c.granted, answer.Node) {
 			c.granted = append(slices.Clip(c.granted), answer.Node)
-			m.campaigns.set(id, c)
+			setVersion(&m.campaigns, id, c)
 		}
 	}
 }
@@ -84,7 +84,7 @@ func (s State) tally(kind TallyKind, n trace.NodeID, g trace.GroupID, counts fun
 // only some votes, and in a simulation for a leader whose configuration has changed since.
 func (s State) Votes(n trace.NodeID, g trace.GroupID) (Tally, bool) {
 	role, term, known := s.Role(n, g)
-	c, since := s.member(n, g).campaigns.at(s.Event())
+	c, since := versionAt(s.member(n, g).campaigns, s.Event())
 	if !known || role < trace.PreCandidate || since == trace.NoEvent {
 		return Tally{}, false
 	}

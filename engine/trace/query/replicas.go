@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 )
@@ -27,7 +28,7 @@ func (x *Index) readReports(id trace.EventID, e *trace.Event) {
 			// keeps the cells of tablets that are no longer in the catalog.
 			m := x.member(c.Node, c.Group)
 			for tablet, h := range m.reports {
-				h.set(id, nil)
+				setVersion(&h, id, nil)
 				m.reports[tablet] = h
 			}
 		}
@@ -42,11 +43,11 @@ func (x *Index) readReports(id trace.EventID, e *trace.Event) {
 		h := m.reports[tablet]
 		var now []report
 		if c.Field == trace.FieldCell && x.trace.Text(trace.StringID(c.Value)) != vocab.Unknown && e.Peer != 0 {
-			had, _ := h.last()
+			had, _ := lastVersion(h)
 			now = slices.DeleteFunc(slices.Clone(had), func(r report) bool { return r.server == e.Peer })
 			now = append(now, report{e.Peer, id})
 		}
-		h.set(id, now)
+		setVersion(&h, id, now)
 		m.reports[tablet] = h
 	}
 }
@@ -291,7 +292,7 @@ func (b *mapBuilder) readDisk() {
 		i := b.tablet(c.Name)
 		b.Tablets[i].State, b.Tablets[i].Leader = row.State, row.Leader
 		b.Tablets[i].StoredTable = b.Tablets[i].Table
-		for _, name := range b.index.tablets[c.Name].upTo(b.Event()) {
+		for _, name := range versionsUpTo(b.index.tablets[c.Name], b.Event()) {
 			if _, stored := versions[name.value.Table]; stored {
 				b.Tablets[i].StoredTable = name.value.Table
 			}
@@ -333,7 +334,7 @@ func (b *mapBuilder) readMemory(g trace.GroupID) {
 		at = b.Node(b.Master).Process.Source - 1
 	}
 	for i, tablet := range b.Tablets {
-		told, _ := reports[tablet.Tablet].at(at)
+		told, _ := versionAt(reports[tablet.Tablet], at)
 		for _, r := range told {
 			server, p := b.Trace().Node(r.server).Name, placements[tablet.Tablet]
 			switch role := roleIn(p, server); {
@@ -351,7 +352,7 @@ func (b *mapBuilder) readMemory(g trace.GroupID) {
 }
 
 func (b *mapBuilder) sorted() ReplicaMap {
-	slices.SortFunc(b.Tablets, func(x, y Tablet) int {
+	sorting.SortFunc(b.Tablets, func(x, y Tablet) int {
 		return cmp.Or(cmp.Compare(x.Table, y.Table), cmp.Compare(x.Number, y.Number), cmp.Compare(x.Tablet, y.Tablet))
 	})
 	places := make([]int, len(b.Tablets))
@@ -369,7 +370,7 @@ func (s State) TabletName(id string) vocab.TabletName { return s.TabletNameAt(s.
 
 // TabletNameAt is TabletName as of another event.
 func (s State) TabletNameAt(e trace.EventID, id string) vocab.TabletName {
-	name, _ := s.index.tablets[id].at(e)
+	name, _ := versionAt(s.index.tablets[id], e)
 	name.Tablet = id
 	return name
 }

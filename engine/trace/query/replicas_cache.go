@@ -19,7 +19,7 @@ type mapCache struct {
 func (x *Index) noteMapChanges(id trace.EventID) {
 	for _, c := range x.trace.Changes(id) {
 		if x.changesMaps(c) {
-			x.cache.changes.set(id, struct{}{})
+			setVersion(&x.cache.changes, id, struct{}{})
 			return
 		}
 	}
@@ -45,7 +45,7 @@ func (x *Index) changesMaps(c trace.Change) bool {
 // actually have.
 func (s State) cachedMap(master trace.NodeID, g trace.GroupID) ReplicaMap {
 	cache, key := &s.index.cache, memberKey{master, g}
-	_, last := cache.changes.at(s.Event())
+	_, last := versionAt(cache.changes, s.Event())
 	if cache.maps == nil || last != cache.valid || cache.nodes != len(s.Trace().Nodes()) {
 		cache.valid, cache.nodes, cache.maps = last, len(s.Trace().Nodes()), map[memberKey]ReplicaMap{}
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 )
@@ -77,7 +78,7 @@ func (s State) Ring(viewer trace.NodeID, key string, now trace.Time) Ring {
 		n.Promised, n.Accepted, n.Committed = Acceptor(t, s.Node(id), ring.Key)
 		ring.Nodes = append(ring.Nodes, n)
 	}
-	slices.SortStableFunc(ring.Nodes, func(a, b RingNode) int { return cmp.Compare(a.Token, b.Token) })
+	sorting.SortStableFunc(ring.Nodes, func(a, b RingNode) int { return cmp.Compare(a.Token, b.Token) })
 	// Any node may supply the key's token, because it is the same on all nodes and the viewer may have crashed.
 	for _, id := range members {
 		cell, _ := Find(t, s.Node(id), trace.Memory, vocab.Owners.Key(ring.Key))

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 )
@@ -97,10 +98,10 @@ func addNode(h *history[trace.NodeID], e trace.EventID, n trace.NodeID) {
 }
 
 func nodesUpTo(h history[trace.NodeID], e trace.EventID) (nodes []trace.NodeID) {
-	for _, v := range h.upTo(e) {
+	for _, v := range versionsUpTo(h, e) {
 		nodes = append(nodes, v.value)
 	}
-	slices.Sort(nodes)
+	sorting.Sort(nodes)
 	return nodes
 }
 
@@ -160,6 +161,6 @@ func (s State) Keys() (keys []string) {
 			keys = append(keys, r.key)
 		}
 	}
-	slices.SortFunc(keys, func(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) })
+	sorting.SortFunc(keys, func(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) })
 	return keys
 }

@@ -8,9 +8,9 @@ import (
 )
 
 func (m *member) noteFullReport(id trace.EventID, note vocab.FullReportHad) {
-	had, _ := m.fullReports.last()
+	had, _ := lastVersion(m.fullReports)
 	others := slices.DeleteFunc(slices.Clone(had), func(o vocab.FullReportHad) bool { return o.Server == note.Server })
-	m.fullReports.set(id, append(others, note))
+	setVersion(&m.fullReports, id, append(others, note))
 }
 
 // renewFullReport handles an event in which the leading master reads a further full report from a tablet server. It
@@ -22,12 +22,12 @@ func (x *Index) renewFullReport(id trace.EventID, e *trace.Event) {
 		return
 	}
 	g := x.trace.MainGroup()
-	election, since := x.elections[g].last()
+	election, since := lastVersion(x.elections[g])
 	if since == trace.NoEvent || x.trace.Events[election].Node != e.Node {
 		return
 	}
 	m := x.member(e.Node, g)
-	had, _ := m.fullReports.last()
+	had, _ := lastVersion(m.fullReports)
 	if slices.ContainsFunc(had, func(o vocab.FullReportHad) bool { return o.Server == e.Peer && o.Term != 0 }) {
 		m.noteFullReport(id, vocab.FullReportHad{Server: e.Peer, Term: uint64(x.trace.Events[election].Term)})
 	}
@@ -37,7 +37,7 @@ func (x *Index) renewFullReport(id trace.EventID, e *trace.Event) {
 func (x *Index) forgetFullReports(id trace.EventID, node trace.NodeID) {
 	for g := range trace.GroupID(len(x.trace.Groups())) {
 		if m := x.members[memberKey{node, g + 1}]; m != nil && len(m.fullReports) > 0 {
-			m.fullReports.set(id, nil)
+			setVersion(&m.fullReports, id, nil)
 		}
 	}
 }
@@ -54,8 +54,8 @@ func (s State) withServers(m ReplicaMap, g trace.GroupID) ReplicaMap {
 		}
 	}
 	master := s.member(m.Master, g)
-	notes, _ := master.fullReports.at(s.Event())
-	stored, _ := master.storedServers.at(s.Event())
+	notes, _ := versionAt(master.fullReports, s.Event())
+	stored, _ := versionAt(master.storedServers, s.Event())
 	for i := range m.Servers {
 		server := &m.Servers[i]
 		server.Stored = slices.Contains(stored, s.Trace().Node(server.Node).Name)
@@ -89,7 +89,7 @@ func (s State) MastersByLeadership(g trace.GroupID) []trace.NodeID {
 		}
 	}
 	masters := s.NodesOf(trace.Master)
-	for _, election := range slices.Backward(s.index.elections[g].upTo(s.Event())) {
+	for _, election := range slices.Backward(versionsUpTo(s.index.elections[g], s.Event())) {
 		if len(all) >= len(masters) {
 			break
 		}

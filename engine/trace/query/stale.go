@@ -23,7 +23,7 @@ func (s State) LaterTerm(n trace.NodeID, g trace.GroupID) uint64 {
 	cluster, since := t.Node(n).Cluster, s.Node(n).In(g).Role.Source
 	// Elections from before the node became leader do not count, because a cluster that was wiped begins with low terms
 	// again.
-	for _, shown := range slices.Backward(s.index.leaders[g].upTo(s.Event())) {
+	for _, shown := range slices.Backward(versionsUpTo(s.index.leaders[g], s.Event())) {
 		if shown.since < since {
 			break
 		}

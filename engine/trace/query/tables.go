@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 )
 
@@ -107,7 +108,7 @@ func (t *Tablets) Tables() []*TableHistory {
 		}
 		return -h.Size
 	}
-	slices.SortFunc(t.tables, func(a, b *TableHistory) int {
+	sorting.SortFunc(t.tables, func(a, b *TableHistory) int {
 		return cmp.Or(cmp.Compare(a.Cluster, b.Cluster), cmp.Compare(rank(a), rank(b)), cmp.Compare(a.Name, b.Name))
 	})
 	return t.tables
@@ -131,7 +132,7 @@ func (h *TableHistory) count() {
 			before = s
 		}
 	}
-	slices.SortFunc(steps, func(a, b TableCounts) int { return cmp.Compare(a.Since, b.Since) })
+	sorting.SortFunc(steps, func(a, b TableCounts) int { return cmp.Compare(a.Since, b.Since) })
 
 	var now, last TableCounts
 	for i, step := range steps {

@@ -3,6 +3,7 @@ package query
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/quorum"
 )
@@ -18,7 +19,7 @@ func (h *TabletHistory) AcrossCuts(t *trace.Trace) []TabletStatus {
 	for _, status := range h.Statuses {
 		changes = append(changes, status.Since)
 	}
-	slices.Sort(changes)
+	sorting.Sort(changes)
 	var all []TabletStatus
 	for _, event := range slices.Compact(changes) {
 		status, exists := h.At(event)

@@ -40,7 +40,7 @@ func setIn[K comparable, T any](all *map[K]history[T], key K, e trace.EventID, v
 		*all = map[K]history[T]{}
 	}
 	h := (*all)[key]
-	h.set(e, value)
+	setVersion(&h, e, value)
 	(*all)[key] = h
 }
 
@@ -52,19 +52,19 @@ func (s State) KeyRange(tablet string) (vocab.KeyRange, bool) {
 
 // StoredRows returns the keys of the rows in a server's replica of a small tablet. The slice must not be changed.
 func (s State) StoredRows(server trace.NodeID, tablet trace.GroupID) []int64 {
-	keys, _ := s.index.tabletFacts.rows[memberKey{server, tablet}].at(s.Event())
+	keys, _ := versionAt(s.index.tabletFacts.rows[memberKey{server, tablet}], s.Event())
 	return keys
 }
 
 // SilentReplica returns what a tablet's leader last noted about a server that did not answer. It also returns the event
 // of that note, or NoEvent if there is none.
 func (s State) SilentReplica(server trace.NodeID, tablet trace.GroupID) (vocab.SilentReplica, trace.EventID) {
-	return s.index.tabletFacts.silences[memberKey{server, tablet}].at(s.Event())
+	return versionAt(s.index.tabletFacts.silences[memberKey{server, tablet}], s.Event())
 }
 
 // CreatedBy returns the id of the client's request that created a table, as the master has stored it with the table. It
 // returns "" if the master stores no such id.
 func (s State) CreatedBy(master trace.NodeID, table string) string {
-	request, _ := s.index.tabletFacts.creators[storedTable{master, table}].at(s.Event())
+	request, _ := versionAt(s.index.tabletFacts.creators[storedTable{master, table}], s.Event())
 	return request
 }

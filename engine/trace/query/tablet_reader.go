@@ -399,7 +399,7 @@ func (r *tabletReader) finishEvent(id trace.EventID) {
 		same := now.Health == before.Health && now.Partial == before.Partial && now.Unknown == before.Unknown
 		if !same || !slices.Equal(now.Replicas, before.Replicas) {
 			t.Statuses = append(t.Statuses, now)
-			r.changes.set(id, struct{}{})
+			setVersion(&r.changes, id, struct{}{})
 			r.tables = nil
 		}
 	}

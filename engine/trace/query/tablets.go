@@ -149,6 +149,6 @@ func (s State) AllTablets() *Tablets { return s.index.tabletReader.Read(s.Trace(
 
 // LastChange returns the last event at or before e at which any tablet changed, or NoEvent.
 func (t *Tablets) LastChange(e trace.EventID) trace.EventID {
-	_, since := t.changes.at(e)
+	_, since := versionAt(t.changes, e)
 	return since
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 )
@@ -75,7 +76,7 @@ func (s State) ownValues(n trace.NodeID) (all []Value) {
 			all = append(all, Value{Key: key, Text: s.Trace().Text(c.Text), Source: c.Source})
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Value) int { return strings.Compare(a.Key, b.Key) })
+	sorting.SortStableFunc(all, func(a, b Value) int { return strings.Compare(a.Key, b.Key) })
 	return all
 }
 

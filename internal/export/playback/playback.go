@@ -14,10 +14,11 @@ import (
 	"strings"
 	"time"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/internal/chronicle"
 	"tabletop/replay/report"
 )
 
@@ -132,7 +133,7 @@ func (s Source) play(stops []report.Stop) Playback {
 	for i := range stops {
 		all = append(all, s.insertionOf(&stops[i]))
 	}
-	slices.SortStableFunc(all, func(a, b insertion) int {
+	sorting.SortStableFunc(all, func(a, b insertion) int {
 		return cmp.Or(cmp.Compare(a.Event.At, b.Event.At), cmp.Compare(a.After, b.After), cmp.Compare(a.order, b.order))
 	})
 	plain := make([]trace.Insertion, len(all))

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 )
 
 const judged = "../../testkit/capturetest/_recorded/trials/judged/"

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/replay"
 	"tabletop/replay/formats"

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/colors"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
-	"tabletop/internal/colors"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/report"
 )
 

@@ -15,8 +15,8 @@ import (
 	"strings"
 
 	"tabletop/assets"
+	"tabletop/assets/colors"
 	"tabletop/engine/trace"
-	"tabletop/internal/colors"
 	"tabletop/internal/export/markup"
 	"tabletop/render/reference"
 	"tabletop/render/slide"
@@ -50,7 +50,7 @@ func write(w io.Writer, source string, t *trace.Trace, withTrace bool) error {
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src data:; style-src 'unsafe-inline'">
 `)
 	p.Element("title", "", t.Header.Lesson.Title)
-	p.Raw("<style>\n" + colors.OnPaper(styles+reference.StyleSheet()) + "</style>\n</head>\n<body>\n<main>\n")
+	p.Raw("<style>\n" + colors.OnPaper(styles+colors.ReferenceStyleSheet()) + "</style>\n</head>\n<body>\n<main>\n")
 	p.Raw(`<header>`)
 	p.Element("h1", "", t.Header.Lesson.Title)
 	p.Element("p", "small", source+" · from "+story.When(t.TimeOf(story.Stops[0].Event)))

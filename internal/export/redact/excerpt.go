@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chronicle"
 )
 
 // This file chooses the events that the pictures of a lesson's stops need.

@@ -3,11 +3,11 @@ package redact
 import (
 	"maps"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"sync"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 )
 
@@ -51,7 +51,7 @@ func newWords(t *trace.Trace, isAllowed func(word string) bool) *words {
 // all letters and digits, so each placeholder comes directly after the last name that is allowed.
 func (w *words) keepOrderOf(names map[string]bool) {
 	previous := ""
-	for _, name := range slices.Sorted(maps.Keys(names)) {
+	for _, name := range sorting.Sorted(maps.Keys(names)) {
 		if w.isAllowed(name) {
 			previous = name
 		} else {

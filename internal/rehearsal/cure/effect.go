@@ -6,10 +6,10 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/service"
-	"tabletop/internal/impact"
 	"tabletop/internal/rehearsal/recorded"
 	"tabletop/internal/rehearsal/remedy"
 	"tabletop/internal/rehearsal/sample"
+	"tabletop/scenes/impact"
 )
 
 // Effect says whether a change to the cluster helps or hurts, compared with the unchanged cluster.

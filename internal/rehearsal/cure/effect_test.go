@@ -6,10 +6,10 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/impact"
 	"tabletop/internal/rehearsal/recorded"
 	"tabletop/internal/rehearsal/remedy"
 	"tabletop/internal/rehearsal/sample"
+	"tabletop/scenes/impact"
 )
 
 // figures builds a Cure from three numbers: the seconds in which no member served, the seconds in which each client was

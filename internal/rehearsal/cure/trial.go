@@ -4,12 +4,13 @@ import (
 	"cmp"
 	"slices"
 
-	"tabletop/internal/impact"
+	"tabletop/assets/sorting"
 	"tabletop/internal/rehearsal/fit"
 	"tabletop/internal/rehearsal/recorded"
 	"tabletop/internal/rehearsal/remedy"
 	"tabletop/internal/rehearsal/sample"
 	"tabletop/internal/rehearsal/scenefile"
+	"tabletop/scenes/impact"
 )
 
 // MostRuns limits how many times one change to the cluster is simulated. The limit is reached only if wrong answers are
@@ -104,7 +105,7 @@ func (t *Trial) Run(judged *fit.Judged) ([]Cure, error) {
 // its consequence helps far more often than other settings of elections do.
 func likeliestFirst(changes []remedy.Change) []remedy.Change {
 	ofElections := []string{remedy.CheckQuorum, remedy.PreVote, remedy.LongerTimeout, remedy.ShorterTimeout}
-	return slices.SortedStableFunc(slices.Values(changes), func(a, b remedy.Change) int {
+	return sorting.SortedStableFunc(slices.Values(changes), func(a, b remedy.Change) int {
 		return slices.Index(ofElections, a.ID) - slices.Index(ofElections, b.ID)
 	})
 }
@@ -115,7 +116,7 @@ func (t *Trial) addRow(cures []Cure, row Cure) []Cure {
 		return slices.IndexFunc(t.changes, func(change remedy.Change) bool { return change.ID == c.Variant })
 	}
 	cures = append(slices.Clone(cures), row)
-	slices.SortFunc(cures, func(a, b Cure) int { return cmp.Or(a.Effect.rank()-b.Effect.rank(), position(a)-position(b)) })
+	sorting.SortFunc(cures, func(a, b Cure) int { return cmp.Or(a.Effect.rank()-b.Effect.rank(), position(a)-position(b)) })
 	if t.OnRow != nil {
 		t.OnRow(cures)
 	}

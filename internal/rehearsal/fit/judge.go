@@ -3,6 +3,7 @@ package fit
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/internal/rehearsal/recorded"
 	"tabletop/internal/rehearsal/remedy"
 	"tabletop/internal/rehearsal/sample"
@@ -117,7 +118,7 @@ func (j *Judged) Closest(runs []sample.Run) (closest []sample.Run) {
 	for _, run := range runs {
 		missed = append(missed, missedBy(run, measures))
 	}
-	most := slices.Sorted(slices.Values(missed))[(len(missed)-1)/4]
+	most := sorting.Sorted(slices.Values(missed))[(len(missed)-1)/4]
 	for i, run := range runs {
 		if missed[i] <= most {
 			closest = append(closest, run)

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/internal/rehearsal/format"
 	"tabletop/internal/rehearsal/recorded"
 	"tabletop/internal/rehearsal/sample"
@@ -160,11 +161,11 @@ func (in comparer) failedRequests(c scenefile.Choice) measure {
 		}
 	}
 	was := in.Recording.Failed
-	ranks := slices.SortedStableFunc(slices.Values(alike), func(a, b int) int { return cmp.Compare(was[a], was[b]) })
+	ranks := sorting.SortedStableFunc(slices.Values(alike), func(a, b int) int { return cmp.Compare(was[a], was[b]) })
 	aligned := func(o sample.Run) []int {
 		failed := slices.Clone(o.Failed)
 		byFailures := func(a, b int) int { return cmp.Compare(o.Failed[a], o.Failed[b]) }
-		for k, i := range slices.SortedStableFunc(slices.Values(alike), byFailures) {
+		for k, i := range sorting.SortedStableFunc(slices.Values(alike), byFailures) {
 			failed[ranks[k]] = o.Failed[i]
 		}
 		return failed

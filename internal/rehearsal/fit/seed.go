@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/internal/rehearsal/recorded"
 	"tabletop/internal/rehearsal/scenefile"
 	"tabletop/scenes"
@@ -19,7 +20,7 @@ const (
 func (j *Judged) Text() (string, error) {
 	in, choice, samples := j.in, j.Choice, slices.Clone(j.samples)
 	byDeviation := func(a, b scenes.Sample) int { return in.deviation(a) - in.deviation(b) }
-	slices.SortStableFunc(samples, func(a, b scenes.Sample) int { return cmp.Or(a.Failed-b.Failed, byDeviation(a, b)) })
+	sorting.SortStableFunc(samples, func(a, b scenes.Sample) int { return cmp.Or(a.Failed-b.Failed, byDeviation(a, b)) })
 	// If runs are long, running the seeds again would be too slow. Take the seed that has matched best so far.
 	if scenefile.HasLongRuns(in.Incident) {
 		samples = samples[:1]
@@ -32,7 +33,7 @@ func (j *Judged) Text() (string, error) {
 				return "", err
 			}
 		}
-		slices.SortStableFunc(samples, byDeviation)
+		sorting.SortStableFunc(samples, byDeviation)
 	}
 	best := slices.DeleteFunc(slices.Clone(samples), func(s scenes.Sample) bool { return byDeviation(s, samples[0]) > 0 })
 	err := in.chooseSeed(&choice, j.Scene, best)

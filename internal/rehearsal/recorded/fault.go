@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine"
 	"tabletop/engine/trace"
 	verbs "tabletop/engine/trace/fault"
@@ -51,7 +52,7 @@ func Undoes(verb string) bool {
 
 // paired sorts faults by time, and matches each with the fault that undoes it. That sets their fields from and until.
 func paired(all []fault) []fault {
-	slices.SortStableFunc(all, func(a, b fault) int { return cmp.Compare(a.at, b.at) })
+	sorting.SortStableFunc(all, func(a, b fault) int { return cmp.Compare(a.at, b.at) })
 	var open []*fault
 	for i := range all {
 		f := &all[i]

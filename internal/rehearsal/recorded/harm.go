@@ -3,9 +3,10 @@ package recorded
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chronicle"
 	"tabletop/internal/rehearsal/format"
 	"tabletop/replay/report"
 )
@@ -78,7 +79,7 @@ func (r *reader) recordedHarm(w span) (all []TabletHarm) {
 		for _, n := range tablet.voters {
 			harm.Servers = append(harm.Servers, slices.Index(r.servers, n))
 		}
-		slices.Sort(harm.Servers)
+		sorting.Sort(harm.Servers)
 		all = append(all, harm)
 	}
 	return all
@@ -97,7 +98,7 @@ func (in *Incident) simulatedHarm(t *trace.Trace, w span) (all []TabletHarm, end
 			harm.Servers = append(harm.Servers,
 				slices.IndexFunc(in.Servers, func(s Node) bool { return s.Name == t.Node(n).ID }))
 		}
-		slices.Sort(harm.Servers)
+		sorting.Sort(harm.Servers)
 		all = append(all, harm)
 		if tablet.Statuses[len(tablet.Statuses)-1].Health != query.Healthy {
 			endsShort++

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"tabletop/engine/check"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/report"
 )
 

@@ -4,9 +4,10 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/report"
 )
 
@@ -58,7 +59,7 @@ func (c *reportReader) reportedLeaders() []report.Leader {
 			}
 		}
 	}
-	slices.SortStableFunc(all, func(a, b report.Leader) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortStableFunc(all, func(a, b report.Leader) int { return cmp.Compare(a.From, b.From) })
 	return all
 }
 

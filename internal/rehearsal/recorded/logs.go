@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay"
@@ -204,6 +205,6 @@ func Median[T ~int | ~int64](all []T) T {
 	if len(all) == 0 {
 		return 0
 	}
-	slices.Sort(all)
+	sorting.Sort(all)
 	return all[len(all)/2]
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
@@ -104,7 +105,7 @@ func (r *reader) leaderless(w span, faults []fault) (sum trace.Time, atEnd bool)
 		}
 	}
 	changes = slices.DeleteFunc(changes, func(at trace.Time) bool { return at < w.from || at > w.to })
-	changes = slices.Compact(slices.Sorted(slices.Values(changes)))
+	changes = slices.Compact(sorting.Sorted(slices.Values(changes)))
 	for i, at := range changes[:len(changes)-1] {
 		atEnd = !r.hasWorkingLeader(at, faults)
 		if atEnd {

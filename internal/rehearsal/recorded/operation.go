@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 )
@@ -146,7 +147,7 @@ func (r *reader) chooseOperations(within []trace.Operation) []trace.Operation {
 			kept = append(kept, o)
 		}
 	}
-	slices.SortFunc(kept, func(a, b trace.Operation) int { return cmp.Compare(a.Invoke, b.Invoke) })
+	sorting.SortFunc(kept, func(a, b trace.Operation) int { return cmp.Compare(a.Invoke, b.Invoke) })
 	return slices.CompactFunc(kept, func(a, b trace.Operation) bool { return a.Invoke == b.Invoke })
 }
 

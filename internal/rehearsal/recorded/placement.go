@@ -5,9 +5,10 @@ import (
 	"fmt"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chronicle"
 )
 
 // A scene includes at most this many tablets and servers, so that it is fast enough to run many times.
@@ -90,7 +91,7 @@ func (r *reader) readPlacement(faults []fault) {
 	}
 	isReduced := len(known) > mostTablets
 	if isReduced {
-		slices.SortStableFunc(known, func(a, b recordedTablet) int { return cmp.Compare(b.worst, a.worst) })
+		sorting.SortStableFunc(known, func(a, b recordedTablet) int { return cmp.Compare(b.worst, a.worst) })
 	}
 	var servers []trace.NodeID
 	for _, tablet := range known {
@@ -108,7 +109,7 @@ func (r *reader) readPlacement(faults []fault) {
 	r.Placement = &Placement{
 		AllTablets: all, AllServers: len(servers), ConsideredFailed: r.consideredFailed, CopyTime: r.longestCopy(),
 	}
-	r.servers = slices.Sorted(slices.Values(servers[:min(len(servers), mostServers)]))
+	r.servers = sorting.Sorted(slices.Values(servers[:min(len(servers), mostServers)]))
 	for i, n := range r.servers {
 		r.Placement.Servers = append(r.Placement.Servers, Node{serverName(i), r.trace.Node(n).Name})
 	}

@@ -4,9 +4,10 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/chronicle"
 	verbs "tabletop/engine/trace/fault"
-	"tabletop/internal/chronicle"
 	"tabletop/replay/report"
 )
 
@@ -49,7 +50,7 @@ func (in *Incident) Readings() (all []Reading) {
 		if len(reading.Nodes) == 0 && moved < in.ElectionTimeout()/2 {
 			continue
 		}
-		slices.SortStableFunc(other.Causes, func(a, b Cause) int { return cmp.Compare(a.At, b.At) })
+		sorting.SortStableFunc(other.Causes, func(a, b Cause) int { return cmp.Compare(a.At, b.At) })
 		other.Recording.From = min(in.Recording.From, other.Causes[0].At)
 		all = append(all, reading)
 	}

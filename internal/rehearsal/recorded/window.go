@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 )
@@ -68,7 +69,7 @@ func (r *reader) ranked() []check.Finding {
 	all := slices.DeleteFunc(slices.Clone(r.findings), func(f check.Finding) bool {
 		return f.Routine || !r.ofMembers(f) || !slices.Contains(kindsBySeverity(), f.Kind)
 	})
-	slices.SortStableFunc(all, func(a, b check.Finding) int {
+	sorting.SortStableFunc(all, func(a, b check.Finding) int {
 		bySeverity := cmp.Compare(slices.Index(kindsBySeverity(), a.Kind), slices.Index(kindsBySeverity(), b.Kind))
 		return cmp.Or(bySeverity, cmp.Compare(b.To-b.From, a.To-a.From))
 	})
@@ -131,7 +132,7 @@ func (r *reader) worstTime(all []fault, ranked []check.Finding) span {
 func around(all []fault, core span) span {
 	distance := func(f fault) trace.Time { return max(0, f.from-core.to, core.from-f.until) }
 	near := slices.DeleteFunc(slices.Clone(all), func(f fault) bool { return distance(f) > reach })
-	slices.SortStableFunc(near, func(a, b fault) int { return cmp.Compare(distance(a), distance(b)) })
+	sorting.SortStableFunc(near, func(a, b fault) int { return cmp.Compare(distance(a), distance(b)) })
 	w := span{core.from - incidentGap, core.to}
 	from := core.from
 	for _, f := range near[:min(len(near), usualFaults)] {
@@ -152,7 +153,7 @@ func around(all []fault, core span) span {
 
 // retime turns the times of the trace into those of the scene.
 func (r *reader) retime() error {
-	slices.SortStableFunc(r.Causes, func(a, b Cause) int { return cmp.Compare(a.At, b.At) })
+	sorting.SortStableFunc(r.Causes, func(a, b Cause) int { return cmp.Compare(a.At, b.At) })
 	faults := len(slices.DeleteFunc(slices.Clone(r.Causes), func(c Cause) bool { return c.Client != "" }))
 	if faults == 0 {
 		return ErrNothing
@@ -167,7 +168,7 @@ func (r *reader) retime() error {
 	for i := range r.Elections {
 		times = append(times, &r.Elections[i].At)
 	}
-	slices.SortStableFunc(times, func(a, b *trace.Time) int { return cmp.Compare(*a, *b) })
+	sorting.SortStableFunc(times, func(a, b *trace.Time) int { return cmp.Compare(*a, *b) })
 	before, skipped, longestGap := r.Begins, trace.Time(0), r.LongestGap()
 	for _, at := range times {
 		if gap := *at - before; gap > longestGap {

@@ -6,8 +6,8 @@ import (
 
 	"tabletop/engine/trace"
 	faults "tabletop/engine/trace/fault"
-	"tabletop/internal/manual"
 	"tabletop/internal/rehearsal/recorded"
+	"tabletop/replay/manual"
 )
 
 // timeToAct is the shortest time between two faults in which Kudu or an operator could have repaired the first.

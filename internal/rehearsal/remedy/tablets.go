@@ -7,11 +7,12 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/manual"
 	"tabletop/internal/rehearsal/format"
 	"tabletop/internal/rehearsal/recorded"
+	"tabletop/replay/manual"
 )
 
 func (in catalogue) allServersStop() bool {
@@ -39,7 +40,7 @@ func (in catalogue) raisedFactors(variant string) (all []int) {
 			all = append(all, raised)
 		}
 	}
-	return slices.Compact(slices.Sorted(slices.Values(all)))
+	return slices.Compact(sorting.Sorted(slices.Values(all)))
 }
 
 func (in catalogue) moreReplicas() (Change, bool) { return in.withReplicas(MoreReplicas) }

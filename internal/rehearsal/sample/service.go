@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/service"
 	"tabletop/engine/trace/vocab"
@@ -92,7 +93,7 @@ func commonOutage(users ...[]service.Outage) (sum recorded.Stretch) {
 		}
 		sum.Open = sum.Open && slices.ContainsFunc(own, func(o service.Outage) bool { return !o.Over })
 	}
-	slices.Sort(borders)
+	sorting.Sort(borders)
 	for i := 1; i < len(borders); i++ {
 		covers := func(o service.Outage) bool { return o.From <= borders[i-1] && borders[i] <= o.To }
 		isServed := func(own []service.Outage) bool { return !slices.ContainsFunc(own, covers) }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/internal/rehearsal/recorded"
 	"tabletop/internal/rehearsal/remedy"
@@ -38,7 +39,7 @@ type plannedLines struct {
 
 func (s *script) plan(at trace.Time, write func()) {
 	s.planned = append(s.planned, plannedLines{at, write})
-	slices.SortStableFunc(s.planned, func(a, b plannedLines) int { return cmp.Compare(a.at, b.at) })
+	sorting.SortStableFunc(s.planned, func(a, b plannedLines) int { return cmp.Compare(a.at, b.at) })
 }
 
 func (s *script) line(layout string, args ...any) { fmt.Fprintf(s.out, layout+"\n", args...) }

@@ -3,9 +3,9 @@ package scenefile
 import (
 	"fmt"
 	"maps"
-	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace/query"
 	"tabletop/internal/rehearsal/recorded"
 	"tabletop/internal/rehearsal/remedy"
@@ -22,7 +22,7 @@ func (s *script) createTables() {
 			factor := remedy.ReplicasIn(change.ID, table)
 			byFactor[factor] = append(byFactor[factor], change.ID)
 		}
-		for _, factor := range slices.Sorted(maps.Keys(byFactor)) {
+		for _, factor := range sorting.Sorted(maps.Keys(byFactor)) {
 			variants := ""
 			if len(byFactor) > 1 {
 				variants = only(byFactor[factor]...)

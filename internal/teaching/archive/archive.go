@@ -13,8 +13,8 @@ import (
 	"fmt"
 	"slices"
 
-	"tabletop/internal/chapter"
 	"tabletop/scenes"
+	"tabletop/scenes/chapter"
 )
 
 //go:embed */*.scene

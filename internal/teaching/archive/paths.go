@@ -3,7 +3,7 @@ package archive
 import (
 	"slices"
 
-	"tabletop/internal/chapter"
+	"tabletop/scenes/chapter"
 )
 
 // CorePaths returns the core paths of earlier releases. A learner who has done every lesson of one list has

@@ -10,10 +10,11 @@ import (
 	"path/filepath"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/internal/chapter"
-	"tabletop/internal/drill"
 	"tabletop/scenes"
+	"tabletop/scenes/chapter"
+	"tabletop/scenes/drill"
 )
 
 // Report summarizes the results of a class of learners.
@@ -120,7 +121,7 @@ func New(all []*scenes.Scene) *Class {
 	}
 	ids := chapter.IDs()
 	place := func(sc *scenes.Scene) int { return slices.Index(ids, cmp.Or(chapter.Successor(sc.ID), sc.ID)) }
-	slices.SortStableFunc(c.scenes, func(a, b *scenes.Scene) int { return place(a) - place(b) })
+	sorting.SortStableFunc(c.scenes, func(a, b *scenes.Scene) int { return place(a) - place(b) })
 	return c
 }
 
@@ -238,7 +239,7 @@ func (c *Class) addLessons(l *Learner, r Result) {
 
 func (c *Class) addGuesses(l *Learner, guesses []Choice) {
 	byLesson, unknown := ByLesson(guesses), 0
-	for _, id := range slices.Sorted(maps.Keys(byLesson)) {
+	for _, id := range sorting.Sorted(maps.Keys(byLesson)) {
 		if c.graders[id] == nil {
 			c.graders[id] = NewGrader(id, c.find(id))
 		}

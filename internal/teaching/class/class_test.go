@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/drill"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/scenes"
+	"tabletop/scenes/drill"
 )
 
 var catalogue = sync.OnceValue(scenes.Catalogue)

@@ -3,6 +3,7 @@ package class
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/internal/teaching/archive"
 	"tabletop/scenes"
 )
@@ -147,7 +148,7 @@ func (g *Grader) Grade(choices []Choice) Grades {
 			out.Unverified = true
 		}
 	}
-	slices.SortStableFunc(out.Graded, func(a, b Grade) int { return a.order - b.order })
+	sorting.SortStableFunc(out.Graded, func(a, b Grade) int { return a.order - b.order })
 	return out
 }
 

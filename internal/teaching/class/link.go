@@ -15,7 +15,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"tabletop/internal/drill"
+	"tabletop/scenes/drill"
 )
 
 // Version is the version of the link format that this release writes and reads.

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+
+	"tabletop/assets/sorting"
 )
 
 // progress is what a link says that its learner has done. A browser only adds to it, so the progress in a learner's later
@@ -95,7 +97,7 @@ func (r *roster) learners() []Learner {
 	all = slices.DeleteFunc(all, func(l Learner) bool {
 		return l.Name == "" && slices.ContainsFunc(named[l.browser], func(row Learner) bool { return row.continues(l) })
 	})
-	slices.SortFunc(all, func(a, b Learner) int { return a.position - b.position })
+	sorting.SortFunc(all, func(a, b Learner) int { return a.position - b.position })
 	for i := range all {
 		l := &all[i]
 		rows := len(r.rows[l.sender()])

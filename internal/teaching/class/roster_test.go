@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/drill"
 	"tabletop/internal/testkit/testsize"
+	"tabletop/scenes/drill"
 )
 
 var rightGuess, wrongGuess = Guess{"kudu-3266", 7, 0}, Guess{"kudu-3266", 7, 1}

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 )
 
@@ -64,7 +65,7 @@ func (q Question) askedIn(lesson string) string {
 // numberRows returns numeric columns for a spreadsheet, with one row for each row of Rows. The cell of a question that
 // a learner did not answer stays empty, so that the column's mean is the share of right guesses.
 func (r Report) numberRows() [][]string {
-	questions := slices.SortedFunc(slices.Values(r.Questions), func(a, b Question) int {
+	questions := sorting.SortedFunc(slices.Values(r.Questions), func(a, b Question) int {
 		return cmp.Or(a.place-b.place, cmp.Compare(a.Scene, b.Scene), a.order-b.order, cmp.Compare(a.id, b.id))
 	})
 	heading := []string{"questions answered", "questions right", "drills answered", "drills solved"}

@@ -3,6 +3,8 @@ package class
 import (
 	"cmp"
 	"slices"
+
+	"tabletop/assets/sorting"
 )
 
 // tally counts the learners' guesses at each question, and orders the questions by falling share of wrong guesses.
@@ -21,7 +23,7 @@ func (c *Class) tally(learners []Learner) []Question {
 		q.Mistake = q.commonestMistake()
 		questions = append(questions, *q)
 	}
-	slices.SortFunc(questions, func(a, b Question) int {
+	sorting.SortFunc(questions, func(a, b Question) int {
 		return cmp.Or(b.Wrong*a.Guesses-a.Wrong*b.Guesses, b.Wrong-a.Wrong,
 			cmp.Compare(a.Scene, b.Scene), a.order-b.order, cmp.Compare(a.id, b.id))
 	})

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
 )
@@ -77,7 +78,7 @@ func (c Counts) median(q scenes.Quantity) (amount int64, givesUp bool) {
 	if len(all) < leastSeeds {
 		return 0, false
 	}
-	slices.SortFunc(all, func(a, b scenes.Result) int { return cmp.Compare(q.Of(a), q.Of(b)) })
+	sorting.SortFunc(all, func(a, b scenes.Result) int { return cmp.Compare(q.Of(a), q.Of(b)) })
 	middle := all[(len(all)-1)/2]
 	return q.Of(middle), q.EndsInGivingUp(middle)
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
 )
@@ -123,6 +124,6 @@ func (c Counts) Failover() trace.Time {
 	if len(ended) <= len(c)/2 {
 		return 0
 	}
-	slices.Sort(ended)
+	sorting.Sort(ended)
 	return ended[len(c)/2]
 }

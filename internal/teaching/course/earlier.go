@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"tabletop/internal/chapter"
 	"tabletop/internal/teaching/archive"
 	"tabletop/scenes"
+	"tabletop/scenes/chapter"
 )
 
 // This file converts what a course file of version 3 or less says about lessons.

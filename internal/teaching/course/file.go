@@ -9,10 +9,11 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"tabletop/internal/chapter"
-	"tabletop/internal/text/proofread"
-	"tabletop/internal/text/prose"
+	"tabletop/assets/prose"
+	"tabletop/assets/sorting"
 	"tabletop/scenes"
+	"tabletop/scenes/chapter"
+	"tabletop/scenes/proofread"
 )
 
 // Course is a trainer's choice of lessons, in the order in which they are taken.
@@ -118,7 +119,7 @@ func parse(name, source string, among []*scenes.Scene, readLogs LogReader) (*Cou
 		r.addMistake("", "the course has no lesson: want a line such as %q", "lesson "+chapter.CorePath()[0])
 	}
 	if len(r.mistakes) > 0 {
-		slices.SortStableFunc(r.mistakes, func(a, b proofread.Mistake) int { return a.Line - b.Line })
+		sorting.SortStableFunc(r.mistakes, func(a, b proofread.Mistake) int { return a.Line - b.Line })
 		return nil, r.mistakes
 	}
 	return &r.course, nil

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/chapter"
-	"tabletop/internal/text/proofread"
 	"tabletop/scenes"
+	"tabletop/scenes/chapter"
+	"tabletop/scenes/proofread"
 )
 
 // lesson starts a new part from a course file's "lesson" line. Name is the lesson's id, followed by the part's options.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"tabletop/internal/text/proofread"
+	"tabletop/scenes/proofread"
 )
 
 // line is one line of a course file, split into a key and a value.

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/text/proofread"
 	"tabletop/scenes"
+	"tabletop/scenes/proofread"
 )
 
 // Part is one item of a course file: a lesson, an incident from logs, or a card (a slide of the author's own). Exactly

@@ -5,7 +5,7 @@ import (
 	"path"
 	"strconv"
 
-	"tabletop/internal/text/prose"
+	"tabletop/assets/prose"
 )
 
 // This file has what version 4 added, with which a trainer plans a course.

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"tabletop/assets/sorting"
 )
 
 // This file reads the parts with logs in a file of version 3 or earlier. Their numbers count stops that incidents no longer
@@ -65,7 +67,7 @@ func stopsOf(texts map[string]string) (stops []int) {
 		stop, _ := strconv.Atoi(key) // The keys were made from numbers.
 		stops = append(stops, stop)
 	}
-	slices.Sort(stops)
+	sorting.Sort(stops)
 	return stops
 }
 

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/scenes"
 )
 
@@ -98,7 +99,7 @@ func (l stopList) choose(text string) (lines []int, err error) {
 		}
 		lines = append(lines, stop.Line)
 	}
-	slices.Sort(lines)
+	sorting.Sort(lines)
 	return slices.Compact(lines), nil
 }
 

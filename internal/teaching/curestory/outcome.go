@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -132,7 +133,7 @@ func (s Story) comparedOperations() (original, changed *trace.Operation) {
 // endedOperations returns a run's operations in the order in which they have ended.
 func endedOperations(run *scenes.Run) []trace.Operation {
 	ended := slices.DeleteFunc(slices.Clone(trace.Operations(run.Trace)), trace.Operation.Open)
-	slices.SortFunc(ended, func(a, b trace.Operation) int { return int(a.End - b.End) })
+	sorting.SortFunc(ended, func(a, b trace.Operation) int { return int(a.End - b.End) })
 	return ended
 }
 

@@ -9,6 +9,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/internal/teaching/compare"
 	"tabletop/scenes"
@@ -40,7 +41,7 @@ func New(original, changed *scenes.Run) Story {
 	s.answered = last
 	isLater := func(position int) bool { return position > last }
 	s.Stops = append(slices.DeleteFunc(affected, isLater), decisive, last)
-	slices.Sort(s.Stops)
+	sorting.Sort(s.Stops)
 	s.Stops = slices.Compact(s.Stops)
 	for i := len(s.Stops) - 2; len(s.Stops) > MostStops; i-- {
 		if s.Stops[i] != decisive {
@@ -92,7 +93,7 @@ func (s *Story) fillGaps() {
 			s.Stops = append(s.Stops, position)
 		}
 	}
-	slices.Sort(s.Stops)
+	sorting.Sort(s.Stops)
 }
 
 // IsRace reports whether a variant is shown in the sequence diagram of the scene's race, instead of being played. It is

@@ -3,8 +3,9 @@ package glogtext
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
+
+	"tabletop/assets/sorting"
 )
 
 // moment is a line of a master's about an election, and what it believes from then on.
@@ -46,7 +47,7 @@ func (c *Cluster) play(d *dice) {
 		p.elect(c.Begin + int64(k+1)*betweenUS + d.below(betweenUS/2) - betweenUS/4)
 	}
 	for m := range c.stories {
-		slices.SortStableFunc(c.stories[m], func(a, b moment) int { return cmp.Compare(a.at, b.at) })
+		sorting.SortStableFunc(c.stories[m], func(a, b moment) int { return cmp.Compare(a.at, b.at) })
 	}
 }
 

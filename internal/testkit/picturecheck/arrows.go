@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"tabletop/internal/colors"
+	"tabletop/assets/colors"
 	"tabletop/render/draw"
 )
 

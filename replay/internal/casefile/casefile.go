@@ -13,6 +13,8 @@ import (
 	"strings"
 
 	"golang.org/x/tools/txtar"
+
+	"tabletop/assets/sorting"
 )
 
 // wordingSection names the one section of a case file that holds no log.
@@ -121,7 +123,7 @@ func (c *Case) addLine(line Line) error {
 
 func keys() []string {
 	general := []string{"recording", "logs of", "says", "never says", "example of", "counter-example of", "import"}
-	return slices.Concat(general, slices.Sorted(maps.Keys(results)), editKeys)
+	return slices.Concat(general, sorting.Sorted(maps.Keys(results)), editKeys)
 }
 
 func (c *Case) addSections(sections []txtar.File) error {

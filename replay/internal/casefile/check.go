@@ -9,6 +9,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/report"
 )
 
@@ -47,7 +48,7 @@ func (c *Case) addPhrase(line Line) error {
 	p, ok := parsePhrase(line)
 	if !ok {
 		return line.Errorf(`unknown key %q: want "says" or "never says", alone or after one of: %s`,
-			line.Key, strings.Join(slices.Sorted(maps.Keys(parts)), ", "))
+			line.Key, strings.Join(sorting.Sorted(maps.Keys(parts)), ", "))
 	}
 	// No report has such text, so a forbidden phrase with either mistake would always pass.
 	if quotedWhole.MatchString(line.Value) {
@@ -67,7 +68,7 @@ func (c *Case) Check(r *report.Report) error {
 
 func (c *Case) checkResults(r *report.Report) error {
 	var failures []error
-	for _, key := range slices.Sorted(maps.Keys(c.results)) {
+	for _, key := range sorting.Sorted(maps.Keys(c.results)) {
 		lines := c.results[key]
 		want := each(lines, func(l Line) string { return l.Value })
 		got := results[key](r)

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/report"
 )
 
@@ -173,11 +174,11 @@ func list(words []string) []string {
 	if len(words) == 0 {
 		return nil
 	}
-	return []string{strings.TrimSpace(strings.Join(slices.Sorted(slices.Values(words)), " "))}
+	return []string{strings.TrimSpace(strings.Join(sorting.Sorted(slices.Values(words)), " "))}
 }
 
 // set is like list, but drops repeated words.
-func set(words []string) []string { return list(slices.Compact(slices.Sorted(slices.Values(words)))) }
+func set(words []string) []string { return list(slices.Compact(sorting.Sorted(slices.Values(words)))) }
 
 func yesOrNo(is bool) string {
 	if is {

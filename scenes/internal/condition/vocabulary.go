@@ -6,9 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/text/proofread"
+	"tabletop/scenes/proofread"
 )
 
 // Vocabulary has the names that a scene's conditions can sensibly use.
@@ -81,7 +82,7 @@ func MessageNames(t *trace.Trace) []string {
 			names[t.Text(e.Text)] = true
 		}
 	}
-	return slices.Sorted(maps.Keys(names))
+	return sorting.Sorted(maps.Keys(names))
 }
 
 func suggestion(wrong string, valid []string) string {
@@ -102,5 +103,5 @@ func CellKeys(t *trace.Trace) []string {
 			}
 		}
 	}
-	return slices.Sorted(maps.Keys(keys))
+	return sorting.Sorted(maps.Keys(keys))
 }

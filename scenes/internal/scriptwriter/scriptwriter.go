@@ -84,7 +84,8 @@ type Moment struct {
 	Node    trace.NodeID // the node that the caption is about, or 0
 	View    string       // what follows the word "show", if the usual picture lacks the caption's subject
 	Points  []string     // what follows the word "point" in each such line
-	// Opens makes the stop's picture the one beside the scene's introduction, unless the lesson has given it earlier stops.
+	// Opens shows this stop's picture beside the scene's introduction. It has no effect if the scene begins with stops
+	// that were copied from its lesson.
 	Opens bool
 }
 

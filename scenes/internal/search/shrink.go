@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
 )
@@ -286,7 +287,7 @@ func (h *shrinker) removeUnits(kind StepKind, again int) {
 func (h *shrinker) order() {
 	s := h.script
 	s.Steps = slices.Clone(s.Steps)
-	slices.SortStableFunc(s.Steps, func(a, b Step) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Kind, b.Kind)) })
+	sorting.SortStableFunc(s.Steps, func(a, b Step) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Kind, b.Kind)) })
 	h.try(s)
 }
 

@@ -1,8 +1,10 @@
 // Package activity declares what a user can be doing on the page, and has the parts that all activities share.
 //
-// Packages lesson, cure, drill, sandbox and incident each implement Activity, and package cover puts the front page or a
-// title card over one of them. An activity is a value. An intent gives a new one, which the navigator takes only if
-// there is no error. So a method changes its own copy, and replaces maps and slices instead of modifying them.
+// Packages lesson, cure, drill and sandbox each implement Activity. Package navigator has two more: an incident, and a
+// cover, which puts the front page or a title card over another one.
+//
+// An activity is a value. An intent gives a new one, which the navigator takes only if there is no error. So a method
+// changes its own copy, and replaces maps and slices instead of modifying them.
 //
 // # Adding a screen
 //

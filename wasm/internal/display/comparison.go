@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/render/player"
 	"tabletop/render/view"
@@ -65,7 +66,7 @@ func paneTitle(run *scenes.Run) string { return strings.TrimSuffix(run.Variant.T
 func halts(own, other *scenes.Run) []trace.Time {
 	at, beside := runs.StopTimes(own), runs.StopTimes(other)
 	all := append(append([]trace.Time{}, at...), beside...)
-	slices.Sort(all)
+	sorting.Sort(all)
 	for i, stop := range own.Stops {
 		for k, same := range other.Stops {
 			first, later := min(at[i], beside[k]), max(at[i], beside[k])

@@ -7,6 +7,7 @@ import (
 	"tabletop/wasm/internal/inspect"
 	"tabletop/wasm/internal/protocol"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
@@ -58,7 +59,7 @@ func (pl *planner) stepAlong(leg *motion.Leg) *view.Step {
 	for _, node := range leg.Nodes {
 		to.Focus.Played = append(to.Focus.Played, query.Subject{Kind: query.NodeSubject, Node: node})
 	}
-	for _, send := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(leg.Messages, leg.Causes)))) {
+	for _, send := range slices.Compact(sorting.Sorted(slices.Values(slices.Concat(leg.Messages, leg.Causes)))) {
 		if e := &d.run.Trace.Events[send]; to.Prominence(send) == query.Shown || slices.Contains(leg.Causes, send) {
 			to.Focus.Played = append(to.Focus.Played, query.Subject{Kind: query.MessageSubject, Node: e.Node, Peer: e.Peer, Event: send})
 		}

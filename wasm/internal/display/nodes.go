@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
@@ -134,7 +135,7 @@ func (p *Pane) groups(state *trace.NodeState, tablets map[trace.GroupID]string) 
 		}
 		all = append(all, j)
 	}
-	slices.SortStableFunc(all, func(a, b protocol.Group) int { return cmp.Compare(a.Tablet, b.Tablet) })
+	sorting.SortStableFunc(all, func(a, b protocol.Group) int { return cmp.Compare(a.Tablet, b.Tablet) })
 	return all
 }
 

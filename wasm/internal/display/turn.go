@@ -3,6 +3,7 @@ package display
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
@@ -106,7 +107,7 @@ func (p *Pane) IsTurn(text string) bool {
 		return len(given.Args) > 0 && !slices.ContainsFunc(given.Args, isOther)
 	}
 	if want.Verb == fault.Partition {
-		return slices.Equal(slices.Sorted(slices.Values(given.Args)), slices.Sorted(slices.Values(want.Args)))
+		return slices.Equal(sorting.Sorted(slices.Values(given.Args)), sorting.Sorted(slices.Values(want.Args)))
 	}
 	return slices.Equal(given.Args, want.Args)
 }

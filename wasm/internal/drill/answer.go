@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"tabletop/internal/drill"
 	"tabletop/internal/teaching/compare"
 	"tabletop/scenes"
+	"tabletop/scenes/drill"
 	"tabletop/wasm/internal/activity"
 	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"

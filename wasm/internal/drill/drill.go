@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"slices"
 
-	"tabletop/internal/drill"
 	"tabletop/scenes"
+	"tabletop/scenes/drill"
 	"tabletop/wasm/internal/activity"
 	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/place"

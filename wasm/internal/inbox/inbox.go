@@ -4,6 +4,7 @@ package inbox
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 )
@@ -87,7 +88,7 @@ func (in Inbox) choices() []Item {
 // client request, if one waits. The others are picked by the highest Kind.
 func (in Inbox) Racers() []Item {
 	all := slices.Clone(in.choices())
-	slices.SortStableFunc(all, func(a, b Item) int { return int(b.Kind) - int(a.Kind) })
+	sorting.SortStableFunc(all, func(a, b Item) int { return int(b.Kind) - int(a.Kind) })
 	if request, waits := in.Request(); waits {
 		all = slices.DeleteFunc(all, func(item Item) bool { return item.Sender == request.Sender })
 		all = slices.Insert(all, 0, request)

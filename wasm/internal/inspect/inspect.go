@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -48,7 +49,7 @@ func Event(state query.State, findings []check.Finding, id trace.EventID) protoc
 	if rule := reportRules[vocab.KindOf(t, &t.Events[id])]; rule != "" {
 		out.Rules = append(out.Rules, rule)
 	}
-	slices.Sort(events)
+	sorting.Sort(events)
 	for _, e := range slices.Compact(events) {
 		out.Chain = append(out.Chain, Step(t, e))
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -181,6 +182,6 @@ func form(field any) string {
 // names lists the intents that scripts use before those of the page's own controls.
 func names() string {
 	all := []string{"step", "back", "play", "stop", "seek", "open", "set", "command", "select", "branch", "reset"}
-	others := slices.DeleteFunc(slices.Sorted(maps.Keys(Table)), func(name string) bool { return slices.Contains(all, name) })
+	others := slices.DeleteFunc(sorting.Sorted(maps.Keys(Table)), func(name string) bool { return slices.Contains(all, name) })
 	return strings.Join(append(all, others...), ", ")
 }

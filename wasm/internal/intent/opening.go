@@ -5,9 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"slices"
 	"strconv"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
@@ -39,7 +39,7 @@ func (o Opening) HasActions() bool { return len(o.Acts) > 0 || len(o.Do) > 0 || 
 // Options returns the variant, seed and settings to run the scene with.
 func (o Opening) Options() (options scenes.Options, err error) {
 	options.Variant = o.Variant
-	for _, key := range slices.Sorted(maps.Keys(o.Settings)) {
+	for _, key := range sorting.Sorted(maps.Keys(o.Settings)) {
 		options.Settings = append(options.Settings, trace.Setting{Key: key, Value: string(o.Settings[key])})
 	}
 	options.Seed, err = o.Seed.Seed()

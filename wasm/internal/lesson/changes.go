@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"tabletop/engine/check"
-	"tabletop/internal/impact"
 	"tabletop/internal/teaching/compare"
 	"tabletop/scenes"
+	"tabletop/scenes/impact"
 	"tabletop/wasm/internal/activity"
 	"tabletop/wasm/internal/protocol"
 )

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/internal/teaching/tour"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/activity"
@@ -282,7 +283,7 @@ func (l *Lesson) guess(stop, option int) error {
 func (l Lesson) Place() place.Place {
 	p := l.Base.Place()
 	p.Lesson = l.answers
-	for _, stop := range slices.Sorted(maps.Keys(l.guesses)) {
+	for _, stop := range sorting.Sorted(maps.Keys(l.guesses)) {
 		p.Lesson.Guesses = append(p.Lesson.Guesses, place.Guess{Stop: session.LinkToStop(l.run, stop), Option: l.guesses[stop]})
 	}
 	if p.Lesson.Decided == l.run.Variant.ID && l.Part.Number() == 0 { // Outside a talk, the variant says as much.

@@ -10,11 +10,11 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/spelling"
 	"tabletop/engine"
-	"tabletop/internal/chapter"
-	"tabletop/internal/text/spelling"
 	"tabletop/internal/workerproto"
 	"tabletop/scenes"
+	"tabletop/scenes/chapter"
 	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"

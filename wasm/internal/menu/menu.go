@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
@@ -115,7 +116,7 @@ func (t Table) For(target protocol.Target) []protocol.Action {
 		actions = append(actions, a)
 	}
 	actions = t.withPartitionHeal(actions, target)
-	slices.SortStableFunc(actions, func(a, b protocol.Action) int { return cmp.Compare(menuOrder(a), menuOrder(b)) })
+	sorting.SortStableFunc(actions, func(a, b protocol.Action) int { return cmp.Compare(menuOrder(a), menuOrder(b)) })
 	return actions
 }
 

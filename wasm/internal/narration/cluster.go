@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/coordination"
 	faults "tabletop/engine/trace/fault"
@@ -259,7 +260,7 @@ func (n *node) readMachineCommand(command vocab.MachineCommand) {
 func (c *cluster) forgetMemory(id trace.NodeID) {
 	n := &c.nodes[id]
 	n.rebuilds = n.rebuilds || len(n.heard) > 0
-	n.knew = slices.Sorted(maps.Keys(n.heard))
+	n.knew = sorting.Sorted(maps.Keys(n.heard))
 	n.syncsUntil = 0
 	clear(n.heard)
 	for _, g := range c.groups {

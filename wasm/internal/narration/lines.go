@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -32,7 +33,7 @@ type story []*fact
 
 func storyOf(f *fact, all []*fact) story {
 	s := slices.DeleteFunc(slices.Clone(all), func(other *fact) bool { return !shareSentence(f, other) })
-	slices.SortStableFunc(s, func(a, b *fact) int { return compareGroups(a.group, b.group) })
+	sorting.SortStableFunc(s, func(a, b *fact) int { return compareGroups(a.group, b.group) })
 	return s
 }
 
@@ -59,7 +60,7 @@ func (s story) nodes() (all []trace.NodeID) {
 	return all
 }
 
-func (s story) sortedNodes() []trace.NodeID { return slices.Sorted(slices.Values(s.nodes())) }
+func (s story) sortedNodes() []trace.NodeID { return sorting.Sorted(slices.Values(s.nodes())) }
 
 func (s story) causes() (all []cause) {
 	for _, f := range s {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/coordination"
@@ -58,7 +59,7 @@ func (n *Narrator) Moments(alarms []check.Finding) (all []scenes.Moment) {
 	for i := range told {
 		n.putAfterCauses(&told[i], told)
 	}
-	slices.SortStableFunc(told, func(a, b moment) int {
+	sorting.SortStableFunc(told, func(a, b moment) int {
 		return cmp.Or(cmp.Compare(a.Event, b.Event), cmp.Compare(rows[a.about.kind], rows[b.about.kind]))
 	})
 	if first := slices.IndexFunc(told, func(m moment) bool { return m.about.kind.isMove() }); first >= 0 {

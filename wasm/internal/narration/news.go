@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 )
 
@@ -155,7 +156,7 @@ func (n *Narrator) judgeIfDue() {
 		troubles = n.troubles()
 	}
 	n.judgeRecovery(troubles)
-	slices.SortStableFunc(n.news.items, byUrgency)
+	sorting.SortStableFunc(n.news.items, byUrgency)
 	n.chooseHeadline()
 	n.publish(troubles)
 	n.noteOccasions()

@@ -7,10 +7,11 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/prose"
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/service"
-	"tabletop/internal/text/prose"
 )
 
 // mostListed is how many tablets or nodes a sentence names. More are only counted.
@@ -56,7 +57,7 @@ func (w wording) groups(groups []groupName) string {
 		return "the cluster"
 	}
 	var numbers, tables []string
-	for _, g := range slices.SortedFunc(slices.Values(groups), compareGroups) {
+	for _, g := range sorting.SortedFunc(slices.Values(groups), compareGroups) {
 		numbers, tables = append(numbers, strconv.Itoa(g.number)), appendNew(tables, g.table)
 	}
 	if len(groups) > mostListed || len(tables) > 1 {
@@ -112,7 +113,7 @@ func (w wording) because(causes []cause) string {
 				nodes = append(nodes, c.node)
 			}
 		}
-		slices.Sort(nodes)
+		sorting.Sort(nodes)
 		switch words := causeWords[what]; what {
 		case regainedMajority:
 			return ", now that there is a majority"
@@ -158,7 +159,7 @@ func (w wording) requests(costs []cost) string {
 			kinds = appendNew(kinds, "writes")
 		}
 	}
-	slices.Sort(kinds) // The order must not change while the sentence is read.
+	sorting.Sort(kinds) // The order must not change while the sentence is read.
 	if len(tablets) > 0 {
 		kinds = append(kinds, "writes to "+w.groups(tablets))
 	}
@@ -185,7 +186,7 @@ func presentCost(costs []cost) string {
 			states = appendNew(states, "waiting")
 		}
 	}
-	slices.Sort(states)
+	sorting.Sort(states)
 	return "are " + strings.Join(states, " or ")
 }
 

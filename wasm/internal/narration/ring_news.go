@@ -5,11 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/prose"
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/coordination"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/internal/text/prose"
 )
 
 // These are the endings of the notes that a node of a ring records about another node, or about itself.
@@ -176,7 +177,7 @@ func (w wording) keys(groups []groupName) string {
 		return trace.Counted(len(groups), "key")
 	}
 	var keys []string
-	for _, g := range slices.SortedFunc(slices.Values(groups), compareGroups) {
+	for _, g := range sorting.SortedFunc(slices.Values(groups), compareGroups) {
 		keys = append(keys, g.key)
 	}
 	return inflect(len(keys) > 1, "key ", "keys ") + prose.And(keys)

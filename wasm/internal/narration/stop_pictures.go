@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
@@ -134,7 +135,7 @@ func (n *Narrator) unexplained(m moment) string {
 	if len(missed) == 0 || n.cluster.nodes[f.node].oddClock {
 		return ""
 	}
-	return "It presumes " + wording{trace: t}.names(slices.Sorted(slices.Values(missed))) + " dead until their next heartbeats arrive."
+	return "It presumes " + wording{trace: t}.names(sorting.Sorted(slices.Values(missed))) + " dead until their next heartbeats arrive."
 }
 
 // laterValue says that the member which has answered a request already holds another value, or returns "". That is usual after

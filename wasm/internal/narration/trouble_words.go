@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/prose"
 	"tabletop/engine/trace"
 	faults "tabletop/engine/trace/fault"
 	"tabletop/engine/trace/vocab"
-	"tabletop/internal/text/prose"
 	"tabletop/wasm/internal/protocol"
 )
 

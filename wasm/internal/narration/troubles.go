@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/quorum"
 	"tabletop/engine/trace/service"
@@ -95,7 +96,7 @@ func (n *Narrator) troubles() []trouble {
 			all[i].outlook, t.defects[0].repair = beingReplaced, nil
 		}
 	}
-	slices.SortStableFunc(all, func(a, b trouble) int { return cmp.Compare(a.effect, b.effect) })
+	sorting.SortStableFunc(all, func(a, b trouble) int { return cmp.Compare(a.effect, b.effect) })
 	return all
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	faults "tabletop/engine/trace/fault"
 	"tabletop/wasm/internal/inspect"
@@ -49,7 +50,7 @@ func (n *Narrator) explainLine(told line, here trace.EventID, out *protocol.Insp
 		out.Rules = append(out.Rules, rule)
 	}
 	out.Chain = append(out.Chain, faultSteps...)
-	slices.SortStableFunc(out.Chain, func(a, b protocol.Step) int { return cmp.Compare(a.Event, b.Event) })
+	sorting.SortStableFunc(out.Chain, func(a, b protocol.Step) int { return cmp.Compare(a.Event, b.Event) })
 	out.Chain = slices.CompactFunc(out.Chain, func(a, b protocol.Step) bool { return a.Event == b.Event })
 }
 

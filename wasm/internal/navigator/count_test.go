@@ -7,10 +7,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/impact"
 	"tabletop/internal/teaching/compare"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/scenes"
+	"tabletop/scenes/impact"
 	"tabletop/wasm/internal/lesson"
 	"tabletop/wasm/internal/protocol"
 )

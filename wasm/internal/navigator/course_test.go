@@ -8,11 +8,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/chapter"
 	"tabletop/internal/teaching/archive"
 	"tabletop/internal/teaching/class"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/scenes"
+	"tabletop/scenes/chapter"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/syllabus"
 )

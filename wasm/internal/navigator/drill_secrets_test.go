@@ -9,10 +9,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/drill"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/render/draw"
 	"tabletop/render/view"
+	"tabletop/scenes/drill"
 	"tabletop/wasm/internal/output"
 	"tabletop/wasm/internal/protocol"
 )

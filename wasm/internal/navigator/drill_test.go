@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/drill"
 	"tabletop/internal/testkit/testsize"
+	"tabletop/scenes/drill"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 )

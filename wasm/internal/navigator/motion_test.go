@@ -11,11 +11,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chapter"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/render/draw"
 	"tabletop/render/view"
 	"tabletop/scenes"
+	"tabletop/scenes/chapter"
 )
 
 const filmMicros = 100_000

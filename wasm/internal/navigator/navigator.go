@@ -10,7 +10,6 @@ import (
 	"tabletop/internal/teaching/course"
 	"tabletop/render/draw"
 	"tabletop/wasm/internal/activity"
-	"tabletop/wasm/internal/cover"
 	"tabletop/wasm/internal/cure"
 	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/library"
@@ -178,7 +177,7 @@ func (n *Navigator) dispatch(r intent.Request) (activity.Activity, error) {
 		}
 		if kind == screen.Front || kind == screen.Results {
 			n.keepSandbox()
-			return cover.Page(n.current, kind)
+			return coverWithPage(n.current, kind)
 		}
 	}
 	return n.current.Handle(r)

@@ -9,9 +9,7 @@ import (
 	"tabletop/internal/teaching/compare"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/activity"
-	"tabletop/wasm/internal/cover"
 	"tabletop/wasm/internal/drill"
-	"tabletop/wasm/internal/incident"
 	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/lesson"
 	"tabletop/wasm/internal/live"
@@ -56,7 +54,7 @@ func (n *Navigator) begin(s *session.Session, p place.Place) activity.Activity {
 	case *runs.Drill:
 		at = drill.At
 	case *runs.Imported:
-		at = incident.At
+		at = incidentAt
 	case *runs.Live:
 		if sc.Sandbox {
 			at = sandbox.At
@@ -180,7 +178,7 @@ func (n *Navigator) openAt(p place.Place) (activity.Activity, error) {
 		if err != nil {
 			return nil, err
 		}
-		return cover.Page(under, p.Screen.Kind)
+		return coverWithPage(under, p.Screen.Kind)
 	}
 	if number := n.talk.Select(p); number > 0 {
 		return n.enter(number, p, false)
@@ -259,7 +257,7 @@ func (n *Navigator) showCard(part, index int) (activity.Activity, error) {
 	if err != nil {
 		return nil, err
 	}
-	return cover.Card(under, talk.Part{Talk: &n.talk, Choice: place.Choice{Part: part}}, index)
+	return coverWithCard(under, talk.Part{Talk: &n.talk, Choice: place.Choice{Part: part}}, index)
 }
 
 // moveAmongCards returns the move to the next (by = 1) or the previous (by = -1) title card of the current part, or from

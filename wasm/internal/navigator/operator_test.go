@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/operator"
+	"tabletop/engine/operator"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/toolview"
 )

@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/chapter"
 	"tabletop/internal/testkit/testsize"
+	"tabletop/scenes/chapter"
 )
 
 func scrubTo(share float64) script { return script{Type: "scrub", Slider: &share} }

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
@@ -176,7 +177,7 @@ func textOf(value any) string {
 			list = append(list, strconv.Itoa(number))
 		}
 	case *map[string]intent.Word:
-		for _, key := range slices.Sorted(maps.Keys(*v)) {
+		for _, key := range sorting.Sorted(maps.Keys(*v)) {
 			list = append(list, key+":"+string((*v)[key]))
 		}
 	case *[]Guess:

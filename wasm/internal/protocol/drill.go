@@ -1,6 +1,6 @@
 package protocol
 
-import "tabletop/internal/drill"
+import "tabletop/scenes/drill"
 
 // Drill is the learner's progress in a drill, an exercise in diagnosing a hidden fault. Until Revealed is set, nothing
 // here gives the fault away, except for the fix that Trial may recommend.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/operator"
+	"tabletop/engine/operator"
 	"tabletop/internal/workerproto"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/intent"

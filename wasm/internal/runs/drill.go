@@ -4,8 +4,8 @@ import (
 	"errors"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/drill"
 	"tabletop/render/player"
+	"tabletop/scenes/drill"
 	"tabletop/wasm/internal/protocol"
 )
 

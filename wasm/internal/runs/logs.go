@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/internal/workerproto"
@@ -90,7 +91,7 @@ func (c *Capture) Describe(run *scenes.Run, cluster int) Content {
 	for _, f := range c.about(cluster) {
 		r.FindingEvents = append(r.FindingEvents, firstFrom(t, f.from))
 	}
-	slices.Sort(r.FindingEvents)
+	sorting.Sort(r.FindingEvents)
 	r.FindingEvents = slices.Compact(r.FindingEvents)
 	r.Illegal = map[trace.EventID]bool{}
 	for _, e := range c.Illegal[cluster] {

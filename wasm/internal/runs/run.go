@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/render/player"
@@ -162,7 +163,7 @@ func (r *Content) listFindings() {
 		}
 		r.FindingList = append(r.FindingList, j)
 	}
-	slices.Sort(r.FindingEvents)
+	sorting.Sort(r.FindingEvents)
 	r.FindingEvents = slices.Compact(r.FindingEvents)
 }
 
@@ -213,7 +214,7 @@ func axis(l protocol.Lesson) []protocol.Knot {
 	}
 	scale := view.NewAxis(l.EndUs, stops)
 	times := append([]trace.Time{0, max(1, l.EndUs)}, stops...)
-	slices.Sort(times)
+	sorting.Sort(times)
 	knots := []protocol.Knot{}
 	for _, at := range slices.Compact(times) {
 		knots = append(knots, protocol.Knot{AtUs: at, X: scale.X(at)})

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"tabletop/assets/sorting"
 )
 
 // Kind is a screen's name in the page's state and address.
@@ -55,7 +57,7 @@ var (
 )
 
 // Kinds returns all kinds, sorted by name.
-func Kinds() []Kind { return slices.Sorted(slices.Values(kinds)) }
+func Kinds() []Kind { return sorting.Sorted(slices.Values(kinds)) }
 
 // ParseKind returns the kind that has a name.
 func ParseKind(name string) (Kind, error) {

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
@@ -121,6 +122,6 @@ func namesOf(r *runs.Content) []string {
 			names = append(names, a.Command.Args[0])
 		}
 	}
-	slices.Sort(names)
+	sorting.Sort(names)
 	return slices.Compact(names)
 }

@@ -3,8 +3,8 @@ package session
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -80,6 +80,6 @@ func (p *timeline) marks(illegal map[trace.EventID]bool, acts []engine.Act) []pr
 			AtUs: p.trace.TimeOf(a.After), Kind: "hand", Text: a.Command.Verb, Title: "by hand: " + a.Command.String(),
 		})
 	}
-	slices.SortStableFunc(out, func(a, b protocol.Mark) int { return cmp.Compare(a.AtUs, b.AtUs) })
+	sorting.SortStableFunc(out, func(a, b protocol.Mark) int { return cmp.Compare(a.AtUs, b.AtUs) })
 	return out
 }

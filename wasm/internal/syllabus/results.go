@@ -6,10 +6,11 @@ import (
 	"maps"
 	"slices"
 
-	"tabletop/internal/drill"
+	"tabletop/assets/sorting"
 	"tabletop/internal/teaching/archive"
 	"tabletop/internal/teaching/class"
 	"tabletop/scenes"
+	"tabletop/scenes/drill"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -104,7 +105,7 @@ func (c Course) addGuesses(out *protocol.CourseResults, guesses []class.Choice, 
 		return len(listed)
 	}
 	inCourseOrder := func(a, b string) int { return cmp.Or(rank(a)-rank(b), cmp.Compare(a, b)) }
-	for _, id := range slices.SortedFunc(maps.Keys(byLesson), inCourseOrder) {
+	for _, id := range sorting.SortedFunc(maps.Keys(byLesson), inCourseOrder) {
 		opened, err := find(id) // For a retired lesson, this is the one that a learner can revisit.
 		if err != nil {
 			continue

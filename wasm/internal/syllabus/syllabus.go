@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -27,7 +28,7 @@ func New(catalogue entries, chosen []string) Course {
 			c.usual = append(c.usual, e)
 		}
 	}
-	slices.SortStableFunc(c.usual, func(a, b protocol.CatalogueEntry) int { return cmp.Compare(a.Core, b.Core) })
+	sorting.SortStableFunc(c.usual, func(a, b protocol.CatalogueEntry) int { return cmp.Compare(a.Core, b.Core) })
 	for _, id := range chosen {
 		if i := indexOf(catalogue, id); i >= 0 {
 			e := catalogue[i]

@@ -2,8 +2,8 @@
 package toolview
 
 import (
+	"tabletop/engine/operator"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/operator"
 	"tabletop/wasm/internal/session"
 )
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
@@ -64,7 +65,7 @@ func Offers(run *scenes.Run, actions []scenes.Action) []protocol.SettingChange {
 		return latest
 	}
 	byRelevance := func(a, b offer) int { return cmp.Compare(relevance(b), relevance(a)) }
-	for _, o := range slices.SortedStableFunc(slices.Values(offers), byRelevance) {
+	for _, o := range sorting.SortedStableFunc(slices.Values(offers), byRelevance) {
 		differs := func(s trace.Setting) bool { return s.Key == o.key && s.Value != o.value }
 		isUsual := func(s engine.Setting) bool { return s.Key == o.key && s.Default == o.usual }
 		if slices.ContainsFunc(run.Scene.Settings, isUsual) && slices.ContainsFunc(run.Settings, differs) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
@@ -121,7 +122,7 @@ func medianOf(series *service.Series, since trace.Time, now service.Instant) tra
 	if len(times) < fewest {
 		return 0
 	}
-	slices.Sort(times)
+	sorting.Sort(times)
 	return times[len(times)/2]
 }
 

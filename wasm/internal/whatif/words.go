@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"strings"
 
+	"tabletop/assets/prose"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/service"
-	"tabletop/internal/text/prose"
 	"tabletop/wasm/internal/protocol"
 )
 

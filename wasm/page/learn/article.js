@@ -4,6 +4,7 @@ import { articleOf } from "../course/list.js";
 import { element } from "../lib/controls.js";
 import { el } from "../lib/dom.js";
 import { currentTheme } from "../lib/look.js";
+import { isBuilt } from "../runtime/build.js";
 import { probe } from "../runtime/program.js";
 
 /** @import { Simulator } from "../runtime/simulator.js" */
@@ -19,7 +20,8 @@ export function articleOfRun(simulator) {
 }
 
 /**
- * Opens the site's article. If there is none, as in the one-file page or offline, the simulator writes the page.
+ * Opens the site's article. If there is none, as in the one-file page, offline or during the build, the simulator writes
+ * the page.
  * @param {Simulator} simulator
  * @param {Toast} toast
  */
@@ -39,8 +41,8 @@ export async function openArticle(simulator, toast) {
   body.append(el("p", {}, "Opening the lesson…"));
 
   const address = articleOfRun(simulator);
-  const answer = address && await probe(address).catch(() => undefined);
+  const answer = address && isBuilt("command") && await probe(address).catch(() => undefined);
   if (tab.closed) return;
-  if (answer && answer.ok) tab.location.replace(address);
+  if (address && answer && answer.ok) tab.location.replace(address);
   else body.innerHTML = simulator.query("handout"); // The simulator has escaped all of the scene's text.
 }

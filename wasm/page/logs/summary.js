@@ -94,7 +94,7 @@ export function accidents(goTo, lesson, report) {
     el("div", { class: "what" }, place(goTo, lesson, Math.max(0, since(lesson, a.at))), el("b", { title: a.off }, a.what), el("span", { class: "muted" }, a.why))));
 }
 
-// reigns lists who believed to lead the group that the stage shows, and who the other groups.
+// reigns returns two lists of leaderships: those of the group on the stage, and those of all other groups.
 function reigns(goTo, lesson, report, nodes) {
   const row = (r) => el("li", {},
     el("span", { class: "muted", "aria-hidden": "true" }, "★"),

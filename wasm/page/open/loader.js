@@ -3,7 +3,7 @@
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 import { isLog } from "../runtime/archive.js";
-import { whyTheWorkerIsLate } from "../runtime/build.js";
+import { isBuilt, waitFor } from "../runtime/build.js";
 import { yieldToBrowser } from "../runtime/renderer.js";
 import { exampleNamed } from "./examples.js";
 
@@ -206,28 +206,34 @@ export class Loader {
    */
   async logsOf({ scene, file }) {
     const entry = this.simulator.catalogue.find((s) => s.id === scene);
-    if (entry?.kind === "recorded" && !this.archive.kept.has(scene)) return this.builtIn(entry.title, "", this.archive.lesson(entry.id));
+    if (entry?.kind === "recorded" && !this.archive.kept.has(scene)) return this.builtIn(entry.title, this.archive.lesson(entry.id));
     const example = exampleNamed(file);
     const isShown = this.simulator.lesson?.recorded && this.simulator.lesson.file === file;
     if (!example || scene || isShown) return undefined;
-    return this.builtIn(example.title, whyTheWorkerIsLate(), this.archive.example(example.logs, example.name));
+    return this.builtIn(example.title, this.archive.example(example.logs, example.name));
   }
 
   /**
    * Waits for one of the built-in recordings.
    * @param {string} title
-   * @param {string} late a sentence that explains a long wait, or ""
    * @param {Promise<number>} reading
    */
-  async builtIn(title, late, reading) {
+  async builtIn(title, reading) {
     // Cover the previous lesson with a notice, so that it is not mistaken for this one. Before the first lesson, the
     // page has its own loading message.
     const notice = element("opening");
     notice.hidden = !this.simulator.lesson;
     const cancel = button("Cancel", () => this.archive.cancel());
-    const words = `Loading the logs of “${title}”… ${late}`.trim();
-    fill(notice, el("p", {}, words), el("progress", { "aria-label": "Loading" }), cancel);
+    const words = el("p", {}, `Loading the logs of “${title}”…`), late = el("span");
+    words.append(late);
+    fill(notice, words, el("progress", { "aria-label": "Loading" }), cancel);
     this.recorded = reading;
+    const tell = (/** @type {string} */ why) => {
+      late.textContent = ` ${why}`;
+      if (!this.simulator.lesson) element("loading").textContent = why;
+    };
+    // An error of the build is also that of the reading.
+    waitFor("worker.wasm", tell).then(() => waitFor("command", tell)).then(() => late.remove(), () => {});
     try {
       return await reading;
     } finally {
@@ -258,8 +264,10 @@ export class Loader {
    */
   async reading(name, read) {
     const words = `Reading ${name}`, cancel = { name: "Cancel", run: () => this.archive.cancel() };
-    const late = whyTheWorkerIsLate();
-    this.toast.sayUntilReplaced(late ? `Waiting to read ${name}. ${late}` : words, cancel);
+    const waiting = `Waiting to read ${name}.`;
+    this.toast.sayUntilReplaced(isBuilt("worker.wasm") ? words : waiting, cancel);
+    const tell = (/** @type {string} */ why) => this.toast.words === waiting && this.toast.progress(` ${why}`);
+    waitFor("worker.wasm", tell).catch(() => {}); // An error of the build is also that of the reading.
     try {
       return await read((done, all) => {
         // Another toast has replaced ours, so show ours again.

@@ -1,57 +1,67 @@
-// `tabletop serve` serves the page while it is still compiling the simulator and the worker. This module polls the
-// progress of that build.
+// The page is served while its parts are still being built: the simulator, then the reader of logs, and after
+// `go run ./cmd/start` also the command, which has the articles and the recorded logs. This module polls that build.
 
 const pollMs = 500;
 
+/** @typedef {"main.wasm" | "worker.wasm" | "command"} Part */
+
 /**
  * @typedef {object} Status The build's progress, as the server's building.go writes it.
- * @property {number} percent how much of the simulator is built
- * @property {boolean} main whether the simulator is ready
- * @property {boolean} worker
+ * @property {string[]} [missing] the parts that are not ready, in the order in which they are built
+ * @property {number} percent how much of the first of them is built
  * @property {string} error
  */
 
-const statusAddress = document.documentElement.dataset.build;
-let workerIsBuilt = statusAddress === undefined;
+const missingAtFirst = document.documentElement.dataset.missing?.split(" ");
 
-/** Reports whether the page was served before its programs were built. */
-export const servedWhileBuilding = () => statusAddress !== undefined;
+/** @type {Status} */
+let status = { missing: missingAtFirst, percent: 0, error: "" };
+/** @type {Promise<void> | undefined} The poll that is under way. All who wait share it. */
+let polling;
+let pauseMs = 0;
 
-/** Returns a sentence that explains the wait for the worker, or "" once the worker is built. */
-export const whyTheWorkerIsLate = () => (workerIsBuilt ? "" : "The reader of logs is still being compiled.");
+/** @type {Record<Part, string>} */
+const lateness = {
+  "main.wasm": "Compiling the simulator",
+  "worker.wasm": "The reader of logs is still being compiled",
+  command: "The recorded logs are still being built",
+};
 
 /**
- * Resolves when the simulator can be fetched.
- * @param {(share: number, words: string) => void} progress
+ * Reports whether a part was missing when the page was served.
+ * @param {Part} part
  */
-export async function waitForSimulator(progress) {
-  await pollUntil((status) => {
-    progress(status.percent / 100, `Compiling the simulator: ${status.percent}\u00a0%. It starts by itself.`);
-    return status.main;
-  });
+export const cameLate = (part) => !!missingAtFirst?.includes(part);
+
+/** @param {Part} part */
+export const isBuilt = (part) => !status.missing?.includes(part);
+
+/**
+ * Returns a sentence that explains the wait for a part.
+ * @param {Part} part
+ */
+function whyLate(part) {
+  return status.missing?.[0] === part && status.percent > 0 ? `${lateness[part]}: ${status.percent}\u00a0%.` : `${lateness[part]}.`;
 }
 
-/** Resolves when the worker can be fetched. */
-export async function waitForWorker() {
-  await pollUntil((status) => status.worker);
-}
-
-/** @param {(status: Status) => boolean} isReady */
-async function pollUntil(isReady) {
-  while (!workerIsBuilt) {
-    const status = await fetchStatus();
-    workerIsBuilt = status.worker;
-    if (isReady(status)) return;
+/**
+ * Resolves when a part can be fetched.
+ * @param {Part} part
+ * @param {(why: string, share: number) => void} [progress] is told of each poll until then, with how much of the part is built
+ */
+export async function waitFor(part, progress) {
+  while (!isBuilt(part)) {
     if (status.error) throw new Error(status.error);
-    await new Promise((resolve) => setTimeout(resolve, pollMs));
+    progress?.(whyLate(part), status.missing?.[0] === part ? status.percent / 100 : 0);
+    await (polling ??= poll().finally(() => (polling = undefined)));
   }
 }
 
-/** @returns {Promise<Status>} */
-async function fetchStatus() {
+async function poll() {
+  await new Promise((resolve) => setTimeout(resolve, pauseMs));
+  pauseMs = pollMs;
   try {
-    const response = await fetch(String(statusAddress));
-    return await response.json();
+    status = await (await fetch("build.json")).json();
   } catch {
     throw new Error("tabletop ended before it had built the page. Look at its terminal, start it again, and reload");
   }

@@ -1,5 +1,6 @@
 // Fetches what logs need: their reader, and the built-in recordings. A learner who opens no logs never gets the reader.
 
+import { waitFor } from "./build.js";
 import { compilable, fetchProgram, refusal, unpacked } from "./program.js";
 
 /**
@@ -15,6 +16,8 @@ function onDemand(name, offline, read) {
   /** @type {Promise<T> | undefined} */
   let result;
   const get = async () => {
+    // A request that the server holds would take one of the few connections that all tabs share.
+    await waitFor(name === "worker.wasm" ? name : "command");
     const { response, keep } = await fetchProgram(name, document.documentElement.dataset.programs)
       .catch(() => Promise.reject(new Error(offline)));
     if (!response.ok) throw refusal(name, response);

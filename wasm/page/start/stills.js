@@ -8,6 +8,7 @@ import { element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 import { learning } from "../lib/learning.js";
 import { inDeck } from "../present/deck.js";
+import { isBuilt } from "../runtime/build.js";
 import { unpacked } from "../runtime/program.js";
 
 /**
@@ -34,7 +35,7 @@ function stillsAddress(fields) {
   const article = articleOf(fields.get("scene") ?? "");
   const isPlain = [...fields.keys()].every((name) => plainFields.includes(name));
   const file = opensTour(fields) ? "tour.json.gz" : "stills.json.gz";
-  return article && isPlain && learning() ? article + file : "";
+  return article && isPlain && learning() && isBuilt("command") ? article + file : "";
 }
 
 /**
@@ -117,7 +118,7 @@ export class Stills {
     for (const [id, target] of Object.entries(this.targets)) element(id).toggleAttribute("disabled", !target);
     const isLastPicture = position > 0 && !this.targets.step;
     if (isLastPicture) element("still").append(el("p", {}, "More follows with the simulator."));
-    offerArticle(articleOf(fields.get("scene") ?? ""));
+    offerArticle(isBuilt("command") ? articleOf(fields.get("scene") ?? "") : undefined);
   }
 }
 

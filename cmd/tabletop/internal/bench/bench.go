@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strconv"
 	"time"
+
+	"tabletop/assets/sorting"
 )
 
 // Row is one benchmark: an independent function that measures one or more figures. To add a benchmark, list it in Rows.
@@ -132,7 +134,7 @@ func least(clock func() time.Duration, rounds int, work []func()) []time.Duratio
 
 // quantile returns a quantile of the durations in milliseconds, such as the median for part 0.5.
 func quantile(all []time.Duration, part float64) float64 {
-	sorted := slices.Sorted(slices.Values(all))
+	sorted := sorting.Sorted(slices.Values(all))
 	return float64(sorted[min(len(sorted)-1, int(part*float64(len(sorted))))].Nanoseconds()) / 1e6
 }
 

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"math/rand/v2"
-	"slices"
 	"strconv"
 	"time"
 
 	"tabletop/assets"
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/mesh"
@@ -140,7 +140,7 @@ func sendCrowd(b *trace.Builder, random *rand.Rand, layout view.Layout, messages
 		flights = append(flights, flight{send: b.Emit(e), from: e.Node, to: e.Peer,
 			arrives: sending + 1000 + trace.Time(random.IntN(longest))})
 	}
-	slices.SortFunc(flights, func(x, y flight) int { return cmp.Compare(x.arrives, y.arrives) })
+	sorting.SortFunc(flights, func(x, y flight) int { return cmp.Compare(x.arrives, y.arrives) })
 	for _, f := range flights {
 		b.Emit(trace.Event{At: f.arrives, Kind: trace.Arrive, Node: f.to, Peer: f.from, Group: 1, Cause: f.send})
 	}

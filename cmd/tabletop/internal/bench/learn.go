@@ -4,11 +4,11 @@ import (
 	"time"
 
 	"tabletop/assets"
-	"tabletop/internal/chapter"
 	"tabletop/render/draw"
 	"tabletop/render/mesh"
 	"tabletop/render/view"
 	"tabletop/scenes"
+	"tabletop/scenes/chapter"
 )
 
 // learnFigure measures the time to lay out and draw one frame of a lesson's picture. It tries every stop of the

@@ -10,7 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 
-	"tabletop/cmd/tabletop/internal/wasmbuild"
+	"tabletop/cmd/internal/wasmbuild"
 )
 
 // benchNode runs the rows that need neither processes nor files as WebAssembly: this very command, built as the page is, in

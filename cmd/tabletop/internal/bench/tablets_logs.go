@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/source"
 )
 
@@ -140,7 +141,7 @@ func (l *tabletLogs) logOutage(t madeUpTablet) {
 // files returns the logs, and how many lines they have.
 func (l *tabletLogs) files() (all []source.File, count int) {
 	for server, lines := range l.lines {
-		slices.SortStableFunc(lines, func(a, b timedLine) int { return int(a.at - b.at) })
+		sorting.SortStableFunc(lines, func(a, b timedLine) int { return int(a.at - b.at) })
 		var text []byte
 		for _, line := range lines {
 			text = append(text, line.text...)

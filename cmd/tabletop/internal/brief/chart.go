@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 )
 
 var stylesOfTones = map[chronicle.Tone]style{

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/report"
 )
@@ -140,7 +141,7 @@ func (w *writer) writers() string {
 			counts[n.Kind]++
 		}
 	}
-	slices.Sort(names)
+	sorting.Sort(names)
 	masters, servers := counts[trace.Master.String()], counts[trace.TabletServer.String()]
 	switch list := strings.Join(names, ", "); {
 	case masters > 0 && servers > 0 && masters+servers == len(names):

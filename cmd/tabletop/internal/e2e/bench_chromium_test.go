@@ -12,8 +12,8 @@ import (
 	"strings"
 	"testing"
 
+	"tabletop/cmd/internal/wasmbuild"
 	"tabletop/cmd/tabletop/internal/bench"
-	"tabletop/cmd/tabletop/internal/wasmbuild"
 
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"

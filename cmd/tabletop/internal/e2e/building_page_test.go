@@ -16,13 +16,15 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"tabletop/internal/testkit/testsize"
 )
 
-// gatedGo is a fake go command. It waits to build a program until the test has written a gate file with the program's
-// name. If that file has text, the build fails with that text.
+// gatedGo is a fake go command. It waits to build or run a program until the test has written a gate file with the
+// program's name. If that file has text, the build fails with that text.
 const gatedGo = `#!/bin/sh
-if [ "$1" = build ]; then
-  for package; do :; done
+if [ "$1" = build ] || [ "$1" = run ]; then
+  for word; do case "$word" in ./*) package=$word ;; esac; done
   gate="$(dirname "$0")/$(basename "$package")"
   until [ -e "$gate" ]; do sleep 0.1; done
   if [ -s "$gate" ]; then cat "$gate" >&2; exit 1; fi
@@ -30,7 +32,8 @@ fi
 exec %q "$@"
 `
 
-// serveWithEmptyCache prepares a server that has to build the page, and returns the folder of its gates.
+// serveWithEmptyCache prepares a server that has to build the page, and returns the folder of its gates. The argument
+// "start" stands for the launcher.
 func serveWithEmptyCache(t *testing.T, args ...string) (cmd *exec.Cmd, gates string) {
 	if runtime.GOOS != "linux" {
 		t.Skip("it moves the page's cache as Linux does")
@@ -40,6 +43,9 @@ func serveWithEmptyCache(t *testing.T, args ...string) (cmd *exec.Cmd, gates str
 	gates = t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(gates, "go"), fmt.Appendf(nil, gatedGo, realGo), 0o700))
 	cmd = command(t, args...)
+	if args[0] == "start" {
+		cmd = launcher(t)
+	}
 	cmd.Env = append(cmd.Environ(),
 		"PATH="+gates+string(os.PathListSeparator)+os.Getenv("PATH"),
 		"XDG_CACHE_HOME="+t.TempDir(),
@@ -47,7 +53,9 @@ func serveWithEmptyCache(t *testing.T, args ...string) (cmd *exec.Cmd, gates str
 	return cmd, gates
 }
 
+// The test of the launcher takes the same way, without the stills.
 func TestTheFrontPageIsReadDuringTheBuildAndComesAliveByItself(t *testing.T) {
+	testsize.NeedsRelease(t)
 	t.Parallel()
 	browser := context.WithValue(sharedBrowser(t), newcomer{}, true)
 	cmd, gates := serveWithEmptyCache(t, "serve")
@@ -95,6 +103,7 @@ func TestAFailedBuildIsShownAndEndsTheCommand(t *testing.T) {
 	for name, c := range map[string]struct{ args, program, shownIn string }{
 		"simulator": {"serve", "wasm", "#loading"},
 		"talk":      {"serve --scenes " + root + "/docs/talk", "wasm", "#loading"},
+		"launcher":  {"start", "wasm", "#loading"},
 		"worker":    {"serve", "worker", "#alert"},
 		"logs":      {"view " + root + "/scenes/recorded/kudu-3266-recorded", "worker", "#loading"},
 	} {
@@ -115,7 +124,7 @@ func TestAFailedBuildIsShownAndEndsTheCommand(t *testing.T) {
 			p.sees("#loading", "Compiling the simulator")
 			if c.program == "worker" {
 				saveInto(t, gates, "wasm", "")
-				p.until(`document.querySelector("#loading").textContent.includes("reader of logs")`)
+				p.until(`tabletop.state().scene !== "" || document.querySelector("#loading").textContent.includes("reader of logs")`)
 			}
 			saveInto(t, gates, c.program, complaint+"\n")
 			p.sees(c.shownIn, complaint)

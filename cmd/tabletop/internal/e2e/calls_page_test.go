@@ -13,7 +13,7 @@ import (
 
 func TestAFileOfCallsOpensAsALessonOnItsBrokenRule(t *testing.T) {
 	t.Parallel()
-	text, err := os.ReadFile("../../../../internal/calls/testdata/log-matching.ndjson")
+	text, err := os.ReadFile("../../../../replay/calls/testdata/log-matching.ndjson")
 	require.NoError(t, err)
 	p := learner(t, "#scene=keeping-copies", 1280, 720)
 	require.Empty(t, p.do(fmt.Sprintf(`{type: "open", files: [{name: "calls.ndjson", text: %q}]}`,

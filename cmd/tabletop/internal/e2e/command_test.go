@@ -66,8 +66,9 @@ var buildOnce = sync.OnceValues(func() ([]byte, error) {
 	// These two lines make go test's cache notice edits to the page and to the command. The cache compares the test's
 	// binary, from which the linker drops the embedded sources unless something reads them.
 	_, _ = fs.Stat(tabletop.Sources(), "index.html")
-	_, _ = filepath.Glob(root + "/cmd/tabletop/*/*.go")
-	if out, err := exec.Command("go", "build", "-buildvcs=false", "-o", work, root+"/cmd/tabletop").CombinedOutput(); err != nil {
+	_, _ = filepath.Glob(root + "/cmd/*/*/*.*")
+	build := exec.Command("go", "build", "-buildvcs=false", "-o", work, root+"/cmd/tabletop", root+"/cmd/start")
+	if out, err := build.CombinedOutput(); err != nil {
 		return out, err
 	}
 	return exec.Command(filepath.Join(work, "tabletop"), "bundle", "--out", filepath.Join(work, "site")).CombinedOutput()

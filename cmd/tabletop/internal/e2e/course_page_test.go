@@ -16,8 +16,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/chapter"
 	"tabletop/scenes"
+	"tabletop/scenes/chapter"
 )
 
 func TestCourse(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/drill"
+	"tabletop/scenes/drill"
 )
 
 // tellsOfACut is true if the drill's hidden fault appears anywhere in the page's text, visible or not, or in its

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"tabletop/internal/chapter"
+	"tabletop/scenes/chapter"
 )
 
 func TestTheFrontPageBreaksAClusterWithoutTheSimulator(t *testing.T) {

@@ -14,9 +14,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/chapter"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/scenes"
+	"tabletop/scenes/chapter"
 )
 
 // learner opens the page as a first-time visitor.

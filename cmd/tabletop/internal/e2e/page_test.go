@@ -17,7 +17,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/chapter"
+	"tabletop/scenes/chapter"
 )
 
 // TestPage uses the first lesson as a person would: with the mouse, the keyboard and the address bar.

@@ -10,8 +10,8 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/chapter"
 	"tabletop/internal/teaching/archive"
+	"tabletop/scenes/chapter"
 )
 
 // stepToScreen presses Step until a screen is shown. Package navigator tests which ones come on the way.

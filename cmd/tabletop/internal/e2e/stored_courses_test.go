@@ -15,8 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/cmd/tabletop/internal/site"
-	"tabletop/internal/chapter"
 	"tabletop/internal/teaching/course"
+	"tabletop/scenes/chapter"
 )
 
 func TestAStoredTalkKeepsItsImageAndItsQuestions(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/chapter"
+	"tabletop/scenes/chapter"
 )
 
 func TestStoredProgressLeadsBackToTheSameSentence(t *testing.T) {

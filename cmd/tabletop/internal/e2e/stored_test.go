@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/chapter"
+	"tabletop/scenes/chapter"
 )
 
 func readText(t *testing.T, file string) string {

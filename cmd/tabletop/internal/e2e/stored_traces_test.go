@@ -14,9 +14,9 @@ import (
 
 	"tabletop/cmd/tabletop/internal/logfs"
 	"tabletop/engine/trace"
-	"tabletop/internal/calls"
 	"tabletop/internal/teaching/archive"
 	"tabletop/replay"
+	"tabletop/replay/calls"
 	"tabletop/replay/formats"
 	"tabletop/replay/report"
 	"tabletop/scenes"

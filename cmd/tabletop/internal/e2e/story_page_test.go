@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/chapter"
 	"tabletop/scenes"
+	"tabletop/scenes/chapter"
 )
 
 // raftsWords matches the terms that a learner cannot know before a lesson on Raft.

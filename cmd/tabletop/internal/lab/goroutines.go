@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"tabletop/assets/sorting"
 )
 
 // Waiting is a group of goroutines in a hung test. All have the same state and the same stack in the student's code.
@@ -46,7 +48,7 @@ func (f *Folder) Waiting(output string) []Waiting {
 			all = append(all, w)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Waiting) int { return cmp.Or(a.rank()-b.rank(), b.Count-a.Count) })
+	sorting.SortStableFunc(all, func(a, b Waiting) int { return cmp.Or(a.rank()-b.rank(), b.Count-a.Count) })
 	return all
 }
 

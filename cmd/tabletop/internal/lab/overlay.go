@@ -5,11 +5,13 @@ import (
 	_ "embed"
 	"fmt"
 	"go/ast"
+	"go/printer"
 	"go/token"
-	"go/types"
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"tabletop/assets/sorting"
 )
 
 // recorder is the source file that is added to the student's labrpc. Its placeholders, such as _REQUEST_, are replaced
@@ -70,7 +72,7 @@ func (f *Folder) overlay() (map[string][]byte, error) {
 	}
 	for _, file := range files {
 		all, text := p.insertions[file.path], slices.Clone(file.text)
-		slices.SortFunc(all, func(a, b insertion) int { return cmp.Compare(b.at, a.at) })
+		sorting.SortFunc(all, func(a, b insertion) int { return cmp.Compare(b.at, a.at) })
 		for _, i := range all {
 			text = slices.Insert(text, int(i.at)-1, []byte(i.text)...)
 		}
@@ -89,7 +91,7 @@ func (p *patcher) method(receiver, name string) (*ast.FuncDecl, string) {
 				continue
 			}
 			hasNamedReceiver := fn.Recv.NumFields() == 1 && len(fn.Recv.List[0].Names) == 1
-			if hasNamedReceiver && types.ExprString(fn.Recv.List[0].Type) == "*"+receiver {
+			if hasNamedReceiver && sourceOf(fn.Recv.List[0].Type) == "*"+receiver {
 				return fn, file.path
 			}
 		}
@@ -105,7 +107,7 @@ func (p *patcher) hook(receiver, name string, parameters int, statement string) 
 	if fn != nil {
 		for _, field := range slices.Concat(fn.Recv.List, fn.Type.Params.List) {
 			for _, n := range field.Names {
-				names, last = append(names, n.Name), types.ExprString(field.Type)
+				names, last = append(names, n.Name), sourceOf(field.Type)
 			}
 		}
 	}
@@ -123,7 +125,7 @@ func (p *patcher) hookDispatch(request string) string {
 	fn, path := p.method("Server", "dispatch")
 	i := -1
 	if fn != nil && fn.Type.Results.NumFields() == 1 {
-		isRequest := func(f *ast.Field) bool { return len(f.Names) == 1 && types.ExprString(f.Type) == request }
+		isRequest := func(f *ast.Field) bool { return len(f.Names) == 1 && sourceOf(f.Type) == request }
 		i = slices.IndexFunc(fn.Type.Params.List, isRequest)
 	}
 	if i < 0 {
@@ -145,7 +147,7 @@ func (p *patcher) hookDispatch(request string) string {
 	}
 	p.insertions[path] = append(p.insertions[path], insertion{fn.Body.Lbrace + 1,
 		fmt.Sprintf("defer tabletopHandled(%s, %s, &%s);", fn.Recv.List[0].Names[0].Name, fn.Type.Params.List[i].Names[0].Name, name)})
-	return types.ExprString(result.Type)
+	return sourceOf(result.Type)
 }
 
 // field looks in the struct whose name is the argument of, and returns the name of its first field with the wanted
@@ -153,11 +155,18 @@ func (p *patcher) hookDispatch(request string) string {
 func (p *patcher) field(of, wanted string) string {
 	if s := structOf(p.files, of); s != nil {
 		for _, f := range s.Fields.List {
-			if t := types.ExprString(f.Type); len(f.Names) > 0 && (t == wanted || t == "any" && wanted == "interface{}") {
+			if t := sourceOf(f.Type); len(f.Names) > 0 && (t == wanted || t == "any" && wanted == "interface{}") {
 				return f.Names[0].Name
 			}
 		}
 	}
 	p.missing = append(p.missing, fmt.Sprintf("a field of type %s in %s", wanted, of))
 	return ""
+}
+
+// sourceOf returns the text of a type. Package go/types could do that too, but takes seconds to compile.
+func sourceOf(e ast.Expr) string {
+	var text strings.Builder
+	_ = printer.Fprint(&text, token.NewFileSet(), e) // A Builder returns no errors.
+	return text.String()
 }

@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/source"
 	"tabletop/scenes"
 )
@@ -124,7 +125,7 @@ func (o *openFiles) file(path string) (source.File, error) {
 
 // unique sorts files by their portable names and drops duplicates, including one file that is reached by two paths.
 func unique(files []source.File) []source.File {
-	slices.SortStableFunc(files, func(a, b source.File) int {
+	sorting.SortStableFunc(files, func(a, b source.File) int {
 		return cmp.Or(strings.Compare(a.Portable, b.Portable), strings.Compare(a.Name, b.Name))
 	})
 	seen := map[int64][]fs.FileInfo{} // The files seen so far, by size.

@@ -10,8 +10,8 @@ import (
 
 	"tabletop/internal/teaching/course"
 	"tabletop/internal/teaching/curestory"
-	"tabletop/internal/text/proofread"
 	"tabletop/scenes"
+	"tabletop/scenes/proofread"
 )
 
 // omittedCaption takes the place of the words of a stop that a course omits. The stop itself stays, because the script

@@ -10,7 +10,7 @@ import (
 
 	"tabletop/cmd/tabletop/internal/logfs"
 	"tabletop/internal/teaching/course"
-	"tabletop/internal/text/proofread"
+	"tabletop/scenes/proofread"
 )
 
 // NamedFiles returns the paths of the logs and the images that a course in dir names.

@@ -11,8 +11,7 @@ import (
 	"strings"
 
 	"tabletop/assets"
-	"tabletop/internal/colors"
-	"tabletop/render/reference"
+	"tabletop/assets/colors"
 	"tabletop/render/slide"
 )
 
@@ -87,5 +86,5 @@ func dataURL(png []byte) template.URL {
 
 // printStyles returns the template that printed pages share, with the colours that it names.
 func printStyles() string {
-	return colors.OnPaper(strings.Replace(printTemplate, "</style>", reference.StyleSheet()+"</style>", 1))
+	return colors.OnPaper(strings.Replace(printTemplate, "</style>", colors.ReferenceStyleSheet()+"</style>", 1))
 }

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"tabletop/assets"
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/internal/teaching/course"
 	"tabletop/render/reference"
@@ -81,6 +82,6 @@ func termsOf(slides []Slide) (all []scenes.Term) {
 	order := func(a, b scenes.Term) int {
 		return cmp.Or(strings.Compare(strings.ToLower(a.Forms[0]), strings.ToLower(b.Forms[0])), strings.Compare(a.Meaning, b.Meaning))
 	}
-	slices.SortFunc(all, order)
+	sorting.SortFunc(all, order)
 	return slices.CompactFunc(all, func(a, b scenes.Term) bool { return order(a, b) == 0 })
 }

@@ -14,6 +14,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"tabletop/assets/sorting"
 )
 
 // FolderKind is a kind of output that has many files. Such a folder lists its files, so that a later call can tell them
@@ -121,7 +123,7 @@ func (w *Writer) checkFolder(dir string, kind FolderKind) (earlier digests, err 
 			earlier[name] = nil
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(earlier)) {
+	for _, name := range sorting.Sorted(maps.Keys(earlier)) {
 		if err := w.checkInFolder(pathIn(dir, name), earlier[name], "which has changed since Tabletop wrote it"); err != nil {
 			return nil, err
 		}
@@ -165,7 +167,7 @@ func (w *Writer) WriteFolder(dir string, kind FolderKind, files map[string][]byt
 		return err
 	}
 	list := fileList{Version: listVersion, Files: map[string]string{}, Origin: strings.TrimSpace(formatFingerprints(origin))}
-	names := slices.Sorted(maps.Keys(files))
+	names := sorting.Sorted(maps.Keys(files))
 	for _, name := range names {
 		list.Files[name] = digest(files[name])
 		if _, isChecked := earlier[name]; isChecked {
@@ -175,7 +177,7 @@ func (w *Writer) WriteFolder(dir string, kind FolderKind, files map[string][]byt
 			return err
 		}
 	}
-	stale := slices.DeleteFunc(slices.Sorted(maps.Keys(earlier)), func(name string) bool { return list.Files[name] != "" })
+	stale := slices.DeleteFunc(sorting.Sorted(maps.Keys(earlier)), func(name string) bool { return list.Files[name] != "" })
 	outside, err := folderAbove(dir)
 	if err != nil {
 		return err

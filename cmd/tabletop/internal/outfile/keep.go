@@ -8,8 +8,8 @@ import (
 	"os"
 	"slices"
 
-	"tabletop/internal/calls"
 	"tabletop/internal/export/postmortem"
+	"tabletop/replay/calls"
 )
 
 // reasonToKeep says why a file may not be replaced by any of the given kinds, as a clause. It returns "" if it may.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/source"
 )
 
@@ -99,7 +100,7 @@ func fingerprints(files []source.File, wanted []fingerprint) (all []fingerprint,
 			}
 		}
 	}
-	slices.SortFunc(all, func(a, b fingerprint) int {
+	sorting.SortFunc(all, func(a, b fingerprint) int {
 		return cmp.Or(cmp.Compare(a.size, b.size), cmp.Compare(a.checksum, b.checksum))
 	})
 	return slices.Compact(all), nil

@@ -7,7 +7,7 @@ import (
 	"tabletop/cmd/tabletop/internal/escape"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/internal/calls"
+	"tabletop/replay/calls"
 )
 
 // Calls prints the verdict on a file of calls, with the calls that prove it. Warnings about the file go to their own

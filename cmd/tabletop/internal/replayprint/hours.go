@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/cmd/tabletop/internal/escape"
 	"tabletop/replay/report"
 )
@@ -38,10 +39,10 @@ func writeHours(w io.Writer, r report.Report) {
 		return
 	}
 	byDay := func(a, b *nodeDay) int { return cmp.Or(cmp.Compare(a.day, b.day), cmp.Compare(a.node, b.node)) }
-	all := slices.SortedFunc(maps.Values(days), func(a, b *nodeDay) int { return cmp.Or(b.sum-a.sum, byDay(a, b)) })
+	all := sorting.SortedFunc(maps.Values(days), func(a, b *nodeDay) int { return cmp.Or(b.sum-a.sum, byDay(a, b)) })
 	escape.Fprintf(w, "\nWarnings and errors by node and hour (UTC): 1 stands for 1 to 9, 2 for 10 to 99, and so on\n")
 	escape.Fprintf(w, "  %10s  0     6     12    18\n", "")
-	for _, d := range slices.SortedFunc(slices.Values(all[:min(len(all), most)]), byDay) {
+	for _, d := range sorting.SortedFunc(slices.Values(all[:min(len(all), most)]), byDay) {
 		marks := []byte(strings.Repeat(".", len(d.hours)))
 		for hour, n := range d.hours {
 			if n > 0 {

@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"tabletop/cmd/internal/webpage"
 	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/internal/teaching/compare"
 	"tabletop/scenes"
@@ -51,16 +52,16 @@ func (c articleCache) get(key string, build func() ([]byte, error)) ([]byte, err
 		return build()
 	}
 	file := filepath.Join(string(c), fmt.Sprintf("%.16x.gz", sha256.Sum256([]byte(key))))
-	// gunzip fails for a missing file, and its checksum also rejects one that another command is still writing.
+	// webpage.Unpack fails for a missing file, and its checksum also rejects one that another command is still writing.
 	packed, _ := os.ReadFile(file)
-	content, err := gunzip(packed)
+	content, err := webpage.Unpack(packed)
 	if err == nil {
 		return content, nil
 	}
 	content, err = build()
 	if err == nil {
 		_ = os.MkdirAll(string(c), 0o700)
-		_ = os.WriteFile(file, pack(content), 0o600)
+		_ = os.WriteFile(file, webpage.Pack(content), 0o600)
 	}
 	return content, err
 }

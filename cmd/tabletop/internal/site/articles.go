@@ -6,10 +6,10 @@ import (
 	"html"
 	"maps"
 	"regexp"
-	"slices"
 	"sync"
 
-	"tabletop/cmd/tabletop/internal/frontpage"
+	"tabletop/assets/sorting"
+	"tabletop/cmd/internal/webpage"
 	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/cmd/tabletop/internal/parallel"
 	"tabletop/internal/teaching/tour"
@@ -26,8 +26,8 @@ type articles map[string]func() ([]byte, error)
 
 // newArticles returns the files of the listed lessons. They are drawn again only if their scene has changed. A server
 // sets readerWaits, because a lesson's first picture waits for its stills.
-func newArticles(list frontpage.List, site Address, readerWaits bool) articles {
-	files := articles{material.PreviewFile: sync.OnceValues(frontpage.Preview)}
+func newArticles(list List, site Address, readerWaits bool) articles {
+	files := articles{material.PreviewFile: sync.OnceValues(frontPreview)}
 	for _, sc := range list.Scenes() {
 		folder := articleFolder(sc.ID)
 		// Each file has a run of its own, which is cheap, so that files can be made at the same time.
@@ -72,7 +72,7 @@ func redirection(to, title string) []byte {
 
 func packedStills(a *material.Article) ([]byte, error) {
 	text, err := json.Marshal(a.Stills())
-	return pack(text), err
+	return webpage.Pack(text), err
 }
 
 // tourStillsFile is like stillsFile, for the tour.
@@ -84,7 +84,7 @@ func packedTourStills(sc *scenes.Scene) ([]byte, error) {
 		return nil, err
 	}
 	text, err := json.Marshal(stills)
-	return pack(text), err
+	return webpage.Pack(text), err
 }
 
 // unsafeInPath matches the characters that are allowed in a scene's id, but unsafe in a folder's name.
@@ -98,7 +98,7 @@ func articleFolder(id string) string {
 
 // all makes every file, on all cores.
 func (a articles) all() (map[string][]byte, error) {
-	names := slices.Sorted(maps.Keys(a))
+	names := sorting.Sorted(maps.Keys(a))
 	contents, err := parallel.Map(len(names), func(i int) ([]byte, error) { return a[names[i]]() })
 	files := map[string][]byte{}
 	for i, name := range names {

@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/cmd/tabletop/internal/frontpage"
+	"tabletop/cmd/internal/webpage"
 	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/scenes"
@@ -42,7 +42,7 @@ func TestAnOwnLessonsArticleKeepsItsTextAndFollowsItsFile(t *testing.T) {
 	assert.Contains(t, article, "<h3>1. "+html.EscapeString(markup))
 	assert.NotContains(t, article, "<i>")
 
-	text, err := gunzip(get(s, "/lessons/mine/"+stillsFile).Body.Bytes())
+	text, err := webpage.Unpack(get(s, "/lessons/mine/"+stillsFile).Body.Bytes())
 	require.NoError(t, err)
 	var stills material.Stills
 	require.NoError(t, json.Unmarshal(text, &stills))
@@ -77,7 +77,7 @@ func TestAPreviewHasTheSitesAddress(t *testing.T) {
 	} {
 		address, err := ParseAddress(typed)
 		require.NoError(t, err)
-		files, err := newArticles(frontpage.NewList([]*scenes.Scene{sc}, nil, nil), address, false).all()
+		files, err := newArticles(newList([]*scenes.Scene{sc}, nil, nil), address, false).all()
 		require.NoError(t, err)
 		assert.Contains(t, string(files["lessons/mine/index.html"]), `<meta property="og:image" content="`+want+`">`)
 	}
@@ -113,7 +113,7 @@ func TestACachedArticleIsMadeAgainOnlyIfItIsDamaged(t *testing.T) {
 }
 
 func TestATicketsNameLeadsToTheArticleOfItsLesson(t *testing.T) {
-	s := &server{articles: newArticles(frontpage.NewList(nil, scenes.Outlines(), nil), "", true)}
+	s := testSite(t, "")
 	for path, want := range map[string]string{
 		"/lessons/KUDU-1353/":       "url=../../lessons/kudu-1353-stuck-alter/",
 		"/lessons/cassandra-17461/": "url=../../lessons/cassandra-two-rings/",

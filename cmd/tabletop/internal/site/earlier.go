@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/cmd/internal/webpage"
 	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/cmd/tabletop/internal/outfile"
 )
@@ -35,10 +36,10 @@ func unlistedFiles(dir fs.FS) (names []string) {
 			names = append(names, found...)
 		}
 	}
-	add("offline.js", ".nojekyll", SingleName, runtimeScript, material.PreviewFile, sceneList, packedCourse)
-	add(pageDir+"-"+strings.Repeat("[0-9a-f]", 16)+"/*.*", "assets/fonts/inter-[456]00.ttf", "assets/fonts/*OFL*.txt")
+	add("offline.js", ".nojekyll", SingleName, webpage.RuntimeScript, material.PreviewFile, webpage.SceneList, packedCourse)
+	add(webpage.Dir+"-"+strings.Repeat("[0-9a-f]", 16)+"/*.*", "assets/fonts/inter-[456]00.ttf", "assets/fonts/*OFL*.txt")
 	add(articleFiles...)
-	for _, name := range largeFiles {
+	for _, name := range webpage.LargeFiles {
 		add(name, name+".gz")
 	}
 	articles, _ := fs.Glob(dir, "lessons/*/index.html")
@@ -51,7 +52,7 @@ func unlistedFiles(dir fs.FS) (names []string) {
 	for _, name := range extras {
 		text, _ := fs.ReadFile(dir, name)
 		id := ownFile{name: name, text: string(text)}.sceneID()
-		isOffered := has(sceneList, `"name":`+strconv.Quote(path.Base(name)))
+		isOffered := has(webpage.SceneList, `"name":`+strconv.Quote(path.Base(name)))
 		if id != "" && (isOffered || slices.Contains(names, articleFolder(id)+"index.html")) {
 			names = append(names, name)
 		}

@@ -10,7 +10,7 @@ import (
 
 	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/internal/teaching/course"
-	"tabletop/internal/text/decode"
+	"tabletop/replay/decode"
 	"tabletop/scenes"
 )
 

@@ -5,9 +5,8 @@ import (
 	"html"
 	"maps"
 	"regexp"
-	"strings"
 
-	"tabletop/cmd/tabletop/internal/frontpage"
+	"tabletop/cmd/internal/webpage"
 	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/internal/teaching/course"
 	"tabletop/scenes"
@@ -18,30 +17,28 @@ const (
 	siteDescription = "Step through documented failures of replicated systems: real raft, real traces, in your browser."
 )
 
-func (p *Page) lessonList() frontpage.List {
-	return frontpage.NewList(p.own.scenes, scenes.Catalogue(), p.own.chosen())
+func (p *Page) lessonList() List {
+	return newList(p.own.scenes, scenes.Catalogue(), p.own.chosen())
 }
 
-// withFrontPage returns the page's files with the placeholders in index.html filled in. The function articleOf
-// returns the address of a scene's article, or "" for none.
-func (p *Page) withFrontPage(list frontpage.List, site Address, articleOf func(id string) string) (map[string][]byte, error) {
+// front returns the parts of the front page that come from scenes. The function articleOf returns the address of a
+// scene's article, or "" for none.
+func (p *Page) front(list List, site Address, articleOf func(id string) string) (front webpage.Front, err error) {
 	own := cmp.Or(p.own.chosen(), &course.Course{})
-	tags := material.PreviewTags(cmp.Or(own.Title, siteTitle), cmp.Or(own.Intro, siteDescription), string(site))
-	lessons, err := list.HTML(articleOf)
-	if err != nil {
-		return nil, err
+	front.Preview = material.PreviewTags(cmp.Or(own.Title, siteTitle), cmp.Or(own.Intro, siteDescription), string(site))
+	if front.Lessons, err = list.HTML(articleOf); err != nil {
+		return front, err
 	}
-	example, err := frontpage.Example()
-	if err != nil {
-		return nil, err
-	}
+	front.Example, err = exampleHTML()
+	return front, err
+}
+
+// withFrontPage returns the page's files with the placeholders in index.html filled in.
+func (p *Page) withFrontPage(list List, site Address, articleOf func(id string) string) (map[string][]byte, error) {
+	front, err := p.front(list, site, articleOf)
 	files := maps.Clone(p.Files)
-	files["index.html"] = []byte(strings.NewReplacer(
-		"<!-- preview -->", tags,
-		"<!-- lessons -->", lessons,
-		"<!-- example -->", example,
-	).Replace(withOwnHeading(string(files["index.html"]), p.own.chosen())))
-	return files, nil
+	files["index.html"] = front.Into(withOwnHeading(string(files["index.html"]), p.own.chosen()))
+	return files, err
 }
 
 var stockHeading = regexp.MustCompile(`(?s)<hgroup id="front-heading">.*?</hgroup>`)

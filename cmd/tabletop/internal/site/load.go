@@ -8,7 +8,7 @@ import (
 	"os"
 
 	"tabletop"
-	"tabletop/cmd/tabletop/internal/wasmbuild"
+	"tabletop/cmd/internal/wasmbuild"
 )
 
 // Start begins to build the page from the checkout that the command runs in, or else from the sources embedded in the
@@ -22,7 +22,7 @@ func Start(ctx context.Context, progress io.Writer) (*Page, error) {
 	if err != nil {
 		return nil, err
 	}
-	page, err := Assemble(sources, wasmbuild.Programs{Runtime: job.Runtime})
+	page, err := assemble(sources, job.Runtime)
 	if err != nil {
 		job.Stop()
 		return nil, err

@@ -6,6 +6,7 @@ import (
 	"maps"
 	neturl "net/url"
 
+	"tabletop/cmd/internal/webpage"
 	"tabletop/internal/teaching/course"
 	"tabletop/scenes"
 )
@@ -16,9 +17,6 @@ type extraScene struct {
 	URL  string `json:"url"`
 }
 
-// sceneList is the path of the page's list of extra scenes.
-const sceneList = "extra/scenes.json"
-
 // packedCourse is the path of the user's course, on a site that has one.
 const packedCourse = "extra/course.json"
 
@@ -26,7 +24,7 @@ const packedCourse = "extra/course.json"
 // one line for each mistake in those files.
 type offered struct {
 	files    map[string][]byte // The text of each scene file, by its path in the site.
-	list     []extraScene      // The entries of sceneList, including files with mistakes.
+	list     []extraScene      // The entries of webpage.SceneList, including files with mistakes.
 	scenes   []*scenes.Scene   // The last valid version of each scene.
 	course   *course.Packed    // Nil if there is no course.
 	drafts   []draft
@@ -34,7 +32,7 @@ type offered struct {
 }
 
 func (p *Page) with(own offered) (with *Page, err error) {
-	with = &Page{Files: maps.Clone(p.Files), Inline: p.Inline, own: own, job: p.job}
+	with = &Page{Page: webpage.Page{Files: maps.Clone(p.Files), Inline: p.Inline}, own: own, job: p.job}
 	maps.Copy(with.Files, own.files)
 	if own.course != nil {
 		with.Files[packedCourse], err = json.Marshal(own.course)
@@ -42,7 +40,7 @@ func (p *Page) with(own offered) (with *Page, err error) {
 			return nil, err
 		}
 	}
-	with.Files[sceneList], err = json.Marshal(own.list)
+	with.Files[webpage.SceneList], err = json.Marshal(own.list)
 	return with, err
 }
 

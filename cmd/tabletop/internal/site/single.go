@@ -12,6 +12,8 @@ import (
 	"io"
 	"regexp"
 	"strings"
+
+	"tabletop/cmd/internal/webpage"
 )
 
 // SingleName is the name of the single-file page within a static site.
@@ -46,19 +48,19 @@ type single struct {
 // WriteSingle writes the page in one file.
 func (p *Page) WriteSingle(w io.Writer, open Opening) error {
 	s := &single{Page: p}
-	for _, name := range largeFiles {
+	for _, name := range webpage.LargeFiles {
 		s.block(name, p.Files[name])
 	}
-	fmt.Fprintf(&s.blocks, `<script type="text/plain" id="worker-script">%s</script>`, p.Inline[workerScript])
-	s.block(sceneList, pack(p.Files[sceneList]))
+	fmt.Fprintf(&s.blocks, `<script type="text/plain" id="worker-script">%s</script>`, p.Inline[webpage.WorkerScript])
+	s.block(webpage.SceneList, webpage.Pack(p.Files[webpage.SceneList]))
 	if p.own.course != nil {
-		s.block(packedCourse, pack(p.Files[packedCourse]))
+		s.block(packedCourse, webpage.Pack(p.Files[packedCourse]))
 	}
 	for _, scene := range p.own.list {
-		s.block(scene.URL, pack(p.Files["extra/"+scene.Name]))
+		s.block(scene.URL, webpage.Pack(p.Files["extra/"+scene.Name]))
 	}
 	if open.File != nil {
-		s.block("opened", pack(open.File.Text))
+		s.block("opened", webpage.Pack(open.File.Text))
 	}
 	page, err := s.page(open)
 	if err != nil {
@@ -77,9 +79,9 @@ func (p *Page) WriteSingle(w io.Writer, open Opening) error {
 
 // block embeds a gzipped file in the document, as base64 in a script element.
 func (s *single) block(name string, packed []byte) {
-	kind, _ := mediaType(name)
+	kind, _ := webpage.MediaType(name)
 	fmt.Fprintf(&s.blocks, "<script type=\"text/plain\" id=\"file:%s\" data-type=\"%s\" data-size=\"%d\">",
-		html.EscapeString(name), kind, plainSize(packed))
+		html.EscapeString(name), kind, webpage.PlainSize(packed))
 	encoder := base64.NewEncoder(base64.StdEncoding, &s.blocks)
 	_, _ = encoder.Write(packed)
 	_ = encoder.Close()
@@ -133,7 +135,7 @@ func (s *single) page(open Opening) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	icon := s.Files[pageDir+"/icon.svg"]
+	icon := s.Files[webpage.Dir+"/icon.svg"]
 	var allowed []string
 	inline := func(tag, attributes, content string) string {
 		content = strings.ReplaceAll(content, "\r\n", "\n") // A browser does the same before it checks the hash.
@@ -141,7 +143,7 @@ func (s *single) page(open Opening) (string, error) {
 		return "<" + tag + attributes + ">" + content + "</" + tag + ">"
 	}
 	// The simulator is in the same file, and brings the fonts.
-	page := strings.Replace(open.withHeading(text), `<link rel="stylesheet" href="`+fontStyle+`" id="first-fonts">`, "", 1)
+	page := strings.Replace(open.withHeading(text), `<link rel="stylesheet" href="`+webpage.FontStyle+`" id="first-fonts">`, "", 1)
 	page = regexp.MustCompile(`<link rel="stylesheet" href="([^"]+)">`).ReplaceAllStringFunc(page, func(link string) string {
 		return inline("style", "", string(s.Files[strings.Split(link, `"`)[3]]))
 	})
@@ -149,10 +151,10 @@ func (s *single) page(open Opening) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	scripts := inline("script", start, singleScript) + inline("script", ` type="module"`, string(s.Inline[bootScript]))
+	scripts := inline("script", start, singleScript) + inline("script", ` type="module"`, string(s.Inline[webpage.BootScript]))
 	for _, change := range [][2]string{
-		{`href="` + pageDir + `/icon.svg"`, `href="data:image/svg+xml;base64,` + base64.StdEncoding.EncodeToString(icon) + `"`},
-		{`<script type="module" src="` + bootScript + `"></script>`, scripts},
+		{`href="` + webpage.Dir + `/icon.svg"`, `href="data:image/svg+xml;base64,` + base64.StdEncoding.EncodeToString(icon) + `"`},
+		{`<script type="module" src="` + webpage.BootScript + `"></script>`, scripts},
 	} {
 		if !strings.Contains(page, change[0]) {
 			return "", fmt.Errorf("index.html: %s is expected", change[0])

@@ -18,11 +18,16 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/assets"
-	"tabletop/cmd/tabletop/internal/wasmbuild"
+	"tabletop/cmd/internal/wasmbuild"
+	"tabletop/cmd/internal/webpage"
 )
 
 var assembleOnce = sync.OnceValues(func() (*Page, error) {
-	return Assemble(os.DirFS("../../../../"), wasmbuild.Programs{Main: pack([]byte("main")), Worker: pack([]byte("worker"))})
+	p, err := assemble(os.DirFS("../../../../"), nil)
+	if err == nil {
+		p.Files[wasmbuild.MainFile], p.Files[wasmbuild.WorkerFile] = webpage.Pack([]byte("main")), webpage.Pack([]byte("worker"))
+	}
+	return p, err
 })
 
 // testPage returns this checkout's page with fake programs. All tests share it, so they must not change it.

@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
+	"tabletop/cmd/internal/webpage"
 	"tabletop/cmd/tabletop/internal/material"
 )
 
@@ -42,19 +44,19 @@ func (p *Page) static(address Address) (map[string][]byte, error) {
 		return nil, err
 	}
 	programs := map[string][]byte{}
-	for _, name := range largeFiles {
+	for _, name := range webpage.LargeFiles {
 		programs[name] = files[name]
 		delete(files, name)
 	}
 	// The WebAssembly programs get a version hash apart from that of the other files, so that students need not
 	// download them again when only a lesson has changed.
-	programsVersion := version(programs)
+	programsVersion := webpage.Version(programs)
 	files = withVersionedFolder(files, programsVersion)
-	filesVersion := version(files)
+	filesVersion := webpage.Version(files)
 	marked := fmt.Appendf(nil, `<html data-programs="%s" data-version="%s" `, programsVersion, filesVersion)
 	files["index.html"] = bytes.Replace(files["index.html"], []byte("<html "), marked, 1)
 	var kept, digests []string
-	for _, name := range slices.Sorted(maps.Keys(files)) {
+	for _, name := range sorting.Sorted(maps.Keys(files)) {
 		if isLicence(name) || slices.Contains(articleFiles, name) {
 			continue
 		}
@@ -75,7 +77,7 @@ func (p *Page) static(address Address) (map[string][]byte, error) {
 	files[".nojekyll"] = nil // This file makes GitHub Pages serve the others unchanged.
 	for name, packed := range programs {
 		files[name+".gz"] = packed
-		if files[name], err = gunzip(packed); err != nil {
+		if files[name], err = webpage.Unpack(packed); err != nil {
 			return nil, err
 		}
 	}

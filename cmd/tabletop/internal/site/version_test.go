@@ -9,6 +9,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"tabletop/cmd/internal/webpage"
 )
 
 var pageReference = regexp.MustCompile(`(?:href|src)="(wasm/[^"]+)"`)
@@ -35,8 +37,8 @@ func bootAddress(t *testing.T, change func(files map[string][]byte)) string {
 
 func TestTheAddressesOfScriptsChangeWithTheCodeButNotWithTheLessons(t *testing.T) {
 	unchanged := bootAddress(t, func(map[string][]byte) {})
-	for name, changes := range map[string]bool{bootScript: true, fontStyle: true, "worker.wasm": true, sceneList: false} {
-		changed := bootAddress(t, func(files map[string][]byte) { files[name] = pack([]byte("other")) })
+	for name, changes := range map[string]bool{webpage.BootScript: true, webpage.FontStyle: true, "worker.wasm": true, webpage.SceneList: false} {
+		changed := bootAddress(t, func(files map[string][]byte) { files[name] = webpage.Pack([]byte("other")) })
 		assert.Equal(t, changes, changed != unchanged, name)
 	}
 }

@@ -35,11 +35,11 @@ func (p *Page) View(title string, files []source.File) (h http.Handler, prefix s
 		s.viewed[name] = f
 		list = append(list, viewedFile{Name: cmp.Or(f.Portable, f.Name), URL: name, Modified: f.Modified / 1000})
 	}
-	if s.files[listName], err = json.Marshal(list); err != nil {
+	if s.Files[listName], err = json.Marshal(list); err != nil {
 		return nil, "", err
 	}
-	page := Opening{Heading: title, Text: "The files are read in this browser."}.withHeading(string(s.files["index.html"]))
-	s.files["index.html"] = []byte(strings.Replace(page, "<html ", `<html data-view="`+listName+`" `, 1))
+	page := Opening{Heading: title, Text: "The files are read in this browser."}.withHeading(string(s.Files["index.html"]))
+	s.Files["index.html"] = []byte(strings.Replace(page, "<html ", `<html data-view="`+listName+`" `, 1))
 	token := rand.Text()
 	return private(token, s), token + "/", nil
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"tabletop/cmd/internal/webpage"
 	"tabletop/internal/teaching/course"
 	"tabletop/scenes"
 )
@@ -88,12 +89,12 @@ func (w *watcher) update() (s *server, problems []string, err error) {
 	if s, err = page.server(); err != nil {
 		return w.current, nil, err
 	}
-	if s.files[draftList], err = json.Marshal(drafts{page.own.drafts, page.own.chosen()}); err != nil {
+	if s.Files[draftList], err = json.Marshal(drafts{page.own.drafts, page.own.chosen()}); err != nil {
 		return w.current, nil, err
 	}
-	maps.Copy(s.files, w.page.Author)
-	s.files["index.html"] = []byte(strings.NewReplacer("<html ", `<html data-drafts="`+draftList+`" `,
-		"</head>", `<link rel="stylesheet" href="`+authorStyle+`"></head>`).Replace(string(s.files["index.html"])))
+	maps.Copy(s.Files, w.page.Author)
+	s.Files["index.html"] = []byte(strings.NewReplacer("<html ", `<html data-drafts="`+draftList+`" `,
+		"</head>", `<link rel="stylesheet" href="`+webpage.AuthorStyle+`"></head>`).Replace(string(s.Files["index.html"])))
 	w.files, w.current = files, s
 	problems = slices.Clone(page.own.problems)
 	if c := page.own.chosen(); c != nil {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/internal/catalog"
 	"tabletop/engine/internal/kudu/node"
 	"tabletop/engine/trace"
@@ -75,7 +76,7 @@ func (rec *recorder) showLocations(table string, tablets []catalog.Location) {
 	for _, t := range tablets {
 		leaders = append(leaders, cmp.Or(t.Leader, vocab.Unknown))
 	}
-	slices.Sort(leaders)
+	sorting.Sort(leaders)
 	leaders = slices.Compact(leaders)
 	text := strings.Join(leaders, " ")
 	if len(leaders) > 5 {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/internal/catalog"
 	"tabletop/engine/internal/kudu/node"
 	"tabletop/engine/internal/kudu/wire"
@@ -67,8 +68,8 @@ func (m *Master) mistake() string {
 	for _, v := range m.disk.Log.Members().Voters {
 		on = append(on, v.Node())
 	}
-	slices.Sort(on)
-	if slices.Equal(on, slices.Sorted(slices.Values(m.given))) || m.expectsOneMore(on) {
+	sorting.Sort(on)
+	if slices.Equal(on, sorting.Sorted(slices.Values(m.given))) || m.expectsOneMore(on) {
 		return ""
 	}
 	return fmt.Sprintf("InvalidArgument: the masters on disk are %s, those to start with %s", m.namesOf(on), m.namesOf(m.given))

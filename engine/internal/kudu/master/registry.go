@@ -2,8 +2,8 @@ package master
 
 import (
 	"cmp"
-	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 )
@@ -60,7 +60,7 @@ func (r *Registry) alive(now, presumedDead trace.Time) []*descriptor {
 			all = append(all, d)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b *descriptor) int { return cmp.Compare(a.server, b.server) })
+	sorting.SortStableFunc(all, func(a, b *descriptor) int { return cmp.Compare(a.server, b.server) })
 	return all
 }
 

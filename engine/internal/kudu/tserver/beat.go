@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/internal/catalog"
 	"tabletop/engine/internal/kudu/wire"
 	"tabletop/engine/internal/rpc"
@@ -115,7 +116,7 @@ func (b *beat) report() *catalog.Report {
 		}
 		return r
 	}
-	for _, tablet := range slices.Sorted(maps.Keys(b.dirty)) {
+	for _, tablet := range sorting.Sorted(maps.Keys(b.dirty)) {
 		if replica := s.memory.byTablet[tablet]; replica != nil {
 			r.Tablets = append(r.Tablets, replica.Report())
 		} else {

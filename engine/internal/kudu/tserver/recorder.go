@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/internal/kudu/node"
 	"tabletop/engine/internal/rpc"
 	"tabletop/engine/netsim"
@@ -22,7 +23,7 @@ type recorder struct {
 // more than vocab.MostStoredRows, because listing them after every write would slow the run.
 func (rec *recorder) annotateRows(r *Replica) {
 	if rec.Trace.Detailed() && len(r.Rows) <= vocab.MostStoredRows {
-		rec.Trace.Annotate(rec.server.ID, r.group, vocab.StoredRows{Keys: slices.Sorted(maps.Keys(r.Rows))})
+		rec.Trace.Annotate(rec.server.ID, r.group, vocab.StoredRows{Keys: sorting.Sorted(maps.Keys(r.Rows))})
 	}
 }
 
@@ -54,7 +55,7 @@ func (rec *recorder) showDirty(b *beat) {
 	if rec.Trace.Outline() {
 		return
 	}
-	key, text := vocab.DirtyKey(""), s.Env.Tablets.List(slices.Sorted(maps.Keys(b.dirty)))
+	key, text := vocab.DirtyKey(""), s.Env.Tablets.List(sorting.Sorted(maps.Keys(b.dirty)))
 	if s.Options.HeartbeatAll {
 		key = vocab.DirtyKey(s.Env.NameOf(b.master))
 	}

@@ -28,7 +28,6 @@ import (
 	"tabletop/render/view/internal/frame/viewmodel"
 	"tabletop/render/view/internal/parts/canvas"
 	"tabletop/render/view/internal/pictures/shared/highlight"
-	"tabletop/render/view/internal/text/frametext"
 )
 
 // Picture is one way to draw a cluster. It may keep caches between frames.
@@ -103,7 +102,7 @@ type Base struct {
 
 func (b *Base) Outline() *Base                                       { return b }
 func (*Base) Route(d *Drawing)                                       { *d.Routes = route.Routes{} }
-func (*Base) Sentences(d *Drawing) []string                          { return frametext.Sentences(d.Frame, d.Routes) }
+func (*Base) Sentences(d *Drawing) []string                          { return frameSentences(d.Frame, d.Routes) }
 func (*Base) FigureText(*viewmodel.Request) []string                 { return nil }
 func (*Base) FigureAt(*viewmodel.Request, draw.Point) (string, bool) { return "", false }
 func (*Base) LinkAt(*Drawing, draw.Point) (a, b trace.NodeID)        { return 0, 0 }

@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"tabletop/assets"
+	"tabletop/assets/colors"
 	"tabletop/engine/trace"
-	"tabletop/internal/colors"
 	"tabletop/internal/testkit/drawtest"
 	"tabletop/render/draw"
 	"tabletop/render/slide"

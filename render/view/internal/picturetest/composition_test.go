@@ -11,10 +11,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/assets/colors"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chronicle"
-	"tabletop/internal/colors"
 	"tabletop/internal/export/storyboard"
 	"tabletop/internal/testkit/drawtest"
 	"tabletop/internal/testkit/testsize"

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/colors"
+	"tabletop/assets/colors"
 	"tabletop/internal/testkit/drawtest"
 	"tabletop/render/draw"
 )

@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/assets/colors"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/colors"
 	"tabletop/render/draw"
 	"tabletop/render/view"
 	"tabletop/scenes"

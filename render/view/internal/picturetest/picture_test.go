@@ -14,12 +14,12 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chapter"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/render/draw"
 	"tabletop/render/player"
 	"tabletop/render/view"
 	"tabletop/scenes"
+	"tabletop/scenes/chapter"
 )
 
 func TestEveryStopIsReadable(t *testing.T) {

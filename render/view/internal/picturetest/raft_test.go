@@ -9,10 +9,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chapter"
 	"tabletop/render/draw"
 	"tabletop/render/view"
 	"tabletop/scenes"
+	"tabletop/scenes/chapter"
 )
 
 func TestTheRaftLessonsDrawTheirPoint(t *testing.T) {

@@ -33,8 +33,8 @@ func questionsAboutTheSource(t *testing.T, path string, source any) (found []str
 }
 
 func TestNoPainterAsksWhetherItDrawsLogs(t *testing.T) {
-	// The first two put a chronicle's own statements into words. The lanes draw a whole trace, and have no frame.
-	exempt := []string{"shared/depict", "shared/clientcard/logged.go", "lanes"}
+	// The first three put a chronicle's own statements into words. The lanes draw a whole trace, and have no frame.
+	exempt := []string{"shared/depict", "sentences.go", "shared/clientcard/logged.go", "lanes"}
 	checked := 0
 	err := fs.WalkDir(os.DirFS("../pictures"), ".", func(name string, _ fs.DirEntry, err error) error {
 		isExempt := slices.ContainsFunc(exempt, func(prefix string) bool { return strings.HasPrefix(name, prefix) })

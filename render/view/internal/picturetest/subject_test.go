@@ -10,16 +10,16 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/assets/colors"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chapter"
-	"tabletop/internal/colors"
 	"tabletop/internal/testkit/drawtest"
 	"tabletop/render/draw"
 	"tabletop/render/player"
 	"tabletop/render/slide"
 	"tabletop/render/view"
 	"tabletop/scenes"
+	"tabletop/scenes/chapter"
 )
 
 // stages has the stage sizes of the four tested windows, and the size of an exported picture.

@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/chapter"
 	"tabletop/internal/testkit/testsize"
 	"tabletop/scenes"
+	"tabletop/scenes/chapter"
 )
 
 // passage is everything that a learner reads at one place in the course, both in the text and in the picture.

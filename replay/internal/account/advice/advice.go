@@ -14,8 +14,8 @@ import (
 	"slices"
 	"strings"
 
-	"tabletop/internal/manual"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/manual"
 	"tabletop/replay/report"
 )
 

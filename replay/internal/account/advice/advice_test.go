@@ -12,10 +12,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/manual"
 	"tabletop/internal/testkit/manualtest"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/withdrawn"
+	"tabletop/replay/manual"
 	"tabletop/replay/report"
 )
 

@@ -3,8 +3,8 @@ package advice
 import (
 	"strings"
 
-	"tabletop/internal/manual"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/manual"
 )
 
 var (

@@ -1,8 +1,8 @@
 package advice
 
 import (
-	"tabletop/internal/manual"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/manual"
 )
 
 var stepsBySystem = []map[claim.Kind]step{kuduSteps, masterSteps, etcdSteps, cassandraSteps, vaultSteps, leaderlessSteps}

@@ -1,8 +1,8 @@
 package advice
 
 import (
-	"tabletop/internal/manual"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/manual"
 )
 
 var (

@@ -1,8 +1,8 @@
 package advice
 
 import (
-	"tabletop/internal/manual"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/manual"
 )
 
 // Both procedures empty a server's directories and start it again. The manual says that a master is rebuilt the same

@@ -1,8 +1,8 @@
 package advice
 
 import (
-	"tabletop/internal/manual"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/manual"
 )
 
 // Sealed servers have no majority until enough of them are unsealed, so this procedure cannot wait for one.

@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"strings"
 
-	"tabletop/internal/manual"
-	"tabletop/internal/text/prose"
+	"tabletop/assets/prose"
+	"tabletop/replay/manual"
 )
 
 var (

@@ -5,7 +5,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/internal/calls"
+	"tabletop/replay/calls"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/threshold"
@@ -28,7 +29,7 @@ func (m *Composer) ownStates(n *incidents.Incident, r *report.Report) *report.St
 				node.Intervals = append(node.Intervals, faultyDuring(whole.Nodes[i].Intervals, f)...)
 			}
 		}
-		slices.SortStableFunc(node.Intervals, func(a, b report.StateInterval) int { return cmp.Compare(a.From, b.From) })
+		sorting.SortStableFunc(node.Intervals, func(a, b report.StateInterval) int { return cmp.Compare(a.From, b.From) })
 		if node.Intervals = slices.CompactFunc(node.Intervals, hasSameSpan); len(node.Intervals) > 0 {
 			own.Nodes = append(own.Nodes, node)
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/account/observe"
@@ -47,7 +48,7 @@ func (m *Composer) Conclude(r *report.Report, o Options) []report.Headline {
 	all := slices.DeleteFunc(slices.Clone(ofAllTime), func(n *incidents.Incident) bool {
 		return n.To < window.From || n.From > window.To
 	})
-	worst := slices.SortedStableFunc(slices.Values(all), incidents.ByHarm)
+	worst := sorting.SortedStableFunc(slices.Values(all), incidents.ByHarm)
 	hasMain, observed := map[int]bool{}, m.observe(all, window)
 	inHeadline := map[*observe.Observation]bool{}
 	for _, n := range worst {
@@ -110,7 +111,7 @@ func (m *Composer) addIncidents(r *report.Report, worst []*incidents.Incident, t
 		ranks[n] = i
 	}
 	byTime := func(a, b *incidents.Incident) int { return cmp.Compare(a.From, b.From) }
-	for place, n := range slices.SortedStableFunc(slices.Values(worst), byTime) {
+	for place, n := range sorting.SortedStableFunc(slices.Values(worst), byTime) {
 		entry := m.incidentReport(n)
 		entry.Rank, entry.States = ranks[n]+1, m.ownStates(n, r)
 		if n.Main || entry.Rank <= quotedIncidents || place < firstWithStops {
@@ -210,7 +211,7 @@ func (m *Composer) causesReport(n *incidents.Incident) report.Cause {
 // joinedSpans sorts the spans of two causes by time, and merges the spans that overlap.
 func joinedSpans(a, b []report.Span) (all []report.Span) {
 	spans := slices.Concat(a, b)
-	slices.SortStableFunc(spans, func(a, b report.Span) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortStableFunc(spans, func(a, b report.Span) int { return cmp.Compare(a.From, b.From) })
 	for _, s := range spans {
 		n := len(all) - 1
 		overlapsLast := n >= 0 && (s.From <= all[n].To || all[n].Open)

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/account/summary"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/read/ksck"
@@ -46,7 +47,7 @@ func ksckFound(tablets []ksck.Tablet) claim.Claim {
 			hosts[host] = true
 		}
 	}
-	listed := func(names map[string]bool) claim.List { return quotes(slices.Sorted(maps.Keys(names))) }
+	listed := func(names map[string]bool) claim.List { return quotes(sorting.Sorted(maps.Keys(names))) }
 	return claim.New(claim.KsckFound).
 		With("count", claim.Counted(len(tablets))).
 		With("health", claim.Quote(tablets[0].Health)).

@@ -2,7 +2,7 @@ package compose
 
 import (
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/report"
 )

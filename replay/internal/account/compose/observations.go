@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/account/incidents"
@@ -60,7 +61,7 @@ func (m *Composer) observe(all []*incidents.Incident, window corrected.Span) *ob
 
 // addObservations lists the gravest observations, and all that the given incidents or a quiet cluster show.
 func (m *Composer) addObservations(r *report.Report, found *observe.Set, quoted []*incidents.Incident) {
-	listed := slices.SortedStableFunc(slices.Values(found.All), observe.ByGravity)
+	listed := sorting.SortedStableFunc(slices.Values(found.All), observe.ByGravity)
 	listed = listed[:min(len(listed), mostObservations)]
 	var key []*observe.Observation
 	for cluster := range max(1, r.Clusters) {
@@ -76,7 +77,7 @@ func (m *Composer) addObservations(r *report.Report, found *observe.Set, quoted 
 		return cmp.Or(cmp.Compare(a.Quoted.Log, b.Quoted.Log), cmp.Compare(a.Quoted.Line, b.Quoted.Line))
 	}
 	m.observations = map[*observe.Observation]report.Observation{}
-	for _, o := range slices.Compact(slices.SortedFunc(slices.Values(append(listed, key...)), byPlace)) {
+	for _, o := range slices.Compact(sorting.SortedFunc(slices.Values(append(listed, key...)), byPlace)) {
 		m.observations[o] = m.observationReport(o, len(found.Incidents[o.Cluster]) == 0)
 	}
 	for _, o := range found.All {
@@ -90,7 +91,7 @@ func (m *Composer) addObservations(r *report.Report, found *observe.Set, quoted 
 		r.Limits = append(r.Limits, fmt.Sprintf("more than %d observations: the %d mildest are left out", mostObservations, more))
 	}
 	levels := []report.LineLevel{report.LevelFatal, report.LevelLastError, report.LevelError, report.LevelWarning}
-	slices.SortStableFunc(r.GraveLines, func(a, b report.GraveLine) int {
+	sorting.SortStableFunc(r.GraveLines, func(a, b report.GraveLine) int {
 		return slices.Index(levels, a.Level) - slices.Index(levels, b.Level)
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/format"
@@ -46,8 +47,8 @@ func (m *Composer) operationReports() (all []report.Operation) {
 	if len(all) > 0 {
 		all = append(all, m.operationsWithoutEffect()...)
 	}
-	slices.SortStableFunc(all, func(a, b report.Operation) int { return cmp.Compare(a.CallUS, b.CallUS) })
-	slices.SortStableFunc(m.calls, func(a, b incidents.Call) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortStableFunc(all, func(a, b report.Operation) int { return cmp.Compare(a.CallUS, b.CallUS) })
+	sorting.SortStableFunc(m.calls, func(a, b incidents.Call) int { return cmp.Compare(a.From, b.From) })
 	return all
 }
 

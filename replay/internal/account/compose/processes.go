@@ -2,8 +2,8 @@ package compose
 
 import (
 	"cmp"
-	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
@@ -70,8 +70,8 @@ func (m *Composer) restarts() (restarts []report.Restart, downtimes []report.Dow
 			downtimes = append(downtimes, down)
 		}
 	}
-	slices.SortStableFunc(restarts, func(a, b report.Restart) int { return cmp.Compare(a.At, b.At) })
-	slices.SortStableFunc(downtimes, func(a, b report.Downtime) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortStableFunc(restarts, func(a, b report.Restart) int { return cmp.Compare(a.At, b.At) })
+	sorting.SortStableFunc(downtimes, func(a, b report.Downtime) int { return cmp.Compare(a.From, b.From) })
 	return restarts, downtimes
 }
 
@@ -102,7 +102,7 @@ func (m *Composer) ends() []report.End {
 		}
 		all = append(all, e)
 	}
-	slices.SortStableFunc(all, func(a, b report.End) int { return cmp.Compare(a.At, b.At) })
+	sorting.SortStableFunc(all, func(a, b report.End) int { return cmp.Compare(a.At, b.At) })
 	return all
 }
 

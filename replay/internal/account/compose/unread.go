@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/read/history"
 	"tabletop/replay/internal/read/logfile"
@@ -66,7 +67,7 @@ func (m *Composer) missingFields(cluster int) (sentences []string) {
 			lacking[call.Missing] = append(lacking[call.Missing], call.Line)
 		}
 	}
-	for _, fields := range slices.Sorted(maps.Keys(lacking)) {
+	for _, fields := range sorting.Sorted(maps.Keys(lacking)) {
 		first := m.Cite(lacking[fields][0])
 		place := fmt.Sprintf("%s:%d", m.shortPath(first.File), first.Line)
 		sentence := fmt.Sprintf("The operation at %s lacks %s, so it is checked as if it had got no answer.", place, fields)
@@ -92,7 +93,7 @@ func (m *Composer) isOfOtherCluster(path string, cluster int) bool {
 
 // outermost sorts paths, and drops those that lie within an archive of the list.
 func outermost(paths []string) (all []string) {
-	for _, path := range slices.Compact(slices.Sorted(slices.Values(paths))) {
+	for _, path := range slices.Compact(sorting.Sorted(slices.Values(paths))) {
 		if len(all) == 0 || !strings.HasPrefix(path, all[len(all)-1]+"/") {
 			all = append(all, path)
 		}

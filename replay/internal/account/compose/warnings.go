@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/report"
 )
@@ -31,7 +32,7 @@ func (m *Composer) addWarnings(r *report.Report) {
 		}
 		all = append(all, w)
 	}
-	slices.SortStableFunc(all, func(a, b report.Warning) int { return cmp.Compare(b.Count, a.Count) })
+	sorting.SortStableFunc(all, func(a, b report.Warning) int { return cmp.Compare(b.Count, a.Count) })
 	if n := len(all) - maxWarnings; n > 0 {
 		r.Limits = append(r.Limits, fmt.Sprintf("more than %d kinds of warnings: the %d rarest are left out", maxWarnings, n))
 	}
@@ -60,7 +61,7 @@ func (m *Composer) warningsByHour() (all []report.HourCount) {
 		h.Count = n
 		all = append(all, h)
 	}
-	slices.SortFunc(all, func(a, b report.HourCount) int {
+	sorting.SortFunc(all, func(a, b report.HourCount) int {
 		return cmp.Or(cmp.Compare(a.Hour, b.Hour), cmp.Compare(a.Node, b.Node))
 	})
 	return all

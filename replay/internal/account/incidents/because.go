@@ -4,8 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/cause"
@@ -102,7 +103,7 @@ func (c *cluster) presentAt(n *Incident, at corrected.Time, lost claim.Nodes) []
 			}
 		}
 	}
-	slices.SortStableFunc(all, func(a, b *cause.Fault) int { return cmp.Compare(a.From(), b.From()) })
+	sorting.SortStableFunc(all, func(a, b *cause.Fault) int { return cmp.Compare(a.From(), b.From()) })
 	return all
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/cause"
@@ -58,7 +59,7 @@ func (c *cluster) groupFaults() {
 
 	c.incidents = slices.DeleteFunc(c.incidents, func(n *Incident) bool { return len(n.Faults) == 0 })
 	for _, n := range c.incidents {
-		slices.SortStableFunc(n.Faults, func(a, b *cause.Fault) int { return cmp.Compare(a.From(), b.From()) })
+		sorting.SortStableFunc(n.Faults, func(a, b *cause.Fault) int { return cmp.Compare(a.From(), b.From()) })
 		last := slices.MaxFunc(n.Faults, func(a, b *cause.Fault) int { return cmp.Compare(a.To(), b.To()) })
 		n.Span = corrected.Span{From: n.Faults[0].Began().At, To: last.To()}
 		for _, f := range n.Faults {
@@ -223,7 +224,7 @@ func (c *cluster) lostTogether(gap *leadership.Gap) (all []*cause.Fault) {
 			hit = append(hit, s.fault.Nodes...)
 		}
 	}
-	slices.Sort(hit)
+	sorting.Sort(hit)
 	hit = slices.DeleteFunc(slices.Compact(hit), func(n roster.NodeIndex) bool { return !slices.Contains(gap.Voters, n) })
 	if len(gap.Why) == 0 || 2*len(hit) < len(gap.Voters) || len(hit) < 2 {
 		return nil

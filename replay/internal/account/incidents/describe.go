@@ -3,6 +3,7 @@ package incidents
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
@@ -22,7 +23,7 @@ import (
 
 // describe fills in an incident's headline and the other claims that a report makes about it.
 func (c *cluster) describe(n *Incident) {
-	slices.Sort(n.Findings)
+	sorting.Sort(n.Findings)
 	c.backdate(n)
 	if n.Cause.Kind == claim.Unrecognised {
 		c.standInForCause(n)
@@ -189,7 +190,7 @@ func (c *cluster) missingLogs(n *Incident) claim.Claim {
 			lacking = append(lacking, m)
 		}
 	}
-	slices.Sort(lacking)
+	sorting.Sort(lacking)
 	return c.Evidence.LogsToAdd(slices.Compact(lacking)).With("since", claim.At(from))
 }
 

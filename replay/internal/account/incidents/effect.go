@@ -4,9 +4,10 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/analyze"
@@ -91,7 +92,7 @@ func (c *cluster) effects() (all []effect) {
 			all = append(all, callEffect(call))
 		}
 	}
-	slices.SortStableFunc(all, func(a, b effect) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortStableFunc(all, func(a, b effect) int { return cmp.Compare(a.From, b.From) })
 	return all
 }
 

@@ -6,8 +6,8 @@ import (
 	"sort"
 
 	"tabletop/engine/check"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/leadership"

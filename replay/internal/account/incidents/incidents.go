@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace/query"
 	"tabletop/replay/internal/account/observe"
 	"tabletop/replay/internal/account/states"
@@ -200,7 +201,7 @@ func Tie(in *Input) (all []*Incident) {
 		}
 	}
 	byTime := func(a, b *Incident) int { return cmp.Compare(a.From, b.From) }
-	for _, number := range slices.Sorted(maps.Keys(clusters)) {
+	for _, number := range sorting.Sorted(maps.Keys(clusters)) {
 		c := clusters[number]
 		c.groupFaults()
 		c.assignUnhealthyIntervals()
@@ -214,11 +215,11 @@ func Tie(in *Input) (all []*Incident) {
 		}
 		c.incidents = slices.DeleteFunc(c.incidents, (*Incident).isHarmless)
 		c.joinMemberChanges()
-		slices.SortStableFunc(c.incidents, byTime)
+		sorting.SortStableFunc(c.incidents, byTime)
 		c.findRollingRestarts(c.incidents)
 		all = append(all, c.incidents...)
 	}
-	slices.SortStableFunc(all, byTime)
+	sorting.SortStableFunc(all, byTime)
 	return all
 }
 
@@ -304,5 +305,5 @@ func (n *Incident) Suffered() (all claim.Nodes) {
 			all = append(all, f.Had()...)
 		}
 	}
-	return slices.Compact(slices.Sorted(slices.Values(all)))
+	return slices.Compact(sorting.Sorted(slices.Values(all)))
 }

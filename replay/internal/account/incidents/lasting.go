@@ -3,8 +3,8 @@ package incidents
 import (
 	"slices"
 
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"

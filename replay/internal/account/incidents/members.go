@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
@@ -72,7 +73,7 @@ func (c *cluster) addMemberChange(steps claim.Claims) {
 			}
 		}
 	}
-	slices.SortStableFunc(steps, func(a, b claim.Claim) int { return cmp.Compare(a.From(), b.From()) })
+	sorting.SortStableFunc(steps, func(a, b claim.Claim) int { return cmp.Compare(a.From(), b.From()) })
 	n.Work, n.From = steps, steps[0].From()
 	says := claim.New(claim.MembersChanged).During(n.From, n.To).With("steps", steps)
 	for _, step := range steps {

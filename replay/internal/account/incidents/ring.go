@@ -5,7 +5,8 @@ import (
 	"slices"
 	"sort"
 
-	"tabletop/internal/chronicle"
+	"tabletop/assets/sorting"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
@@ -50,7 +51,7 @@ func (c *cluster) faultsBehind(o states.Overlap) (all []*cause.Fault) {
 			}
 		}
 	}
-	slices.SortStableFunc(all, func(a, b *cause.Fault) int { return cmp.Compare(a.From(), b.From()) })
+	sorting.SortStableFunc(all, func(a, b *cause.Fault) int { return cmp.Compare(a.From(), b.From()) })
 	return all
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/replay/internal/corrected"
@@ -26,7 +27,7 @@ func (c *cluster) findRollingRestarts(all []*Incident) {
 	unexplained := slices.Concat(c.unexplainedRounds(all, trace.Master), c.unexplainedRounds(all, trace.TabletServer))
 	isOther := func(n *Incident) bool { return !n.isOrderlyRestart() && !slices.Contains(unexplained, n) }
 	for _, steps := range inRuns(slices.DeleteFunc(slices.Clone(all), isOther), betweenOrderlySteps) {
-		slices.SortStableFunc(steps, func(a, b *Incident) int { return cmp.Compare(a.turn(), b.turn()) })
+		sorting.SortStableFunc(steps, func(a, b *Incident) int { return cmp.Compare(a.turn(), b.turn()) })
 		if steps.HasSeveralNodes() && !steps.overlaps() {
 			for _, n := range steps {
 				n.Rolling = steps

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/read/roster"
@@ -70,7 +71,7 @@ func (n *Incident) accountsFor(series corrected.Span) bool {
 
 // joined sorts spans by time, and merges those that are at most the given number of microseconds apart.
 func joined(spans []corrected.Span, apart corrected.Time) (all []corrected.Span) {
-	slices.SortFunc(spans, func(a, b corrected.Span) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortFunc(spans, func(a, b corrected.Span) int { return cmp.Compare(a.From, b.From) })
 	for _, s := range spans {
 		if last := len(all) - 1; last >= 0 && s.From-apart <= all[last].To {
 			all[last].To = max(all[last].To, s.To)

@@ -5,8 +5,9 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/analyze"
 	"tabletop/replay/internal/infer/cause"
@@ -196,7 +197,7 @@ func (c *cluster) indexSpans() {
 			}
 		}
 	}
-	slices.SortStableFunc(c.spans, func(a, b span) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortStableFunc(c.spans, func(a, b span) int { return cmp.Compare(a.From, b.From) })
 	longest := 0
 	for i := range c.spans {
 		if c.spans[i].To >= c.spans[longest].To {

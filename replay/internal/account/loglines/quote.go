@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/account/quote"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
@@ -37,11 +37,11 @@ func (r *Reader) line(ref logfile.Ref) (trace.LogLine, bool) {
 		if line.Writer != "" && !strings.HasPrefix(line.Writer, "client") {
 			line.Writer = "client " + line.Writer
 		}
-		line.Excerpt = quote.Operation(raw)
+		line.Excerpt = excerptOfOperation(raw)
 		return line, true
 	}
 	q := log.Quote(int(ref.Line))
-	line.Stamp, line.Excerpt, line.Meaning = q.Stamp, quote.Excerpt(q.Message), q.Row.Meaning()
+	line.Stamp, line.Excerpt, line.Meaning = q.Stamp, excerpt(q.Message), q.Row.Meaning()
 	return line, true
 }
 
@@ -56,7 +56,7 @@ func (r *Reader) Append(lines []trace.LogLine, refs ...logfile.Ref) []trace.LogL
 		}
 	}
 	order := map[trace.Side]int{trace.BeforeSilence: -1, trace.AfterSilence: 1}
-	slices.SortStableFunc(lines, func(a, b trace.LogLine) int { return order[a.Side] - order[b.Side] })
+	sorting.SortStableFunc(lines, func(a, b trace.LogLine) int { return order[a.Side] - order[b.Side] })
 	return lines
 }
 

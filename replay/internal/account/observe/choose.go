@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
@@ -228,7 +229,7 @@ func (s *Set) outsideIncidents(cluster int) []*Observation {
 			all = append(all, o)
 		}
 	}
-	slices.SortStableFunc(all, ByGravity)
+	sorting.SortStableFunc(all, ByGravity)
 	s.apart[cluster] = all[:min(len(all), mostShown)]
 	return s.apart[cluster]
 }
@@ -300,7 +301,7 @@ func (o *Observation) IsTrouble() bool { return o.Level >= severity.Warning && o
 
 // withEveryWriter adds the gravest trouble of each node whose trouble is not among the chosen observations.
 func withEveryWriter(chosen []*Observation, others []candidate) []*Observation {
-	slices.SortStableFunc(others, func(a, b candidate) int { return ByGravity(a.Observation, b.Observation) })
+	sorting.SortStableFunc(others, func(a, b candidate) int { return ByGravity(a.Observation, b.Observation) })
 	isUnheard := func(n roster.NodeIndex) bool {
 		return !slices.ContainsFunc(chosen, func(o *Observation) bool { return o.IsTrouble() && slices.Contains(o.Writers, n) })
 	}
@@ -316,7 +317,7 @@ func withEveryWriter(chosen []*Observation, others []candidate) []*Observation {
 // further down in its file, or else at the end.
 func InOrderOfTime(all []*Observation) (sorted []*Observation) {
 	var undated []*Observation
-	for _, o := range slices.SortedFunc(slices.Values(all), func(a, b *Observation) int { return a.place - b.place }) {
+	for _, o := range sorting.SortedFunc(slices.Values(all), func(a, b *Observation) int { return a.place - b.place }) {
 		if o.To == 0 {
 			undated = append(undated, o)
 		} else {

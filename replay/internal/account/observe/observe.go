@@ -15,6 +15,7 @@ import (
 	"math"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/account/loglines"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/cause"
@@ -146,7 +147,7 @@ func Find(in Input) *Set {
 	if in.Lines != nil {
 		s.addUnworded()
 	}
-	slices.SortStableFunc(s.All, byTime)
+	sorting.SortStableFunc(s.All, byTime)
 	for i, o := range s.All {
 		o.place = i
 	}
@@ -175,7 +176,7 @@ func edgesOf(incidents []corrected.Span) (all []corrected.Time) {
 			all = append(all, n.From-threshold.TooLate, n.To+threshold.TooLate)
 		}
 	}
-	slices.Sort(all)
+	sorting.Sort(all)
 	return all
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/account/loglines"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
@@ -39,7 +40,7 @@ func (s *Set) addUnworded() {
 		}
 	}
 	all = append(all, fillers...)
-	slices.SortStableFunc(all, func(a, b entry) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortStableFunc(all, func(a, b entry) int { return cmp.Compare(a.From, b.From) })
 	for _, e := range all {
 		s.add(e)
 	}

@@ -4,8 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
@@ -178,7 +179,7 @@ func (w *writer) addTabletCounts() {
 			}
 		}
 	}
-	slices.SortStableFunc(changes, func(a, b change) int { return cmp.Compare(a.at, b.at) })
+	sorting.SortStableFunc(changes, func(a, b change) int { return cmp.Compare(a.at, b.at) })
 	var now chronicle.TabletCounts
 	doubts := 0
 	for i, c := range changes {

@@ -3,9 +3,9 @@ package states
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
-	"tabletop/internal/manual"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/coverage"
@@ -13,6 +13,7 @@ import (
 	"tabletop/replay/internal/infer/support"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/manual"
 	"tabletop/replay/text"
 )
 
@@ -222,7 +223,7 @@ func (c *cluster) missedByOneSide() (all claim.Claims) {
 		if c.Evidence.Node(u.Node).Cluster != c.number || !u.OneSided || !c.stillUnreached(u) || c.isMissing(u.Node) {
 			continue
 		}
-		witnesses := slices.DeleteFunc(slices.Sorted(slices.Values(u.Witnesses)), c.isDown)
+		witnesses := slices.DeleteFunc(sorting.Sorted(slices.Values(u.Witnesses)), c.isDown)
 		sameWitnesses := func(says claim.Claim) bool { return slices.Equal(says.Value("witnesses").(claim.Nodes), witnesses) }
 		if i := slices.IndexFunc(all, sameWitnesses); i >= 0 {
 			all[i].Nodes = append(all[i].Nodes, u.Node)

@@ -4,7 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"tabletop/internal/chronicle"
+	"tabletop/assets/sorting"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/read/roster"
@@ -68,12 +69,12 @@ func (c *cluster) flatten() {
 }
 
 func trackOf(marks []mark, extent corrected.Span) (track Track) {
-	slices.SortStableFunc(marks, func(a, b mark) int { return cmp.Compare(a.From.At, b.From.At) })
+	sorting.SortStableFunc(marks, func(a, b mark) int { return cmp.Compare(a.From.At, b.From.At) })
 	edges := []corrected.Time{extent.From}
 	for _, m := range marks {
 		edges = append(edges, m.From.At, min(m.To.At, extent.To))
 	}
-	slices.Sort(edges)
+	sorting.Sort(edges)
 
 	var active []*mark
 	var before *mark // This mark determined the node's state in the previous iteration.

@@ -4,7 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"tabletop/internal/chronicle"
+	"tabletop/assets/sorting"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
@@ -85,7 +86,7 @@ func (c *cluster) findMemberChanges() {
 			c.MemberChanges = append(c.MemberChanges, f.Claim)
 		}
 	}
-	slices.SortStableFunc(c.MemberChanges, func(a, b claim.Claim) int { return cmp.Compare(a.From(), b.From()) })
+	sorting.SortStableFunc(c.MemberChanges, func(a, b claim.Claim) int { return cmp.Compare(a.From(), b.From()) })
 }
 
 // markAdditions marks a member that was added while the cluster ran. It is no member before that, has not started until its

@@ -4,9 +4,10 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
@@ -197,9 +198,9 @@ func (c *cluster) obstacle(reason claim.Kind, intervals []*tables.Spell) Obstacl
 		lost = append(lost, s.Lost...)
 		names[s.Tablet.Table] = true
 	}
-	lost = slices.Compact(slices.Sorted(slices.Values(lost)))
+	lost = slices.Compact(sorting.Sorted(slices.Values(lost)))
 	var named claim.List
-	for _, name := range slices.Sorted(maps.Keys(names)) {
+	for _, name := range sorting.Sorted(maps.Keys(names)) {
 		named = append(named, claim.Quote(name))
 	}
 	emptied := slices.DeleteFunc(slices.Clone(lost), func(n roster.NodeIndex) bool {

@@ -4,8 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
@@ -50,7 +51,7 @@ func (c *cluster) findOutages() {
 		return c.Evidence.OutOfOrder(c.number, corrected.Span{From: o.From(), To: o.To()})
 	})
 	c.addClients()
-	slices.SortStableFunc(c.Outages, func(a, b Outage) int { return cmp.Compare(a.From(), b.From()) })
+	sorting.SortStableFunc(c.Outages, func(a, b Outage) int { return cmp.Compare(a.From(), b.From()) })
 }
 
 var kindsOfGaps = map[claim.Kind]chronicle.OutageKind{
@@ -290,7 +291,7 @@ func (c *cluster) addClients() {
 
 // addRequests adds an outage for each burst of requests that closely follow each other.
 func (c *cluster) addRequests(what chronicle.OutageKind, requests []corrected.Span) {
-	slices.SortFunc(requests, func(a, b corrected.Span) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortFunc(requests, func(a, b corrected.Span) int { return cmp.Compare(a.From, b.From) })
 	for i, r := range requests {
 		if i == 0 || c.Outages[len(c.Outages)-1].To()+threshold.PromptRead < r.From {
 			c.Outages = append(c.Outages, Outage{Claim: claim.Claim{}.During(r.From, r.To), What: what})

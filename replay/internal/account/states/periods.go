@@ -5,7 +5,8 @@ import (
 	"slices"
 	"sort"
 
-	"tabletop/internal/chronicle"
+	"tabletop/assets/sorting"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
@@ -140,7 +141,7 @@ func (c *cluster) latestFaults(n roster.NodeIndex, until corrected.Time) []int {
 			}
 		}
 		for _, own := range c.faultsOf {
-			slices.SortStableFunc(own, func(a, b int) int { return cmp.Compare(c.faults[a].From(), c.faults[b].From()) })
+			sorting.SortStableFunc(own, func(a, b int) int { return cmp.Compare(c.faults[a].From(), c.faults[b].From()) })
 		}
 	}
 	own := c.faultsOf[n]

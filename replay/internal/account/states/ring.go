@@ -4,7 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"tabletop/internal/chronicle"
+	"tabletop/assets/sorting"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
@@ -187,7 +188,7 @@ func (c *cluster) findOverlaps() {
 	for _, n := range c.Members {
 		all = append(all, c.timesAway(n)...)
 	}
-	slices.SortStableFunc(all, func(a, b Away) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortStableFunc(all, func(a, b Away) int { return cmp.Compare(a.From, b.From) })
 	for _, next := range all {
 		isBack := func(a Away) bool { return a.To.Sub(next.From) < threshold.CauseEstimate }
 		active = slices.DeleteFunc(append(active, next), isBack)
@@ -215,7 +216,7 @@ func (c *cluster) awayAtOnce(away []Away, from, to corrected.Time) claim.Claim {
 			joining = append(joining, a.Node)
 		}
 	}
-	slices.Sort(says.Nodes)
+	sorting.Sort(says.Nodes)
 	span := claim.Span{From: claim.Moment{At: from, Bound: claim.Noticed}, To: claim.Moment{At: to, Bound: claim.Lower}}
 	// Nodes that the others do not reach may still reach each other.
 	mayFormQuorum := unreached > 1

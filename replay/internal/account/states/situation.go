@@ -3,10 +3,11 @@ package states
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/analyze"
 	"tabletop/replay/internal/infer/claim"
@@ -166,7 +167,7 @@ func (c *cluster) leftOutOfForcedRepairs() (all claim.Nodes) {
 			}
 		}
 	}
-	return slices.Compact(slices.Sorted(slices.Values(all)))
+	return slices.Compact(sorting.Sorted(slices.Values(all)))
 }
 
 func (c *cluster) isDown(n roster.NodeIndex) bool { return c.last(n).Condition == chronicle.Down }

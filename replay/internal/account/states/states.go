@@ -10,7 +10,7 @@ import (
 	"sort"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/account/loglines"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/analyze"

@@ -1,9 +1,9 @@
 package states
 
 import (
-	"tabletop/internal/manual"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/manual"
 )
 
 var statesVersion = evidence.Where(func(f *timeline.Fact) bool {

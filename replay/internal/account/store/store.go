@@ -12,7 +12,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/infer/settings"
 	"tabletop/replay/report"
 )

@@ -7,9 +7,10 @@ import (
 	"slices"
 	"time"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chronicle"
 	"tabletop/replay/report"
 )
 
@@ -93,13 +94,13 @@ func inOrderOfTime(n *report.Incident, steps []step1) []step1 {
 	switch {
 	case slices.ContainsFunc(steps, func(s step1) bool { return s.Stop > 0 }):
 		steps = slices.DeleteFunc(steps, func(s step1) bool { return s.Stop == 0 })
-		slices.SortFunc(steps, func(a, b step1) int { return a.Stop - b.Stop })
+		sorting.SortFunc(steps, func(a, b step1) int { return a.Stop - b.Stop })
 	case noCauseFits && len(steps) > 1 && len(steps[0].Refs) == 0: // The first step says that the cause is unknown.
 		steps[0].At = n.To
 		steps = append(steps[1:], steps[0])
 		fallthrough
 	default:
-		slices.SortStableFunc(steps, func(a, b step1) int { return cmp.Compare(a.At, b.At) })
+		sorting.SortStableFunc(steps, func(a, b step1) int { return cmp.Compare(a.At, b.At) })
 	}
 	for i := range steps {
 		steps[i].Stop, steps[i].Phase = 0, phases[steps[i].Kind]

@@ -6,8 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/numeric"
@@ -122,7 +123,7 @@ func (s *search) stops() (stops []stop) {
 	s.addRemarks()
 	s.addFillers()
 	isHarm := func(c candidate) int { return numeric.Bit(c.phase == trace.PhaseHarm) }
-	slices.SortStableFunc(s.candidates, func(a, b candidate) int { return cmp.Or(cmp.Compare(a.at, b.at), isHarm(a)-isHarm(b)) })
+	sorting.SortStableFunc(s.candidates, func(a, b candidate) int { return cmp.Or(cmp.Compare(a.at, b.at), isHarm(a)-isHarm(b)) })
 	chosen, untold := s.choose(slices.DeleteFunc(slices.Clone(s.candidates), s.precedesItsPicture))
 
 	previous := s.opening()
@@ -187,7 +188,7 @@ func (s *search) choose(all []candidate) (chosen, untold []candidate) {
 			chosen = append(chosen, c)
 		}
 	}
-	slices.SortStableFunc(chosen, func(a, b candidate) int { return cmp.Compare(a.at, b.at) })
+	sorting.SortStableFunc(chosen, func(a, b candidate) int { return cmp.Compare(a.at, b.at) })
 	share := func(i int) {
 		chosen[i].earlier, chosen[i].weight = new(chosen[i-1]), min(chosen[i].weight, chosen[i-1].weight)
 		chosen = slices.Delete(chosen, i-1, i)
@@ -214,7 +215,7 @@ func (s *search) choose(all []candidate) (chosen, untold []candidate) {
 		untold = append(untold, chosen[lightest])
 		chosen = slices.Delete(chosen, lightest, lightest+1)
 	}
-	slices.SortStableFunc(untold, func(a, b candidate) int { return cmp.Compare(a.at, b.at) })
+	sorting.SortStableFunc(untold, func(a, b candidate) int { return cmp.Compare(a.at, b.at) })
 	return chosen, untold
 }
 
@@ -278,8 +279,8 @@ func (s *search) stopOf(c candidate, harmIsTold bool) stop {
 	if stop.Phase == trace.PhaseFault && !harmIsTold {
 		sentences = append(sentences, s.harmInWords(c.at))
 	}
-	stop.Nodes = slices.Compact(slices.Sorted(slices.Values(stop.Nodes)))
-	stop.Events = slices.Compact(slices.Sorted(slices.Values(stop.Events)))
+	stop.Nodes = slices.Compact(sorting.Sorted(slices.Values(stop.Nodes)))
+	stop.Events = slices.Compact(sorting.Sorted(slices.Values(stop.Events)))
 	stop.caption, stop.watch = joined(sentences...), s.watch(stop.Stop)
 	return stop
 }

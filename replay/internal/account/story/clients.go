@@ -6,8 +6,8 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/vocab"
-	"tabletop/internal/chronicle"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/infer/analyze"
 	"tabletop/replay/internal/infer/claim"

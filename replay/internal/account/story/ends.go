@@ -3,8 +3,9 @@ package story
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/account/observe"
 	"tabletop/replay/internal/infer/claim"
@@ -148,7 +149,7 @@ func stillAffected(n *incidents.Incident) (all claim.Nodes) {
 	if len(all) == 0 {
 		return n.Suffered()
 	}
-	return slices.Compact(slices.Sorted(slices.Values(all)))
+	return slices.Compact(sorting.Sorted(slices.Values(all)))
 }
 
 // inAll sums up what the story's incidents cost.

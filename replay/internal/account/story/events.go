@@ -4,8 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/account/loglines"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/cause"
@@ -126,7 +127,7 @@ func (w *writer) periodsOfQuoting() (edges []corrected.Time) {
 	for _, l := range w.Cuts {
 		changes = append(changes, l.From)
 	}
-	slices.Sort(changes)
+	sorting.Sort(changes)
 	if changes = slices.Compact(changes); len(changes) > mostChanges {
 		changes = slices.Delete(changes, mostChanges/2, len(changes)-mostChanges/2)
 	}
@@ -136,7 +137,7 @@ func (w *writer) periodsOfQuoting() (edges []corrected.Time) {
 	for _, at := range changes {
 		edges = append(edges, w.corrected(max(0, at)))
 	}
-	slices.Sort(edges)
+	sorting.Sort(edges)
 	return slices.Compact(edges)
 }
 

@@ -5,8 +5,9 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
@@ -98,7 +99,7 @@ func (s *search) changes() (all []change) {
 			all = append(all, c)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b change) int { return cmp.Compare(a.from, b.from) })
+	sorting.SortStableFunc(all, func(a, b change) int { return cmp.Compare(a.from, b.from) })
 	var joined []change
 	for _, c := range firstAndLast(all) {
 		i := slices.IndexFunc(joined, func(earlier change) bool { return s.goesWith(earlier, c) })
@@ -107,7 +108,7 @@ func (s *search) changes() (all []change) {
 			continue
 		}
 		joined[i].to, joined[i].inferred = c.to, joined[i].inferred || c.inferred
-		joined[i].nodes = slices.Sorted(slices.Values(append(joined[i].nodes, c.nodes...)))
+		joined[i].nodes = sorting.Sorted(slices.Values(append(joined[i].nodes, c.nodes...)))
 	}
 	return joined
 }

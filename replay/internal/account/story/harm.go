@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"

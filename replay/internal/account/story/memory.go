@@ -4,7 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"tabletop/internal/chronicle"
+	"tabletop/assets/sorting"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/roster"
@@ -38,7 +39,7 @@ func (w *writer) addMemories() {
 			w.addMemory(chronicle.NodeRef(i+1), []chronicle.Period{{Condition: chronicle.Down, From: first.From}}, node.Periods)
 		}
 	}
-	slices.SortStableFunc(w.Memories, func(a, b chronicle.Memory) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortStableFunc(w.Memories, func(a, b chronicle.Memory) int { return cmp.Compare(a.From, b.From) })
 }
 
 // addMemory adds the memory that begins with the first of the later periods, if the master was elected or started then.

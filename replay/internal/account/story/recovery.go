@@ -5,8 +5,9 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/read/roster"
@@ -29,7 +30,7 @@ func (s *search) addElections() {
 			}
 		}
 	}
-	slices.SortStableFunc(won, func(a, b leadership) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortStableFunc(won, func(a, b leadership) int { return cmp.Compare(a.From, b.From) })
 	for _, l := range firstAndLast(won) {
 		if !s.Moment(l.From).IsStale(l.node) {
 			s.addElection(l.node, l.Period)
@@ -116,7 +117,7 @@ func (s *search) addRebuilding() {
 				fills = append(fills, i)
 			}
 		}
-		slices.Sort(fills)
+		sorting.Sort(fills)
 		for done := 0; done < len(fills); {
 			end := max(done+1, min(len(fills), len(slots)/2+1))
 			if done > 0 {
@@ -148,7 +149,7 @@ func (s *search) addFilling(memory *chronicle.Memory, fills []int, late bool) {
 		// The clocks of two nodes are compared, so whole seconds are all that is known.
 		const second = 1_000_000
 		delay := claim.Length{US: max(second, int64(last.At-memory.From+second/2)/second*second), Bound: claim.About}
-		filling.nodes = slices.Sorted(slices.Values(servers))
+		filling.nodes = sorting.Sorted(slices.Values(servers))
 		filling.says = filling.says.With("delay", delay).With("late", claim.Flag(true)).
 			With("elected", claim.Flag(s.Moment(memory.From).State(memory.Master).Leads))
 	} else {
@@ -243,7 +244,7 @@ func (s *search) addMessages(first int, w weight, says func(from, to claim.Nodes
 		if !e.IsMessage() { // The picture tags the nodes that have changed their minds.
 			to = from
 		}
-		c.nodes = slices.Compact(slices.Sorted(slices.Values(to)))
+		c.nodes = slices.Compact(sorting.Sorted(slices.Values(to)))
 		s.add(c)
 	}
 }

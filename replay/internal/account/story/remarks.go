@@ -6,7 +6,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/account/observe"
 	"tabletop/replay/internal/corrected"

@@ -12,8 +12,9 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/account/loglines"
 	"tabletop/replay/internal/account/states"
@@ -197,14 +198,14 @@ func (w *writer) quote(more int) {
 // addEvents puts the cited lines in order. A line that was cited twice keeps the event that says more.
 func (w *writer) addEvents() {
 	saysLittle := func(c cited) int { return numeric.Bit(c.Kind == chronicle.Remark) + numeric.Bit(c.isBare()) }
-	slices.SortStableFunc(w.cited, func(a, b cited) int { return saysLittle(a) - saysLittle(b) })
+	sorting.SortStableFunc(w.cited, func(a, b cited) int { return saysLittle(a) - saysLittle(b) })
 	seen := map[logfile.Ref]bool{}
 	w.cited = slices.DeleteFunc(w.cited, func(c cited) bool {
 		isRepeated := seen[c.ref] && c.ref.Log >= 0
 		seen[c.ref] = true
 		return isRepeated || c.At < 0 || c.At > w.End
 	})
-	slices.SortStableFunc(w.cited, func(a, b cited) int { return cmp.Compare(a.At, b.At) })
+	sorting.SortStableFunc(w.cited, func(a, b cited) int { return cmp.Compare(a.At, b.At) })
 	for _, c := range w.cited {
 		w.Events = append(w.Events, c.Event)
 	}

@@ -3,8 +3,9 @@ package story
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/text"
@@ -48,7 +49,7 @@ func (s *search) addDeposals() {
 		}
 		deposal := candidate{
 			at: e.At, phase: trace.PhaseFault, weight: essential, events: []int{i},
-			nodes: slices.Sorted(slices.Values([]chronicle.NodeRef{e.From, e.To})),
+			nodes: sorting.Sorted(slices.Values([]chronicle.NodeRef{e.From, e.To})),
 		}
 		deposal.says = s.claimAt(claim.NowStepsDown, e.At, deposal.events, e.To, e.From).With("higherTerm", termValue(e.Term))
 		// The leader logs its new role in a later line, and the picture must have that too.

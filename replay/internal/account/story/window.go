@@ -3,8 +3,9 @@ package story
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/corrected"
@@ -67,10 +68,10 @@ func nodesToShow(c *chronicle.Chronicle, from, to trace.Time) []chronicle.NodeRe
 			isVoter := !c.Node(n).TabletServer && c.System != chronicle.Ring
 			return numeric.Bit(isVoter || part.Node(n).HasFault())
 		}
-		slices.SortStableFunc(all, func(a, b chronicle.NodeRef) int { return matters(b) - matters(a) })
+		sorting.SortStableFunc(all, func(a, b chronicle.NodeRef) int { return matters(b) - matters(a) })
 		all = all[:most]
 	}
-	slices.SortStableFunc(all, func(a, b chronicle.NodeRef) int { return chronicle.CompareNames(c.Node(a).Name, c.Node(b).Name) })
+	sorting.SortStableFunc(all, func(a, b chronicle.NodeRef) int { return chronicle.CompareNames(c.Node(a).Name, c.Node(b).Name) })
 	return all
 }
 
@@ -94,7 +95,7 @@ func (w *writer) refsOf(nodes claim.Nodes) (all []chronicle.NodeRef) {
 			all = append(all, ref)
 		}
 	}
-	slices.Sort(all)
+	sorting.Sort(all)
 	return all
 }
 

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/infer/claim"
@@ -36,7 +37,7 @@ func (c *cluster) pastElections() []Line {
 	if len(latest) == 0 {
 		return nil
 	}
-	all := slices.SortedFunc(maps.Values(latest), func(a, b *timeline.Fact) int {
+	all := sorting.SortedFunc(maps.Values(latest), func(a, b *timeline.Fact) int {
 		return cmp.Or(cmp.Compare(a.Statement.Term, b.Statement.Term), cmp.Compare(a.Statement.Group, b.Statement.Group))
 	})
 	ofMainGroup := func(f *timeline.Fact) bool { return check.OfGroup(timeline.GroupOf(f.Statement.Group)) == "" }
@@ -70,7 +71,7 @@ func (c *cluster) repeats(main *incidents.Incident) []Line {
 	if len(says.Spans) < several || !incidents.IsPlain(what) {
 		return nil
 	}
-	slices.SortFunc(says.Spans, func(a, b claim.Span) int { return cmp.Compare(a.From.At, b.From.At) })
+	sorting.SortFunc(says.Spans, func(a, b claim.Span) int { return cmp.Compare(a.From.At, b.From.At) })
 	return []Line{lineOf(says.With("count", claim.Counted(len(says.Spans))).With("what", what))}
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/account/incidents"
@@ -104,7 +105,7 @@ func counted(r rest) Line {
 
 // byKind groups findings by kind, with the most serious kind first.
 func byKind(findings []*analyze.Finding) (kinds [][]*analyze.Finding) {
-	slices.SortStableFunc(findings, func(a, b *analyze.Finding) int {
+	sorting.SortStableFunc(findings, func(a, b *analyze.Finding) int {
 		return cmp.Or(incidents.Weight(a.Kind)-incidents.Weight(b.Kind), strings.Compare(a.Kind, b.Kind))
 	})
 	for i, f := range findings {
@@ -139,7 +140,7 @@ func (c *cluster) oneOf(all []*analyze.Finding) Line {
 
 // slowInBursts returns a line with the total of several findings of slow requests. It cites the worst of them.
 func slowInBursts(all []*analyze.Finding) Line {
-	worstFirst := slices.SortedStableFunc(slices.Values(all), func(a, b *analyze.Finding) int {
+	worstFirst := sorting.SortedStableFunc(slices.Values(all), func(a, b *analyze.Finding) int {
 		return cmp.Compare(incidents.SlowestOf(b), incidents.SlowestOf(a))
 	})
 	return lineOf(incidents.TotalOf(claim.SlowInBursts, worstFirst).With("bursts", claim.Counted(len(all))))

@@ -9,6 +9,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/account/incidents"
@@ -117,7 +118,7 @@ func Of(in *Input) (all []Line) {
 		return nil
 	}
 	clusters := split(in)
-	slices.SortStableFunc(clusters, func(a, b *cluster) int {
+	sorting.SortStableFunc(clusters, func(a, b *cluster) int {
 		if len(a.incidents) == 0 || len(b.incidents) == 0 {
 			return len(b.incidents) - len(a.incidents)
 		}
@@ -154,7 +155,7 @@ func split(in *Input) []*cluster {
 			all[p.Cluster].members = append(all[p.Cluster].members, n)
 		}
 	}
-	for _, n := range slices.SortedStableFunc(slices.Values(in.Incidents), incidents.ByHarm) {
+	for _, n := range sorting.SortedStableFunc(slices.Values(in.Incidents), incidents.ByHarm) {
 		all[n.Cluster].incidents = append(all[n.Cluster].incidents, n)
 	}
 	splitFindings(in, all)
@@ -292,7 +293,7 @@ func (c *cluster) lineOfObservation(o *observe.Observation) Line {
 
 // logged returns a line for each failure in the brief that we have no words for, unless the given lines cite it.
 func (c *cluster) logged(said []Line) (all []Line) {
-	for _, o := range slices.SortedStableFunc(slices.Values(c.observed), observe.ByGravity) {
+	for _, o := range sorting.SortedStableFunc(slices.Values(c.observed), observe.ByGravity) {
 		isCited := slices.ContainsFunc(said, func(l Line) bool { return slices.Contains(l.Lines, o.Quoted) })
 		if o.Kind == claim.None && o.Gravity >= observe.Doubt && !isCited {
 			all = append(all, c.lineOfObservation(o))
@@ -323,8 +324,8 @@ func Fit(all []report.Headline) (shown []report.Headline, hidden int) {
 			turn[i] += MaxLines // Drop lines without a timestamp first, since they are not about an incident.
 		}
 	}
-	slices.SortStableFunc(order, func(a, b int) int { return turn[a] - turn[b] })
-	for _, i := range slices.Sorted(slices.Values(order[:MaxLines-1])) {
+	sorting.SortStableFunc(order, func(a, b int) int { return turn[a] - turn[b] })
+	for _, i := range sorting.Sorted(slices.Values(order[:MaxLines-1])) {
 		shown = append(shown, all[i])
 	}
 	return shown, len(all) - len(shown)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/read/roster"
 )
@@ -53,7 +54,7 @@ func rename(names []string, members, renamed []int, shorter []string) {
 	for i, n := range renamed {
 		after[n] = shorter[i]
 	}
-	if len(slices.Compact(slices.Sorted(maps.Values(after)))) == len(members) {
+	if len(slices.Compact(sorting.Sorted(maps.Values(after)))) == len(members) {
 		for n, name := range after {
 			names[n] = name
 		}

@@ -7,9 +7,10 @@ import (
 	"strings"
 	"time"
 
+	"tabletop/assets/prose"
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/internal/text/prose"
 	"tabletop/replay/internal/account/advice"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/infer/claim"
@@ -119,7 +120,7 @@ func each[T any](items []T, write func(T) string) (all []string) {
 // nodes returns the names of some nodes, each once and in order.
 func (w *Writer) nodes(v roles) []string {
 	nodes := slices.Clone(v.Nodes)
-	slices.SortFunc(nodes, func(a, b roster.NodeIndex) int {
+	sorting.SortFunc(nodes, func(a, b roster.NodeIndex) int {
 		// Leaders go last, because "the leader A and B" would read as two leaders.
 		switch aLed, bLed := slices.Contains(v.led, a), slices.Contains(v.led, b); {
 		case aLed && !bLed:

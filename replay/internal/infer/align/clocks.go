@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/clock"
@@ -216,7 +217,7 @@ func (c *Clocks) remeasureSilences() {
 			p.Silences = append(p.Silences, text.Gap{From: at - 1, To: at})
 		}
 		p.Silences = slices.DeleteFunc(p.Silences, func(g text.Gap) bool { return c.duration(n, g) < text.MinGap })
-		slices.SortFunc(p.Silences, ByEnd)
+		sorting.SortFunc(p.Silences, ByEnd)
 	}
 	for _, s := range c.Fit.Steps {
 		if hidesSilence(s) {

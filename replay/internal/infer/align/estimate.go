@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/clock"
@@ -96,7 +97,7 @@ func connections(facts []timeline.Fact) (all []edge) {
 			s.opened = append(s.opened, i)
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(sockets)) {
+	for _, name := range sorting.Sorted(maps.Keys(sockets)) {
 		s := sockets[name]
 		isStream := len(s.opened) > 0 && facts[s.opened[0]].Statement.Stream
 		nameIsReused := isStream || len(s.opened) > 1
@@ -419,7 +420,7 @@ func (m *estimator) reportEdges(elected map[timeline.LeaderClaim]int64) (all []c
 // repair fixes the facts that still precede their cause after the clocks were corrected. It moves each to just after
 // its cause, along with any later facts of the same node that would otherwise be out of order.
 func (m *estimator) repair(all []edge) {
-	slices.SortStableFunc(all, func(a, b edge) int { return cmp.Compare(m.facts[a.before].At, m.facts[b.before].At) })
+	sorting.SortStableFunc(all, func(a, b edge) int { return cmp.Compare(m.facts[a.before].At, m.facts[b.before].At) })
 	byNode := make([][]int, len(m.roster.Nodes))
 	place := make([]int, len(m.facts))
 	for i := range m.facts {

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/infer/clock"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
@@ -39,7 +40,7 @@ func newTiming(c *roster.Roster, logs []*logfile.Log) *Timing {
 		}
 	}
 	for n := range roster.ByNode(t.backSteps) {
-		slices.Sort(t.backSteps[n])
+		sorting.Sort(t.backSteps[n])
 		t.backSteps[n] = slices.Compact(t.backSteps[n]) // Two copies of one log report the same steps.
 		t.secondClock[n] = len(t.NodeOf)
 		for range t.backSteps[n] {
@@ -57,7 +58,7 @@ func (t *Timing) adopt(fit clock.Fit) {
 	}
 	for r, n := range t.NodeOf {
 		t.steps[n] = append(t.steps[n], fit.Places(r)...)
-		slices.Sort(t.steps[n])
+		sorting.Sort(t.steps[n])
 	}
 }
 

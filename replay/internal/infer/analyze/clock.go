@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/align"
@@ -58,7 +59,7 @@ func (j *pass) clockDoubt(all []align.Outlier) claim.Claim {
 	if n, ok := suspect(all); ok {
 		whose = claim.New(claim.SuspectClock).Of(n)
 	}
-	slices.Sort(says.Nodes)
+	sorting.Sort(says.Nodes)
 	return says.With("what", wrong).With("clock", whose).During(from, to)
 }
 

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
@@ -31,7 +32,7 @@ func (j *pass) failedConnections(n roster.NodeIndex) {
 		}
 	}
 	apart := func(before, next *timeline.Fact) bool { return next.At.Sub(before.At) > episodeGap }
-	for _, peer := range slices.Sorted(maps.Keys(byPeer)) {
+	for _, peer := range sorting.Sorted(maps.Keys(byPeer)) {
 		for _, failures := range byPeer[peer].Split(apart) {
 			from, to := failures[0].At, failures.Last().At
 			markedDown := func(v *view) bool { return v.Down.Peer == peer && v.Down.At <= to+threshold.LateReport && from <= v.To }

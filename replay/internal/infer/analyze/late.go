@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
@@ -114,7 +115,7 @@ func (j *pass) lateLines(g *leadership.Group) {
 	var all [][]int
 	// This maps each node to its latest batch of late lines. Batches are numbered from 1, so 0 means none yet.
 	open := map[roster.NodeIndex]int{}
-	for _, i := range slices.Sorted(maps.Keys(campaignOf)) {
+	for _, i := range sorting.Sorted(maps.Keys(campaignOf)) {
 		if f := &j.Facts[i]; open[f.Node] == 0 || f.At.Sub(j.Facts[all[open[f.Node]-1][0]].At) >= threshold.TooLate {
 			all, open[f.Node] = append(all, nil), len(all)+1
 		}
@@ -132,7 +133,7 @@ func (j *pass) lateLines(g *leadership.Group) {
 			With("oneLine", claim.Flag(len(lines) == 1)).
 			Of(f.Node).In(g.Group).During(f.At, j.Facts[lines[len(lines)-1]].At)
 		byCampaign := func(a, b int) int { return campaignOf[a].Start - campaignOf[b].Start }
-		for _, i := range slices.SortedStableFunc(slices.Values(lines), byCampaign) {
+		for _, i := range sorting.SortedStableFunc(slices.Values(lines), byCampaign) {
 			says.Lines, says.Nodes = append(says.Lines, j.Facts[i].Ref), append(says.Nodes, campaignOf[i].Node)
 		}
 		j.add(check.LateLine, says)

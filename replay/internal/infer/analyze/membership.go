@@ -1,8 +1,7 @@
 package analyze
 
 import (
-	"slices"
-
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
@@ -143,7 +142,7 @@ func (j *pass) clusterRecreated() {
 			says.Lines = append(says.Lines, c.Last.Ref, c.Now.Ref)
 			term = max(term, c.Last.Statement.Term)
 		}
-		slices.Sort(says.Nodes)
+		sorting.Sort(says.Nodes)
 		j.add(check.ClusterRecreated, says.With("term", claim.Number(term)).During(from, to))
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
@@ -114,7 +115,7 @@ func run(in Input, analyzers []*Analyzer, recovers bool) Result {
 			result.Failures = append(result.Failures, *failure)
 		}
 	}
-	for _, kind := range slices.Sorted(maps.Keys(j.found)) {
+	for _, kind := range sorting.Sorted(maps.Keys(j.found)) {
 		j.sortAndLimit(kind)
 		j.found[kind] = slices.DeleteFunc(j.found[kind], func(f Finding) bool { return !in.Checker.Passes(f.Claim) })
 		result.Findings = append(result.Findings, j.found[kind]...)
@@ -135,7 +136,7 @@ func run(in Input, analyzers []*Analyzer, recovers bool) Result {
 			With("limit", claim.Counted(threshold.MaxRefs)).
 			With("count", claim.Counted(cut)))
 	}
-	slices.SortStableFunc(result.Findings, byTime)
+	sorting.SortStableFunc(result.Findings, byTime)
 	result.Unexplained = j.unexplained(result.Findings)
 	return result
 }
@@ -147,7 +148,7 @@ func byTime(a, b Finding) int {
 // sortAndLimit sorts the findings of one kind by time, and keeps only the first threshold.MaxFindings.
 func (j *pass) sortAndLimit(kind string) {
 	all := j.found[kind]
-	slices.SortStableFunc(all, byTime)
+	sorting.SortStableFunc(all, byTime)
 	j.found[kind] = all[:min(len(all), threshold.MaxFindings)]
 	j.dropped[kind] += max(0, len(all)-threshold.MaxFindings)
 }
@@ -192,7 +193,7 @@ func (j *pass) add(kind string, c claim.Claim) *Finding {
 			f.Cluster, f.Nodes = j.Node(c.Nodes[0]).Cluster, append(f.Nodes, id)
 		}
 	}
-	slices.Sort(f.Events)
+	sorting.Sort(f.Events)
 	return j.keep(f)
 }
 

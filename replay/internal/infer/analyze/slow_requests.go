@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/replay/cassandra"
 	"tabletop/replay/internal/corrected"
@@ -146,7 +147,7 @@ func (j *pass) slowLines(n roster.NodeIndex) []slowLine {
 		stated = append(stated, slowLine{f.At, f.Statement.Length, f.Ref, f.Statement})
 	}
 	all, counted := j.withCounted(n, stated)
-	slices.SortFunc(all, func(a, b slowLine) int {
+	sorting.SortFunc(all, func(a, b slowLine) int {
 		if order := byReasonAndTime(a, b); order != 0 {
 			return order
 		}
@@ -281,7 +282,7 @@ func byType(lines []slowLine) (all claim.List) {
 		}
 		sums[name] += l.requests()
 	}
-	slices.SortStableFunc(types, func(a, b string) int { return sums[b] - sums[a] })
+	sorting.SortStableFunc(types, func(a, b string) int { return sums[b] - sums[a] })
 	for i, name := range types {
 		if i < most {
 			all = append(all, claim.New(claim.OfType).

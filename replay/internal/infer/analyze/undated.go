@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
@@ -56,7 +57,7 @@ func (j *pass) undated() {
 		}
 	}
 	for _, all := range requests { // Each list is sorted separately, so the order of the map does not matter.
-		slices.SortStableFunc(all, func(a, b dated) int { return cmp.Compare(a.at, b.at) })
+		sorting.SortStableFunc(all, func(a, b dated) int { return cmp.Compare(a.at, b.at) })
 	}
 	lines := map[int][]dated{} // lines holds the timestamped lines of each log that has an undated error.
 	for i := range j.Facts {
@@ -66,7 +67,7 @@ func (j *pass) undated() {
 	}
 	for i := range j.Roster.Logs {
 		all := lines[i]
-		slices.SortStableFunc(all, func(a, b dated) int { return cmp.Compare(a.line.Line, b.line.Line) })
+		sorting.SortStableFunc(all, func(a, b dated) int { return cmp.Compare(a.line.Line, b.line.Line) })
 		from := func(line int) int {
 			return sort.Search(len(all), func(k int) bool { return int(all[k].line.Line) >= line })
 		}

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/replay/etcd"
 	"tabletop/replay/internal/corrected"
@@ -59,9 +60,9 @@ func (f *finder) alarms(raised *evidence.Filter, refuses text.Reason, addFault f
 	for _, g := range f.Warnings.Stating(text.ReasonDisarmed) {
 		disarmed[f.Node(g.Node).Cluster] = append(disarmed[f.Node(g.Node).Cluster], g.Bursts...)
 	}
-	for _, cluster := range slices.Sorted(maps.Keys(lines)) {
+	for _, cluster := range sorting.Sorted(maps.Keys(lines)) {
 		left := lines[cluster]
-		slices.SortStableFunc(left, func(a, b alarmLine) int { return cmp.Compare(a.at, b.at) })
+		sorting.SortStableFunc(left, func(a, b alarmLine) int { return cmp.Compare(a.at, b.at) })
 		for len(left) > 0 {
 			says, all, end := claim.Claim{}, left, warning.Burst{Span: corrected.Span{From: timeline.Forever}}
 			for _, b := range disarmed[cluster] {
@@ -81,7 +82,7 @@ func (f *finder) alarms(raised *evidence.Filter, refuses text.Reason, addFault f
 			if end.Count > 0 {
 				span, says.Lines = claim.Between(span.From.At, end.From), slices.Insert(says.Lines, 1, end.First)
 			}
-			says.Nodes = slices.Compact(slices.Sorted(slices.Values(says.Nodes)))
+			says.Nodes = slices.Compact(sorting.Sorted(slices.Values(says.Nodes)))
 			fault := addFault(says.Over(span), all[:len(all)-len(left)])
 			// The fault and its finding share the Spans slice, so this sets the span of both.
 			fault.Spans[0], fault.Holds = span, true
@@ -112,7 +113,7 @@ func (f *finder) noSpace() {
 			quota = cmp.Or(quota, l.stated.Text)
 			if l.peer != roster.None {
 				raisers = append(raisers, l.peer)
-				says.Nodes = slices.Compact(slices.Sorted(slices.Values(raisers)))
+				says.Nodes = slices.Compact(sorting.Sorted(slices.Values(raisers)))
 			}
 		}
 		inVain := len(tried) > 0 && tried.Find(func(l *timeline.Fact) bool { return l.Statement.Index > 0 }) == nil

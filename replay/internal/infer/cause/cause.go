@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
@@ -134,7 +135,7 @@ func described(f Fault) Fault {
 			f.Kind = claim.Split
 		}
 	case len(f.Links) > 0:
-		slices.SortFunc(f.Links, func(a, b pair) int { return slices.Compare(a[:], b[:]) })
+		sorting.SortFunc(f.Links, func(a, b pair) int { return slices.Compare(a[:], b[:]) })
 		f.Links = slices.Compact(f.Links)
 		var links claim.List
 		for _, l := range f.Links {

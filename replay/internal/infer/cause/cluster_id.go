@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/infer/claim"
@@ -35,7 +36,7 @@ func (f *finder) clusterMismatches() {
 				others = append(others, r.Node+r.peer-odd)
 			}
 		}
-		slices.Sort(others)
+		sorting.Sort(others)
 		others = slices.Compact(others)
 		var own []refusal
 		left = slices.DeleteFunc(left, func(r refusal) bool {

@@ -3,6 +3,7 @@ package cause
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
@@ -115,7 +116,7 @@ func (k *accumulator) combine() {
 	}
 	k.Faults = append(slices.DeleteFunc(k.merge(inferred), outranked), stated...)
 	k.cutOffServers()
-	slices.SortStableFunc(k.Faults, byBeginning)
+	sorting.SortStableFunc(k.Faults, byBeginning)
 }
 
 // confirm marks the faults whose inferred cause the logs do not confirm.
@@ -157,7 +158,7 @@ func (f *Fault) outranks(other *Fault) bool {
 // an incident.
 func (f *finder) add(fault Fault, nodes ...roster.NodeIndex) {
 	if len(nodes) > 0 {
-		fault.Nodes = slices.Sorted(slices.Values(nodes))
+		fault.Nodes = sorting.Sorted(slices.Values(nodes))
 	}
 	fault.Cluster = f.Node(fault.Nodes[0]).Cluster
 	if at, ok := f.Teardown[fault.Cluster]; ok && fault.From() >= at {

@@ -1,6 +1,6 @@
 // Package cause finds the faults: which processes ended or were paused, which disks were slow, which links were cut,
-// and which errors were logged. [Rules] lists the rules, and the method combine merges their results. What a log states
-// outranks what is inferred. If the evidence fits several causes, the fault's cause is reported as unknown.
+// and which errors were logged. [Rules] lists the rules, and the method combine merges their results.
+// docs/reference/findings.md defines each cause, and says which evidence outranks which. This comment has the special cases.
 //
 // # Adding a rule
 //

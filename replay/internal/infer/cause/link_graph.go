@@ -3,6 +3,7 @@ package cause
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/read/roster"
 )
 
@@ -11,7 +12,7 @@ import (
 // components returns the connected components of a graph, with the largest first. The callback reports whether two
 // nodes have an edge between them.
 func components(nodes []roster.NodeIndex, joins func(pair) bool) (all [][]roster.NodeIndex) {
-	left := slices.Sorted(slices.Values(nodes))
+	left := sorting.Sorted(slices.Values(nodes))
 	for len(left) > 0 {
 		side := []roster.NodeIndex{left[0]}
 		left = left[1:]
@@ -26,7 +27,7 @@ func components(nodes []roster.NodeIndex, joins func(pair) bool) (all [][]roster
 		}
 		all = append(all, side)
 	}
-	slices.SortStableFunc(all, func(a, b []roster.NodeIndex) int { return len(b) - len(a) })
+	sorting.SortStableFunc(all, func(a, b []roster.NodeIndex) int { return len(b) - len(a) })
 	return all
 }
 
@@ -39,7 +40,7 @@ func ends(failures []*linkFailure) (all []roster.NodeIndex) {
 	for _, b := range failures {
 		all = append(all, b.From, b.To)
 	}
-	slices.Sort(all)
+	sorting.Sort(all)
 	return slices.Compact(all)
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
@@ -33,7 +34,7 @@ func absorbInterleaved(first, next *Fault) bool {
 		return false
 	}
 	all := slices.Concat(first.Spans, next.Spans)
-	slices.SortStableFunc(all, func(a, b claim.Span) int { return cmp.Compare(a.From.At, b.From.At) })
+	sorting.SortStableFunc(all, func(a, b claim.Span) int { return cmp.Compare(a.From.At, b.From.At) })
 	first.Spans = nil
 	for _, s := range all {
 		if n := len(first.Spans); n == 0 || s.From.At > first.Spans[n-1].To.At {
@@ -53,7 +54,7 @@ func absorbInterleaved(first, next *Fault) bool {
 // times, and return true.
 func merged(faults []Fault, absorb func(first, next *Fault) bool) (all []Fault) {
 	const recent = 32
-	slices.SortStableFunc(faults, byBeginning)
+	sorting.SortStableFunc(faults, byBeginning)
 next:
 	for _, next := range faults {
 		for i := len(all) - 1; i >= max(0, len(all)-recent); i-- {
@@ -99,7 +100,7 @@ func absorbSimultaneous(first, next *Fault) bool {
 	first.Parts = append(first.Parts, *next)
 	first.Claim = first.Over(hull(one, other)).With("outOfService", nil)
 	first.Nodes = slices.Concat(first.Nodes, next.Nodes)
-	slices.Sort(first.Nodes)
+	sorting.Sort(first.Nodes)
 	return true
 }
 

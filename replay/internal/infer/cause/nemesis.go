@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
@@ -58,7 +59,7 @@ func (f *finder) named(cluster int, names ...string) (all claim.Nodes) {
 		}
 		all = append(all, n)
 	}
-	slices.Sort(all)
+	sorting.Sort(all)
 	return all
 }
 
@@ -66,7 +67,7 @@ func (f *finder) named(cluster int, names ...string) (all claim.Nodes) {
 // partition only if it names every node, because a node that it omits can still reach both sides.
 func (f *finder) injected(log int, done history.Fault, nodes int) Fault {
 	fault := Fault{Cluster: f.Roster.Histories[log].Cluster, Cause: report.CauseCrash, Injected: true}
-	victims := f.named(fault.Cluster, slices.Sorted(slices.Values(done.Nodes))...)
+	victims := f.named(fault.Cluster, sorting.Sorted(slices.Values(done.Nodes))...)
 	fault.Claim = claim.New(claim.NemesisKilled).Of(victims...).During(corrected.Time(done.From), corrected.Time(done.To))
 	if done.Open {
 		fault.Spans[0] = claim.Unended(fault.Spans[0].From, fault.To())

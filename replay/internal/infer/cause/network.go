@@ -3,6 +3,7 @@ package cause
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
@@ -253,7 +254,7 @@ func (c *cut) gather() {
 		otherKind := func(n roster.NodeIndex) bool { return c.Node(n).Kind != c.Node(c.members[0]).Kind }
 		others = slices.DeleteFunc(slices.Clone(c.Members(c.members[0])), otherKind)
 	}
-	slices.Sort(others)
+	sorting.Sort(others)
 	slow := spansOf(c.slow)
 	for _, n := range slices.Compact(others) {
 		if len(c.members) > threshold.MaxVoters || slices.Contains(c.members, n) {

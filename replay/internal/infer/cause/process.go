@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
@@ -118,7 +119,7 @@ func (f *accumulator) findTeardown(of roster.NodeIndex) {
 		// a Kudu server complains once about a lost peer and is then silent for a minute.
 		return
 	}
-	slices.SortFunc(ends, func(a, b *roster.ProcessEnd) int { return cmp.Compare(b.At, a.At) })
+	sorting.SortFunc(ends, func(a, b *roster.ProcessEnd) int { return cmp.Compare(b.At, a.At) })
 	next := f.End(of)
 	for _, end := range ends {
 		within := int64(sameMoment)
@@ -470,7 +471,7 @@ func (f *finder) unloggedStops() {
 			was.To, was.Open = span.To, span.Open
 		}
 	}
-	for _, n := range slices.Sorted(maps.Keys(stops)) {
+	for _, n := range sorting.Sorted(maps.Keys(stops)) {
 		for _, s := range stops[n] {
 			f.addAbsent(n, s.From()-threshold.TooLate, s.To())
 			f.add(s, n)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/coverage"
@@ -112,7 +113,7 @@ func (f *finder) downtimes() (all []*downtime) {
 		}
 	}
 	views = slices.DeleteFunc(views, func(v *evidence.PeerView) bool { return v.Orderly })
-	slices.SortStableFunc(views, func(a, b *evidence.PeerView) int { return cmp.Compare(a.Down.At, b.Down.At) })
+	sorting.SortStableFunc(views, func(a, b *evidence.PeerView) int { return cmp.Compare(a.Down.At, b.Down.At) })
 	latest := map[roster.NodeIndex]*downtime{}
 	for _, v := range views {
 		d := latest[v.Down.Peer]

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
@@ -39,7 +40,7 @@ func (f *finder) timeoutsOn(link evidence.Link, absent []timeline.Spans) {
 	lines := slices.Concat(
 		f.Reported(link.From, link.To, evidence.TimedOutConnections),
 		f.Reported(link.To, link.From, evidence.TimedOutConnections))
-	slices.SortStableFunc(lines, func(a, b *timeline.Fact) int { return cmp.Compare(a.At, b.At) })
+	sorting.SortStableFunc(lines, func(a, b *timeline.Fact) int { return cmp.Compare(a.At, b.At) })
 	apart := func(before, next *timeline.Fact) bool {
 		return next.At.Sub(before.At) > repeatedWithin || f.Talked(link, corrected.Span{From: before.At, To: next.At})
 	}

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
@@ -36,7 +37,7 @@ func (f *finder) statedFailures() {
 		for _, l := range f.Stated(n, failing) {
 			byReason[l.Statement.Reason] = append(byReason[l.Statement.Reason], l)
 		}
-		for _, reason := range slices.Sorted(maps.Keys(byReason)) {
+		for _, reason := range sorting.Sorted(maps.Keys(byReason)) {
 			for _, lines := range byReason[reason].Split(separateFaults) {
 				f.statedFailure(n, lines)
 			}

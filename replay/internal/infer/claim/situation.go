@@ -1,6 +1,6 @@
 package claim
 
-import "tabletop/internal/manual"
+import "tabletop/replay/manual"
 
 // Advice identifies a kind of problem for which the report can recommend a next step. Zero means that there is no
 // advice.

@@ -3,6 +3,8 @@ package clock
 import (
 	"math"
 	"slices"
+
+	"tabletop/assets/sorting"
 )
 
 // estimator holds what the steps of an estimate share.
@@ -58,7 +60,7 @@ func (e *estimator) samples() []sample {
 		out = append(out, sample{from: x.From, to: x.To, s: x.Sent, r: x.Received,
 			d: x.Received - x.Sent + e.limits.resolutionUS, edge: i})
 	}
-	slices.SortFunc(out, bySpan)
+	sorting.SortFunc(out, bySpan)
 	return out
 }
 
@@ -126,7 +128,7 @@ func (e *estimator) mend(samples []sample) {
 			}
 		}
 	}
-	slices.Sort(e.fit.Suspects)
+	sorting.Sort(e.fit.Suspects)
 }
 
 // use keeps the samples that are to be believed, between parts of lives.
@@ -155,7 +157,7 @@ func (e *estimator) use(samples []sample) {
 		x.from, x.to = part(x, x.from), part(x, x.to)
 		e.used = append(e.used, x)
 	}
-	slices.SortFunc(e.used, bySpan)
+	sorting.SortFunc(e.used, bySpan)
 }
 
 // solve is steps 3 and 4.

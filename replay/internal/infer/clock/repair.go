@@ -3,6 +3,8 @@ package clock
 import (
 	"math"
 	"slices"
+
+	"tabletop/assets/sorting"
 )
 
 // cut is a place in a node's life at which its clock jumps.
@@ -202,7 +204,7 @@ func (e *estimator) cutsOf(node int, samples []sample, j judge, most int) []cut 
 			stamps = append(stamps, e.stamp(x, node))
 		}
 	}
-	slices.Sort(stamps)
+	sorting.Sort(stamps)
 	stamps = slices.Compact(stamps)
 	var cuts []cut
 	possible := func(n int) bool { // the first n stamps, with the cuts so far

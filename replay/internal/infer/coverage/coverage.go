@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
@@ -136,7 +137,7 @@ func (c *Coverage) EndWithProcess(at corrected.Time) {
 
 // mergeHoles sorts holes and merges those that overlap. A merged hole keeps the most conclusive sign.
 func mergeHoles(holes []Hole) (all []Hole) {
-	slices.SortFunc(holes, func(a, b Hole) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortFunc(holes, func(a, b Hole) int { return cmp.Compare(a.From, b.From) })
 	for _, h := range holes {
 		if last := len(all) - 1; last >= 0 && h.From < all[last].To {
 			all[last].To, all[last].Sign = max(all[last].To, h.To), min(all[last].Sign, h.Sign)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/align"
 	"tabletop/replay/internal/read/roster"
@@ -183,7 +184,7 @@ func (f *finder) findPasteEnds(n roster.NodeIndex) {
 			f.all[n].PasteEnds = append(f.all[n].PasteEnds, f.clocks.Corrected(n, l.Stamp(after)))
 		}
 	}
-	slices.Sort(f.all[n].PasteEnds)
+	sorting.Sort(f.all[n].PasteEnds)
 }
 
 // findSeams detects that a piece of a node's log is missing, such as one of its rotated files, and records a hole

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/read/roster"
@@ -95,7 +96,7 @@ func voteReads(facts []timeline.Fact, campaigns []Campaign, c *roster.Roster, cl
 		reads[f.Node] = append(reads[f.Node], read)
 	}
 	for n := range reads {
-		slices.SortStableFunc(reads[n], func(a, b VoteRead) int { return cmp.Compare(a.Read, b.Read) })
+		sorting.SortStableFunc(reads[n], func(a, b VoteRead) int { return cmp.Compare(a.Read, b.Read) })
 	}
 	return reads
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/read/logfile"
@@ -143,7 +144,7 @@ func (r *Record) Records(n roster.NodeIndex) (lines int) {
 	all := r.Roster.Logs
 	var counted []*text.Sink
 	longestFirst := func(a, b int) int { return cmp.Or(all[b].Sink.Headers-all[a].Sink.Headers, a-b) }
-	for _, i := range slices.SortedFunc(maps.Keys(r.Node(n).FirstInLog), longestFirst) {
+	for _, i := range sorting.SortedFunc(maps.Keys(r.Node(n).FirstInLog), longestFirst) {
 		if l := all[i]; !slices.ContainsFunc(counted, l.Sink.Overlaps) {
 			counted, lines = append(counted, l.Sink), lines+l.Sink.Headers/max(1, len(l.IDs))
 		}

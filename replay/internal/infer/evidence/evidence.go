@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/align"
@@ -76,7 +77,7 @@ func Gather(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, read
 	bySendTime := func(a, b election.VoteRead) int { return cmp.Compare(a.Sent, b.Sent) }
 	for n, p := range roster.ByNode(ro.Nodes) {
 		c := &r.clusters[p.Cluster]
-		r.nodes[n] = node{reads: reads[n], asked: slices.SortedFunc(slices.Values(reads[n]), bySendTime)}
+		r.nodes[n] = node{reads: reads[n], asked: sorting.SortedFunc(slices.Values(reads[n]), bySendTime)}
 		if p.Kind == trace.Client {
 			continue
 		}
@@ -139,7 +140,7 @@ func (r *Record) Index(facts []timeline.Fact) {
 		}
 	}
 	for _, p := range r.nodes {
-		slices.SortStableFunc(p.endedLeaderships, func(a, b election.Leadership) int { return cmp.Compare(a.To, b.To) })
+		sorting.SortStableFunc(p.endedLeaderships, func(a, b election.Leadership) int { return cmp.Compare(a.To, b.To) })
 	}
 }
 
@@ -214,7 +215,7 @@ func (r *Record) gatherAnswers() {
 		}
 	}
 	for _, p := range r.nodes {
-		slices.SortFunc(p.answers, func(a, b corrected.Span) int { return cmp.Compare(a.From, b.From) })
-		slices.SortFunc(p.unanswered, func(a, b corrected.Span) int { return cmp.Compare(a.From, b.From) })
+		sorting.SortFunc(p.answers, func(a, b corrected.Span) int { return cmp.Compare(a.From, b.From) })
+		sorting.SortFunc(p.unanswered, func(a, b corrected.Span) int { return cmp.Compare(a.From, b.From) })
 	}
 }

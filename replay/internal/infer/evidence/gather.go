@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/check"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/election"
@@ -338,7 +339,7 @@ func (g *gatherer) gather() {
 			}
 		}
 	}
-	slices.SortStableFunc(g.Losses, func(a, b Loss) int { return cmp.Compare(a.At, b.At) })
+	sorting.SortStableFunc(g.Losses, func(a, b Loss) int { return cmp.Compare(a.At, b.At) })
 	// A voter whose Raft log is far ahead of the candidate's suggests that replication went on without the candidate.
 	// But a leader that resumes from a pause also gets ahead, by appending queued client requests. So keep such a vote
 	// only if a second node was ahead at about the same time.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
@@ -71,7 +72,7 @@ func (r *Record) possibleWriters(nodes ...roster.NodeIndex) (writers claim.Nodes
 			}
 		}
 	}
-	return slices.Compact(slices.Sorted(slices.Values(writers)))
+	return slices.Compact(sorting.Sorted(slices.Values(writers)))
 }
 
 // WithoutLog returns those of the given nodes that surely have no log. It only counts those that may have written a log
@@ -95,7 +96,7 @@ func (r *Record) LogsToAdd(nodes claim.Nodes) claim.Claim {
 		return claim.New(claim.WouldSettle).Of(nodes...).With("more", claim.Flag(true))
 	}
 	if writers := r.possibleWriters(nodes...); len(writers) >= len(nodes)-len(distinct) {
-		nodes = slices.Compact(slices.Sorted(slices.Values(slices.Concat(distinct, writers))))
+		nodes = slices.Compact(sorting.Sorted(slices.Values(slices.Concat(distinct, writers))))
 	}
 	lacksStart := func(n roster.NodeIndex) bool { return !r.FullLog(n) || !r.Unstarted(n, Dawn) }
 	return claim.New(claim.WouldSettle).Of(nodes...).With("haveStarts", claim.Flag(!slices.ContainsFunc(nodes, lacksStart)))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/election"
@@ -99,7 +100,7 @@ func overlapping(spans []corrected.Span, atLeast int) (all []corrected.Span) {
 			edges = append(edges, edge{s.From, 1}, edge{s.To, -1})
 		}
 	}
-	slices.SortFunc(edges, func(a, b edge) int { return cmp.Or(cmp.Compare(a.at, b.at), b.delta-a.delta) })
+	sorting.SortFunc(edges, func(a, b edge) int { return cmp.Or(cmp.Compare(a.at, b.at), b.delta-a.delta) })
 	open := 0
 	for _, e := range edges {
 		open += e.delta

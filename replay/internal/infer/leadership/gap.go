@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/election"
@@ -63,7 +64,7 @@ type draftGap struct {
 func (g *Group) findGaps() {
 	all := slices.Concat(g.withoutQuorum(), g.betweenLeaders(), g.betweenLeadersWithoutTerms())
 	g.addChangesWithoutTerms()
-	slices.SortStableFunc(all, func(a, b draftGap) int { return cmp.Compare(a.from.At, b.from.At) })
+	sorting.SortStableFunc(all, func(a, b draftGap) int { return cmp.Compare(a.from.At, b.from.At) })
 	for len(all) > 0 {
 		s, parts := all[0], all
 		// A leader that is deposed as soon as it is elected serves nobody, so it does not end the gap.

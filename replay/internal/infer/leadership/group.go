@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/election"
@@ -120,7 +121,7 @@ func (g *Group) VotersOf(k *election.Campaign) claim.Nodes {
 }
 
 func distinct(nodes claim.Nodes) claim.Nodes {
-	return slices.Compact(slices.Sorted(slices.Values(nodes)))
+	return slices.Compact(sorting.Sorted(slices.Values(nodes)))
 }
 
 // Planned reports whether so many voters had logged an orderly shutdown by the given time that no quorum was left. An

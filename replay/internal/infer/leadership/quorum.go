@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
@@ -70,7 +71,7 @@ func noticedAt(f *timeline.Fact, l *quorumLoss) draftGap {
 // until some node leads again.
 func (g *Group) withoutQuorum() (all []draftGap) {
 	found := slices.Concat(g.majorityDown(), g.resigned(), g.failedCampaigns(), g.loggedNoLeader())
-	slices.SortStableFunc(found, func(a, b draftGap) int { return cmp.Compare(a.from.At, b.from.At) })
+	sorting.SortStableFunc(found, func(a, b draftGap) int { return cmp.Compare(a.from.At, b.from.At) })
 	for _, s := range found {
 		g.findEnd(&s)
 		if s.noQuorum.leaderFoundAt != 0 && s.noQuorum.leaderFoundAt < s.to.At {

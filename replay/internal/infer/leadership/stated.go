@@ -2,8 +2,8 @@ package leadership
 
 import (
 	"cmp"
-	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/roster"
@@ -69,5 +69,5 @@ func (g *Group) addChangesWithoutTerms() {
 		}
 		previous = f
 	}
-	slices.SortStableFunc(g.Changes, func(a, b Change) int { return cmp.Compare(a.To(), b.To()) })
+	sorting.SortStableFunc(g.Changes, func(a, b Change) int { return cmp.Compare(a.To(), b.To()) })
 }

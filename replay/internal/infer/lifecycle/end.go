@@ -3,6 +3,7 @@ package lifecycle
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/format"
@@ -133,7 +134,7 @@ func UnattributedStops(ro *roster.Roster) [][]int64 {
 				open = slices.Delete(open, latest+at, latest+at+1)
 			}
 		}
-		slices.Sort(open)
+		sorting.Sort(open)
 		all[i] = open
 	}
 	return all

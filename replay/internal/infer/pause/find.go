@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/align"
@@ -60,7 +61,7 @@ func Find(r *evidence.Record, rules []Rule) *Result {
 		found.addClockError(r, n)
 		found.index(n)
 	}
-	slices.SortStableFunc(found.All, byBeginning)
+	sorting.SortStableFunc(found.All, byBeginning)
 	return found
 }
 
@@ -102,7 +103,7 @@ func (found *Result) addClockError(r *evidence.Record, n roster.NodeIndex) {
 // index sorts a node's pauses and appends them to the lookup tables. Call it once for each node, from node 0 upwards.
 func (found *Result) index(n roster.NodeIndex) {
 	var spans, widest []corrected.Span
-	slices.SortStableFunc(found.of[n], byBeginning)
+	sorting.SortStableFunc(found.of[n], byBeginning)
 	for _, p := range found.of[n] {
 		spans = append(spans, corrected.Span{From: p.From, To: p.To})
 		widest = append(widest, corrected.Span{From: p.From.Add(-p.FromBound), To: p.To})
@@ -130,7 +131,7 @@ func idleTimes(r *evidence.Record, n roster.NodeIndex) (all []text.Gap) {
 
 // mergeGaps sorts intervals by time and merges those that overlap.
 func mergeGaps(gaps []text.Gap) (all []text.Gap) {
-	slices.SortStableFunc(gaps, align.ByEnd) // The stable sort is fast here, because the input consists of sorted runs.
+	sorting.SortStableFunc(gaps, align.ByEnd) // The stable sort is fast here, because the input consists of sorted runs.
 	for _, g := range gaps {
 		for len(all) > 0 && all[len(all)-1].To >= g.From {
 			g.From = min(g.From, all[len(all)-1].From)

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/read/logfile"
@@ -181,7 +182,7 @@ func (a *matcher) inferReadTimes() {
 		}
 	}
 	for _, all := range of {
-		slices.SortStableFunc(all, func(x, y *timeline.PaxosCall) int {
+		sorting.SortStableFunc(all, func(x, y *timeline.PaxosCall) int {
 			return cmp.Or(cmp.Compare(BallotTime(x.Change.Ballot), BallotTime(y.Change.Ballot)), cmp.Compare(x.Phase, y.Phase))
 		})
 		for i := len(all) - 2; i >= 0; i-- {
@@ -226,7 +227,7 @@ func BallotNumbers(all []*timeline.PaxosCall, c *roster.Roster) map[string]uint3
 	}
 	numbers := map[string]uint32{}
 	for _, ballots := range clusters {
-		ordered := slices.SortedFunc(maps.Keys(ballots), func(a, b string) int {
+		ordered := sorting.SortedFunc(maps.Keys(ballots), func(a, b string) int {
 			return cmp.Or(cmp.Compare(BallotTime(a), BallotTime(b)), strings.Compare(a, b))
 		})
 		for i, b := range ordered {

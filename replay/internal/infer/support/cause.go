@@ -3,6 +3,7 @@ package support
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
@@ -77,7 +78,7 @@ func (j Judge) LeadersWithoutLog(nodes claim.Nodes, during corrected.Span) (all 
 			}
 		}
 	}
-	return slices.Compact(slices.Sorted(slices.Values(all)))
+	return slices.Compact(sorting.Sorted(slices.Values(all)))
 }
 
 // endedWithProcess reports whether a node's log ends where its peers lost its process, up to the given time. Such a log

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace/query"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
@@ -83,14 +84,14 @@ func (h *Harm) Gone() claim.Claim {
 	for _, s := range h.unhealthy {
 		if s.Gone != 0 {
 			count, names[s.Tablet.Table], isOnly = count+1, true, isOnly && len(s.Last().Replicas) == 1
-			says = says.Of(slices.Compact(slices.Sorted(slices.Values(slices.Concat(says.Nodes, s.Lost))))...).During(s.Gone, s.Gone)
+			says = says.Of(slices.Compact(sorting.Sorted(slices.Values(slices.Concat(says.Nodes, s.Lost))))...).During(s.Gone, s.Gone)
 		}
 	}
 	if count == 0 {
 		return claim.Claim{}
 	}
 	var named claim.List
-	for _, name := range slices.Sorted(maps.Keys(names)) {
+	for _, name := range sorting.Sorted(maps.Keys(names)) {
 		named = append(named, claim.Quote(name))
 	}
 	return says.With("count", claim.Count{N: count, Bound: h.Bound()}).With("only", claim.Flag(isOnly)).
@@ -231,7 +232,7 @@ func (h *Harm) byTable(health query.Health) (all claim.List) {
 	named := slices.DeleteFunc(slices.Clone(h.tables), func(t *query.TableHistory) bool {
 		return t.Name == "" || counts[t.Name] == 0
 	})
-	slices.SortStableFunc(named, func(a, b *query.TableHistory) int {
+	sorting.SortStableFunc(named, func(a, b *query.TableHistory) int {
 		return cmp.Or(cmp.Compare(counts[b.Name], counts[a.Name]), cmp.Compare(harmed[b.Name], harmed[a.Name]))
 	})
 	for i, table := range named {
@@ -284,7 +285,7 @@ func (h *Harm) Copied(began claim.Bound, later []Copy) claim.Claim {
 	for _, s := range h.unhealthy {
 		copies = append(copies, s.Copies...)
 	}
-	slices.SortStableFunc(copies, func(a, b Copy) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortStableFunc(copies, func(a, b Copy) int { return cmp.Compare(a.From, b.From) })
 	if len(copies) == 0 {
 		return claim.Claim{}
 	}
@@ -308,7 +309,7 @@ func Copying(kind claim.Kind, copies []Copy) claim.Claim {
 		last = max(last, c.To)
 		says.Nodes = append(says.Nodes, c.Target)
 	}
-	says.Nodes = slices.Compact(slices.Sorted(slices.Values(says.Nodes)))
+	says.Nodes = slices.Compact(sorting.Sorted(slices.Values(says.Nodes)))
 	return says.During(copies[0].From, last).
 		With("count", claim.Counted(len(copies))).
 		Shown(copies[len(copies)/2].From).
@@ -360,5 +361,5 @@ func (h *Harm) Outcome() claim.Claim {
 	return claim.New(claim.TabletsRecovered).During(end, end).By(line).
 		With("led", claim.If(led > end, claim.At(led))).
 		With("unseen", claim.Flag(slices.ContainsFunc(h.unhealthy, func(s *Spell) bool { return s.Unseen }))).
-		With("back", claim.Nodes(slices.Compact(slices.Sorted(slices.Values(back)))))
+		With("back", claim.Nodes(slices.Compact(sorting.Sorted(slices.Values(back)))))
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/replay/internal/corrected"
@@ -118,7 +119,7 @@ func (r *Result) summed(table *query.TableHistory, changes []Counts) (all []Coun
 	for _, c := range table.Counts {
 		changes = append(changes, Counts{Since: claim.At(r.At(c.Since))})
 	}
-	slices.SortStableFunc(changes, func(a, b Counts) int { return cmp.Compare(a.Since.At, b.Since.At) })
+	sorting.SortStableFunc(changes, func(a, b Counts) int { return cmp.Compare(a.Since.At, b.Since.At) })
 	var now Counts
 	for i, c := range changes {
 		if i == 0 || c.Since.At != now.Since.At || c.Since.Bound != claim.Exact {

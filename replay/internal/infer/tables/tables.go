@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/replay/internal/corrected"
@@ -97,8 +98,8 @@ func Read(t *trace.Trace, refs []logfile.Ref, origin corrected.Time, facts []tim
 	for _, tablet := range r.All {
 		r.addTablet(tablet, servers)
 	}
-	slices.SortStableFunc(r.Spells, func(a, b *Spell) int { return cmp.Compare(a.From, b.From) })
-	slices.SortStableFunc(r.Unexplained, func(a, b Copy) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortStableFunc(r.Spells, func(a, b *Spell) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortStableFunc(r.Unexplained, func(a, b Copy) int { return cmp.Compare(a.From, b.From) })
 	r.countHealth(servers)
 	r.findMoves(facts)
 	r.findAdditions(facts)

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 	"tabletop/replay/internal/format"
@@ -48,6 +49,6 @@ func (n *emitter) namesOf(ids []string) (names []string) {
 			names = append(names, id)
 		}
 	}
-	slices.Sort(names)
+	sorting.Sort(names)
 	return names
 }

@@ -3,6 +3,7 @@ package tracegen
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 	"tabletop/replay/internal/corrected"
@@ -56,7 +57,7 @@ func (n *emitter) voterList(servers []roster.NodeIndex) string {
 	for _, server := range servers {
 		names = append(names, n.name(server))
 	}
-	slices.Sort(names)
+	sorting.Sort(names)
 	return names.String()
 }
 

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/align"
 	"tabletop/replay/internal/read/logfile"
@@ -92,7 +93,7 @@ func Gather(nodes *roster.Roster, clocks *align.Clocks) *Set {
 			s.errors[g.Node] = append(s.errors[g.Node], g)
 		}
 	}
-	slices.SortStableFunc(s.Groups, func(a, b *Group) int {
+	sorting.SortStableFunc(s.Groups, func(a, b *Group) int {
 		return cmp.Or(
 			cmp.Compare(a.Bursts[0].From, b.Bursts[0].From),
 			cmp.Compare(a.Node, b.Node),
@@ -145,10 +146,10 @@ func (p *part) add(w *text.Warning, l *logfile.Log, n roster.NodeIndex, clocks *
 // the same period, they are duplicates, as in Kudu's INFO and WARNING files. Only the file with more is counted.
 func (g *Group) join(parts []*part) {
 	byTime := func(a, b Burst) int { return cmp.Compare(a.From, b.From) }
-	slices.SortStableFunc(parts, func(a, b *part) int { return cmp.Compare(b.Count, a.Count) })
+	sorting.SortStableFunc(parts, func(a, b *part) int { return cmp.Compare(b.Count, a.Count) })
 	var counted []corrected.Span
 	for _, p := range parts {
-		slices.SortStableFunc(p.Bursts, byTime)
+		sorting.SortStableFunc(p.Bursts, byTime)
 		span := p.Span()
 		if slices.ContainsFunc(counted, func(s corrected.Span) bool { return s.From <= span.To && span.From <= s.To }) {
 			continue
@@ -156,8 +157,8 @@ func (g *Group) join(parts []*part) {
 		counted = append(counted, span)
 		g.Count, g.Bursts, g.Refs = g.Count+p.Count, append(g.Bursts, p.Bursts...), append(g.Refs, p.Refs...)
 	}
-	slices.SortStableFunc(g.Bursts, byTime)
-	slices.SortFunc(g.Refs, func(a, b logfile.Ref) int {
+	sorting.SortStableFunc(g.Bursts, byTime)
+	sorting.SortFunc(g.Refs, func(a, b logfile.Ref) int {
 		return cmp.Or(cmp.Compare(a.Log, b.Log), cmp.Compare(a.Line, b.Line))
 	})
 	earliest := g.Bursts[0].First

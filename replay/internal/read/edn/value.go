@@ -3,12 +3,13 @@ package edn
 import (
 	"fmt"
 	"math/big"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"olympos.io/encoding/edn"
+
+	"tabletop/assets/sorting"
 )
 
 // Value is a decoded EDN value.
@@ -53,13 +54,13 @@ func valueOf(decoded any) Value {
 		for key, entry := range d {
 			texts = append(texts, valueOf(key).Text+" "+valueOf(entry).Text)
 		}
-		slices.Sort(texts)
+		sorting.Sort(texts)
 		return Value{Text: "{" + strings.Join(texts, ", ") + "}", Collection: true}
 	case map[any]bool:
 		for member := range d {
 			texts = append(texts, valueOf(member).Text)
 		}
-		slices.Sort(texts)
+		sorting.Sort(texts)
 		return Value{Text: "#{" + strings.Join(texts, " ") + "}", Collection: true}
 	}
 	return Value{Text: scalarText(decoded)}

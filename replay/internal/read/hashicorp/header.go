@@ -5,7 +5,7 @@ import (
 	"cmp"
 	"regexp"
 
-	"tabletop/internal/text/jsonscan"
+	"tabletop/replay/internal/jsonscan"
 	"tabletop/replay/internal/read/message"
 	"tabletop/replay/internal/read/stamp"
 	"tabletop/replay/text"

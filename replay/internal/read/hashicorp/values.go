@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"tabletop/internal/text/jsonscan"
+	"tabletop/replay/internal/jsonscan"
 	"tabletop/replay/internal/read/message"
 	"tabletop/replay/internal/read/stamp"
 	"tabletop/replay/internal/threshold"

@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"tabletop/assets/sorting"
 )
 
 var (
@@ -57,7 +59,7 @@ func faultOfObject(text []byte, start int) string {
 		return fmt.Sprintf("%s is not valid JSON: %v. JSON has only straight double quotes, and true, false and null in lower case",
 			object, err)
 	}
-	names := slices.Sorted(maps.Keys(l.fields))
+	names := sorting.Sorted(maps.Keys(l.fields))
 	l.foldNames()
 	required := []string{"op", "what", "begin", "time"}
 	if l.loose("kind") == "op" {

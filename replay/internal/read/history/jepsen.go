@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"tabletop/assets/sorting"
 )
 
 // jepsenReader builds a History by pairing each of Jepsen's invocations with its completion.
@@ -175,7 +177,7 @@ func SameOperations(a, b *History) bool {
 		for _, o := range h.Operations {
 			all = append(all, o.Client+"\n"+o.Text+"\n"+o.Result)
 		}
-		slices.Sort(all)
+		sorting.Sort(all)
 		return all
 	}
 	return len(a.Operations) == len(b.Operations) && slices.Equal(words(a), words(b))

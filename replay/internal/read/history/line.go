@@ -7,10 +7,11 @@ import (
 	"fmt"
 	"math"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"tabletop/assets/sorting"
 )
 
 type place struct {
@@ -55,7 +56,7 @@ func (l *reading) foldNames() {
 			others = append(others, name)
 		}
 	}
-	slices.Sort(others)
+	sorting.Sort(others)
 	for _, name := range others {
 		if lower := strings.ToLower(name); l.fields[lower] == nil {
 			l.fields[lower] = l.fields[name]

@@ -7,7 +7,8 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"slices"
+
+	"tabletop/assets/sorting"
 )
 
 // Member is a node as members.json has it.
@@ -46,7 +47,7 @@ func ReadMembers(file string, b []byte) ([]Member, error) {
 			out = append(out, Member{ID: id, Name: name})
 		}
 	} else {
-		for _, name := range slices.Sorted(maps.Keys(fields)) {
+		for _, name := range sorting.Sorted(maps.Keys(fields)) {
 			raw := fields[name]
 			var m struct {
 				UUID    string          `json:"uuid"`
@@ -66,7 +67,7 @@ func ReadMembers(file string, b []byte) ([]Member, error) {
 			out = append(out, Member{ID: m.UUID, Name: name, Address: m.Address, Former: former})
 		}
 	}
-	slices.SortFunc(out, func(a, b Member) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
+	sorting.SortFunc(out, func(a, b Member) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
 	return out, nil
 }
 

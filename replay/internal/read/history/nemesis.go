@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/read/edn"
 )
 
@@ -106,7 +107,7 @@ func parseGrudge(result string) (nodes []string, links [][2]string) {
 	if len(links) == 0 {
 		return nil, nil
 	}
-	slices.Sort(nodes)
+	sorting.Sort(nodes)
 	return slices.Compact(nodes), links
 }
 
@@ -116,7 +117,7 @@ func targets(result string) (nodes []string) {
 	if err != nil {
 		return nil
 	}
-	for _, key := range slices.Sorted(maps.Keys(entries)) {
+	for _, key := range sorting.Sorted(maps.Keys(entries)) {
 		nodes = append(nodes, nodeName.FindString(key))
 	}
 	return nodes

@@ -11,7 +11,7 @@ import (
 	"unicode/utf8"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/calls"
+	"tabletop/replay/calls"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/read/history"
 	"tabletop/replay/internal/read/ksck"

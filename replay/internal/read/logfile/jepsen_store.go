@@ -4,6 +4,7 @@ import (
 	"path"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/read/history"
 )
 
@@ -63,7 +64,7 @@ func callOffsets(h, log *history.History) (offsets []int64) {
 			offsets, logged[call{o.Client, o.Text}] = append(offsets, next[0]-o.Call), next[1:]
 		}
 	}
-	slices.Sort(offsets)
+	sorting.Sort(offsets)
 	return offsets
 }
 

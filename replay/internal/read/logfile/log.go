@@ -9,6 +9,7 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/text"
 )
 
@@ -24,7 +25,7 @@ func (l *Log) LacksNodeColumn() bool {
 	if !l.Entry.OfTable || l.Sink.Headers == 0 {
 		return false
 	}
-	names := slices.Compact(slices.Sorted(maps.Values(l.Sink.Sources)))
+	names := slices.Compact(sorting.Sorted(maps.Values(l.Sink.Sources)))
 	writer, atMostOne := l.Writer()
 	return len(names) == 0 && writer == "" || len(names) <= 1 && !atMostOne && len(l.IDs) > 1
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
 )
@@ -56,7 +57,7 @@ type termRange struct{ least, most uint64 }
 // true order, and the later process's timestamps are shifted forward.
 func orderProcesses(logs []*Log) {
 	for _, all := range processes(logs) {
-		slices.SortStableFunc(all, func(a, b *process) int { return cmp.Compare(a.begin, b.begin) })
+		sorting.SortStableFunc(all, func(a, b *process) int { return cmp.Compare(a.begin, b.begin) })
 		for i, c := range all {
 			for ; i > 0 && c.precedes(all[i-1]); i-- {
 				all[i], all[i-1] = all[i-1], c

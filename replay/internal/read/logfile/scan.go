@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/read/history"
 	"tabletop/replay/internal/read/ksck"
 	"tabletop/replay/internal/threshold"
@@ -162,7 +163,7 @@ func (r *reader) batches() <-chan []*Log {
 		}
 	}
 	// Start with the biggest logs, so that one worker is not left with a big log at the end.
-	slices.SortStableFunc(all, func(a, b []*Log) int {
+	sorting.SortStableFunc(all, func(a, b []*Log) int {
 		// A stream of unknown size has the size -1, which sorts as the biggest when it is converted to uint64.
 		return cmp.Compare(uint64(b[0].Entry.Size), uint64(a[0].Entry.Size))
 	})

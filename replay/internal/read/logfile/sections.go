@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
 )
@@ -84,7 +85,7 @@ func gapsBetween(d Dialect, containers [][]byte) (after []int64) {
 			sinks = append(sinks, sink)
 		}
 	}
-	slices.SortFunc(sinks, func(a, b *text.Sink) int { return cmp.Compare(a.Latest(), b.Latest()) })
+	sorting.SortFunc(sinks, func(a, b *text.Sink) int { return cmp.Compare(a.Latest(), b.Latest()) })
 	for i := 1; i < len(sinks); i++ {
 		if !slices.ContainsFunc(sinks[i].Statements, func(st text.Statement) bool { return st.Kind == text.Start }) {
 			after = append(after, sinks[i-1].Latest())

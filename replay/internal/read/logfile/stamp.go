@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
 )
@@ -39,7 +40,7 @@ func (r *reader) normalizeTimes() {
 	for _, l := range r.logs {
 		firsts[l], _ = l.Ends(l.Sink.All())
 	}
-	slices.SortStableFunc(r.logs, func(a, b *Log) int {
+	sorting.SortStableFunc(r.logs, func(a, b *Log) int {
 		return cmp.Or(cmp.Compare(firsts[a], firsts[b]), cmp.Compare(a.Path, b.Path))
 	})
 }

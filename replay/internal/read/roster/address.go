@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/text"
 )
@@ -31,7 +32,7 @@ func (c *resolver) addresses() {
 			}
 		}
 	}
-	slices.SortStableFunc(all, func(a, b addressUse) int { return cmp.Compare(a.at, b.at) })
+	sorting.SortStableFunc(all, func(a, b addressUse) int { return cmp.Compare(a.at, b.at) })
 	seen := map[addressUse]bool{}
 	for _, h := range slices.Backward(all) { // when an id was last reached is what counts
 		if h.at = 0; !seen[h] {
@@ -39,7 +40,7 @@ func (c *resolver) addresses() {
 			c.holders[h.address] = append(c.holders[h.address], h.id)
 		}
 	}
-	for _, address := range slices.Sorted(maps.Keys(c.holders)) {
+	for _, address := range sorting.Sorted(maps.Keys(c.holders)) {
 		ids := c.holders[address]
 		slices.Reverse(ids)
 		for _, id := range ids {
@@ -86,7 +87,7 @@ func (c *resolver) registered() (all []addressUse) {
 	}
 	for _, d := range registries {
 		came := at[d]
-		slices.SortStableFunc(came, func(a, b addressUse) int { return cmp.Compare(a.at, b.at) })
+		sorting.SortStableFunc(came, func(a, b addressUse) int { return cmp.Compare(a.at, b.at) })
 		if came = slices.CompactFunc(came, func(a, b addressUse) bool { return a.id == b.id }); len(came) > 1 && !returns(came) {
 			all = append(all, came...)
 		}
@@ -122,7 +123,7 @@ func (c *resolver) readmitted() (all []addressUse) {
 			}
 		}
 	}
-	slices.SortStableFunc(told, func(a, b telling) int { return cmp.Compare(a.st.At, b.st.At) })
+	sorting.SortStableFunc(told, func(a, b telling) int { return cmp.Compare(a.st.At, b.st.At) })
 	type heard struct {
 		log int
 		of  string
@@ -167,7 +168,7 @@ func (c *resolver) moved() {
 			}
 		}
 	}
-	slices.SortStableFunc(all, func(a, b *text.Statement) int { return cmp.Compare(a.At, b.At) })
+	sorting.SortStableFunc(all, func(a, b *text.Statement) int { return cmp.Compare(a.At, b.At) })
 	were, hosts := map[string][]string{}, map[string]string{} // identities by host, and the other way
 	shared := map[string]bool{}
 	for _, st := range all {

@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/read/history"
@@ -37,7 +38,7 @@ func (c *resolver) addServersFromHistories() {
 			}
 		}
 	}
-	slices.Sort(names)
+	sorting.Sort(names)
 	for _, name := range slices.Compact(names) {
 		c.addNode(ids[name])
 		if i, ok := c.Index[ids[name]]; ok {
@@ -91,7 +92,7 @@ func (c *resolver) addClients() {
 			all = append(all, u.node(u.At))
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Node) int {
+	sorting.SortStableFunc(all, func(a, b Node) int {
 		return cmp.Or(
 			cmp.Compare(len(a.Name), len(b.Name)), // Shorter names come first, so that c2 sorts before c10.
 			cmp.Compare(a.Name, b.Name),

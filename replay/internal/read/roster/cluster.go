@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/read/logfile"
@@ -188,7 +189,7 @@ func (c *Roster) numberClusters() {
 			lowest[c.root(i)] = p.ID
 		}
 	}
-	slices.SortStableFunc(roots, func(a, b NodeIndex) int {
+	sorting.SortStableFunc(roots, func(a, b NodeIndex) int {
 		_, okA := first[a]
 		_, okB := first[b]
 		if okA != okB { // A cluster in which no node has a log comes last.
@@ -214,7 +215,7 @@ func (c *Roster) numberClusters() {
 	for i := range ByNode(order) {
 		order[i] = i
 	}
-	slices.SortFunc(order, func(a, b NodeIndex) int {
+	sorting.SortFunc(order, func(a, b NodeIndex) int {
 		p, q := &c.Nodes[a], &c.Nodes[b]
 		byAddress := 0
 		if !lacksAddress[p.Cluster] {
@@ -249,7 +250,7 @@ func (c *Roster) rank() {
 	for i := range ByNode(byID) {
 		byID[i] = i
 	}
-	slices.SortFunc(byID, func(a, b NodeIndex) int {
+	sorting.SortFunc(byID, func(a, b NodeIndex) int {
 		p, q := &c.Nodes[a], &c.Nodes[b]
 		return cmp.Or(cmp.Compare(p.Cluster, q.Cluster), cmp.Compare(p.ID, q.ID))
 	})

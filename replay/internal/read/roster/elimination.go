@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/text"
 )
@@ -158,7 +159,7 @@ func (c *resolver) onlyMemberLeft(u unnamedWriter, unnamed int) string {
 			}
 		}
 	}
-	unlogged := slices.DeleteFunc(slices.Sorted(maps.Keys(members)), c.hasLog)
+	unlogged := slices.DeleteFunc(sorting.Sorted(maps.Keys(members)), c.hasLog)
 	// Elimination works only if we know all members. Otherwise the writer may be a member that no line mentions.
 	countsMatch := len(unlogged) == unnamed && len(members) > 2
 	allNamed := listed || countsMatch

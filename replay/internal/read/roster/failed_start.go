@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
@@ -50,7 +51,7 @@ func (c *resolver) markSecondProcesses() {
 		s.named = s.named || own != "" || !sole
 		s.logs = append(s.logs, i)
 	}
-	slices.SortFunc(all, func(a, b *processSpan) int {
+	sorting.SortFunc(all, func(a, b *processSpan) int {
 		return cmp.Or(cmp.Compare(a.id, b.id), cmp.Compare(a.from, b.from), cmp.Compare(a.pid, b.pid))
 	})
 	// The variable running is the server's real process, which holds the lock. Of the node's processes seen so far that

@@ -6,6 +6,7 @@ import (
 	"path"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/read/history"
 	"tabletop/replay/text"
@@ -57,7 +58,7 @@ func (c *resolver) placeHistories() {
 // told from one that ran on by neither its nodes nor its keys. Where the logs lie apart, and the histories do in time, what
 // one was told proves nothing of the other.
 func accounts(told map[historyFolder]text.Gap) map[historyFolder]int {
-	all := slices.SortedFunc(maps.Keys(told), func(a, b historyFolder) int {
+	all := sorting.SortedFunc(maps.Keys(told), func(a, b historyFolder) int {
 		return cmp.Or(cmp.Compare(a.cluster, b.cluster), cmp.Compare(told[a].From, told[b].From), cmp.Compare(a.folder, b.folder))
 	})
 	number := map[historyFolder]int{}
@@ -101,7 +102,7 @@ func beside(folders map[string][]int, file string) (folder string, clusters []in
 			return path.Dir(file), nil
 		}
 	}
-	return folder, slices.Sorted(slices.Values(folders[folder]))
+	return folder, sorting.Sorted(slices.Values(folders[folder]))
 }
 
 // calledBy returns those of some clusters of which a history names most servers.
@@ -116,7 +117,7 @@ func (c *resolver) calledBy(h *history.History, clusters []int) []int {
 	for i := range h.Marks {
 		servers = append(servers, h.Marks[i].Node)
 	}
-	slices.Sort(servers)
+	sorting.Sort(servers)
 	servers = slices.Compact(servers)
 	most := 0
 	var best []int

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/text"
 )
 
@@ -76,7 +77,7 @@ func (c *resolver) addressOwners() map[string][]addressOwner {
 		if slices.ContainsFunc(all, func(t addressOwner) bool { return t.itself }) {
 			all = slices.DeleteFunc(all, func(t addressOwner) bool { return !t.itself })
 		}
-		slices.SortStableFunc(all, func(a, b addressOwner) int { return cmp.Compare(a.at, b.at) })
+		sorting.SortStableFunc(all, func(a, b addressOwner) int { return cmp.Compare(a.at, b.at) })
 		at[address] = all
 	}
 	return at

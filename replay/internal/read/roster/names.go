@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/text"
@@ -55,7 +56,7 @@ func (c *resolver) nameByOwnLines() {
 		}
 	}
 	byName := func(a, b NameKey) int { return strings.Compare(a.Name, b.Name) }
-	for _, key := range slices.SortedFunc(maps.Keys(nodesWithName), byName) {
+	for _, key := range sorting.SortedFunc(maps.Keys(nodesWithName), byName) {
 		if all := nodesWithName[key]; len(all) == 1 || key.Name != "default" {
 			for _, n := range all {
 				if c.Nodes[n].Name == "" || c.Nodes[n].Name != latest[n].Text {

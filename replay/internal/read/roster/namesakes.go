@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/text"
 )
@@ -27,7 +28,7 @@ type member struct{ id, name string }
 // another name was bootstrapped with too. The server that ran last keeps the plain ID, unless another has peers that use it.
 func separateNamesakes(logs []*logfile.Log) {
 	processes := namedProcesses(logs)
-	slices.SortStableFunc(processes, func(a, b *namedProcess) int { return cmp.Compare(a.statements[0].At, b.statements[0].At) })
+	sorting.SortStableFunc(processes, func(a, b *namedProcess) int { return cmp.Compare(a.statements[0].At, b.statements[0].At) })
 	bootstrapped, hasPeers, owner := map[member]bool{}, map[member]bool{}, map[string]member{}
 	for _, p := range processes {
 		bootstrapped[p.member] = bootstrapped[p.member] || p.bootstraps

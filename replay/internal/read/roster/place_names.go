@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/read/wording"
 	"tabletop/replay/text"
@@ -198,7 +199,7 @@ func (c *Roster) fileNames(members []NodeIndex) map[NodeIndex]string {
 	parts := map[NodeIndex][]string{}
 	holders := map[string]map[NodeIndex]bool{}
 	for _, n := range members {
-		for i, log := range slices.Sorted(maps.Keys(c.Nodes[n].FirstInLog)) {
+		for i, log := range sorting.Sorted(maps.Keys(c.Nodes[n].FirstInLog)) {
 			l := c.Logs[log]
 			if slices.ContainsFunc(l.IDs, func(id string) bool { return c.Index[id] != n }) {
 				return nil

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/read/logfile"
@@ -295,7 +296,7 @@ func (c *resolver) assignByRotation() {
 				processes[process] = append(processes[process], i)
 			}
 		}
-		for _, process := range slices.Sorted(maps.Keys(processes)) {
+		for _, process := range sorting.Sorted(maps.Keys(processes)) {
 			c.shareIdentity(processes[process])
 		}
 		c.shareIdentity(set)
@@ -452,7 +453,7 @@ func (c *resolver) addNode(id string) {
 
 // addNodes adds every node that writes a line or is mentioned in one, and records when each node was logging.
 func (c *resolver) addNodes() {
-	for _, id := range slices.Sorted(maps.Keys(c.placeNames)) {
+	for _, id := range sorting.Sorted(maps.Keys(c.placeNames)) {
 		c.addNode(id)
 	}
 	for i, l := range c.Logs {
@@ -520,7 +521,7 @@ func (c *resolver) wrote(id string, log int, spans []text.Gap) {
 // joinSpans sorts the intervals in which the node's files and threads were logging, and records the gaps between them
 // as the node's Silences.
 func (p *Node) joinSpans() {
-	slices.SortFunc(p.spans, func(a, b text.Gap) int {
+	sorting.SortFunc(p.spans, func(a, b text.Gap) int {
 		return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To))
 	})
 	end := int64(0)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"unicode"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/source"
@@ -33,7 +34,7 @@ type unnamedWriter struct {
 func (c *resolver) assignBySource() (unnamed []unnamedWriter) {
 	for i, l := range c.Logs {
 		bySource := map[string][]uint64{}
-		for _, w := range slices.Sorted(maps.Keys(l.Sink.Sources)) {
+		for _, w := range sorting.Sorted(maps.Keys(l.Sink.Sources)) {
 			if name := rotationSuffix.ReplaceAllString(l.Sink.Sources[w], "$1"); name != "" {
 				bySource[name] = append(bySource[name], w)
 			}
@@ -42,7 +43,7 @@ func (c *resolver) assignBySource() (unnamed []unnamedWriter) {
 		if len(bySource) < 2 {
 			continue
 		}
-		for _, name := range slices.Sorted(maps.Keys(bySource)) {
+		for _, name := range sorting.Sorted(maps.Keys(bySource)) {
 			switch ids := c.namedBy(i, bySource[name]); {
 			case len(ids) == 0:
 				c.single[i] = ""
@@ -60,7 +61,7 @@ func (c *resolver) assignBySource() (unnamed []unnamedWriter) {
 // joinNamesOfOneHost keeps a host from counting as two writers. A journal may call it "localhost" until it has a name,
 // and may give that name with or without its domain.
 func joinNamesOfOneHost(bySource map[string][]uint64) {
-	for _, name := range slices.Sorted(maps.Keys(bySource)) {
+	for _, name := range sorting.Sorted(maps.Keys(bySource)) {
 		if short, _, hasDomain := strings.Cut(name, "."); hasDomain && bySource[short] != nil {
 			bySource[short] = append(bySource[short], bySource[name]...)
 			delete(bySource, name)

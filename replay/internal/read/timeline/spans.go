@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/read/roster"
 )
@@ -26,7 +27,7 @@ type Spans struct{ From, Reach []corrected.Time }
 
 // NewSpans builds a Spans from intervals in any order. It sorts its argument in place.
 func NewSpans(all []corrected.Span) (s Spans) {
-	slices.SortStableFunc(all, func(a, b corrected.Span) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortStableFunc(all, func(a, b corrected.Span) int { return cmp.Compare(a.From, b.From) })
 	for i, g := range all {
 		if i > 0 {
 			g.To = max(g.To, s.Reach[i-1])

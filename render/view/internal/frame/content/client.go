@@ -3,6 +3,7 @@ package content
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
@@ -199,7 +200,7 @@ func readLocations(c *viewmodel.Client, cell query.Cell) Locations {
 	for _, info := range vocab.ContentOf(t, query.MessageOf(t, cell.Source)).Tablets {
 		l.Tablets = append(l.Tablets, Tablet{TabletName: f.State.TabletName(info.Tablet), Leader: info.Leader})
 	}
-	slices.SortFunc(l.Tablets, func(a, b Tablet) int { return a.Number - b.Number })
+	sorting.SortFunc(l.Tablets, func(a, b Tablet) int { return a.Number - b.Number })
 	for i, tablet := range l.Tablets {
 		leader, since := f.State.CachedLeader(c.ID, tablet.Tablet)
 		if since >= cell.Source {

@@ -4,10 +4,11 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/internal/chronicle"
 	"tabletop/render/view/internal/frame/viewmodel"
 )
 
@@ -46,7 +47,7 @@ func CastOf(t *trace.Trace, logs *viewmodel.Logs) Cast {
 	if !logs.IsOfTablets() && !slices.ContainsFunc(servers, matters) {
 		return c
 	}
-	slices.SortStableFunc(servers, func(a, b chronicle.NodeRef) int { return cmp.Compare(logs.Rank(a), logs.Rank(b)) })
+	sorting.SortStableFunc(servers, func(a, b chronicle.NodeRef) int { return cmp.Compare(logs.Rank(a), logs.Rank(b)) })
 	for _, n := range servers {
 		if logs.ID(n) != 0 {
 			c.Servers, c.ServersFail = append(c.Servers, logs.ID(n)), c.ServersFail || logs.Node(n).HasFault()

@@ -3,6 +3,7 @@ package content
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
@@ -110,7 +111,7 @@ func (r masterReader) tables(shelf trace.Shelf) (all []Table) {
 			age[t.StoredTable], age[t.Table] = len(tablets)-i, len(tablets)-i
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Table) int { return age[b.Name] - age[a.Name] })
+	sorting.SortStableFunc(all, func(a, b Table) int { return age[b.Name] - age[a.Name] })
 	return all
 }
 

@@ -2,9 +2,9 @@ package content
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
@@ -41,7 +41,7 @@ func ReadListing(state query.State, catalog trace.GroupID) (l Listing) {
 		}
 		l.Name, l.Tablets = history.Table, append(l.Tablets, tablet)
 	}
-	slices.SortFunc(l.Tablets, func(a, b ListedTablet) int { return a.Number - b.Number })
+	sorting.SortFunc(l.Tablets, func(a, b ListedTablet) int { return a.Number - b.Number })
 	l.Key = keyColumn(state, catalog, l.Name)
 	return l
 }
@@ -59,7 +59,7 @@ func (l Listing) Keys() (all []int64) {
 	for _, t := range l.Tablets {
 		all = append(all, t.Keys...)
 	}
-	slices.Sort(all)
+	sorting.Sort(all)
 	return all
 }
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chronicle"
 )
 
 // This file chooses the nodes that a picture has room for.

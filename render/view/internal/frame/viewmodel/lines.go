@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chronicle"
 )
 
 // This file chooses the lines of a chronicle that a frame shows, and makes messages of those that tell of one.

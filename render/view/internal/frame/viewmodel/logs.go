@@ -5,10 +5,11 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/fault"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chronicle"
 )
 
 // This file reads the states of the nodes and links from the chronicle of a cluster's logs. The sentences of a story are
@@ -61,7 +62,7 @@ func (l *Logs) Ref(n trace.NodeID) chronicle.NodeRef { return l.refs[n] }
 // Sort puts nodes in the order of the chronicle, which is that of their names. Those that it lacks come last.
 func (l *Logs) Sort(nodes []trace.NodeID) {
 	place := func(n trace.NodeID) chronicle.NodeRef { return cmp.Or(l.refs[n], chronicle.NodeRef(len(l.ids))) }
-	slices.SortStableFunc(nodes, func(a, b trace.NodeID) int { return cmp.Compare(place(a), place(b)) })
+	sorting.SortStableFunc(nodes, func(a, b trace.NodeID) int { return cmp.Compare(place(a), place(b)) })
 }
 
 // Moment returns the chronicle at the time shown. Call it only if Logs is set.

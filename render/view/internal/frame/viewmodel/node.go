@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/internal/chronicle"
 	"tabletop/render/view/internal/frame/cassandra"
 )
 

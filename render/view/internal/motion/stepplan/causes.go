@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
@@ -50,7 +51,7 @@ func (p *planner) findCauses(changes [][]trace.EventID) {
 			p.addHeartbeatsBefore(s)
 		}
 	}
-	slices.Sort(alike)
+	sorting.Sort(alike)
 	for _, goals := range append(changes, alike, p.unread()) {
 		for distance, id := range goals {
 			// What a node simply reads has no further causes that would make the step long.

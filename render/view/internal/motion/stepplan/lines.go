@@ -3,8 +3,9 @@ package stepplan
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/render/view/internal/frame/viewmodel"
 )
 
@@ -80,7 +81,7 @@ func (s *lineScheduler) withContext() []int {
 			all = append(all, i)
 		}
 	}
-	slices.Sort(all)
+	sorting.Sort(all)
 	return all
 }
 
@@ -115,7 +116,7 @@ func (s *lineScheduler) changeTimes() (all []trace.Time) {
 		}
 	}
 	all = slices.DeleteFunc(all, func(at trace.Time) bool { return !s.isInStep(at) })
-	slices.Sort(all)
+	sorting.Sort(all)
 	return latest(slices.Compact(all), most)
 }
 

@@ -3,6 +3,7 @@ package stepplan
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
@@ -57,7 +58,7 @@ func (p *planner) placements() (all []transition.Motion) {
 		return nil
 	}
 	byNumber := func(a, b *query.TabletHistory) int { return a.Number - b.Number }
-	for _, tablet := range slices.SortedFunc(slices.Values(p.State.AllTablets().All), byNumber) {
+	for _, tablet := range sorting.SortedFunc(slices.Values(p.State.AllTablets().All), byNumber) {
 		listed := replica(0, tablet)
 		if after.Where(listed).Empty() {
 			continue

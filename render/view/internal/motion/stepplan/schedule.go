@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/view/internal/motion/transition"
@@ -60,7 +61,7 @@ func (p *planner) schedule(distance int) Plan {
 	for _, x := range effects {
 		tasks = append(tasks, task{event: x.first, do: func() { s.change(x) }})
 	}
-	slices.SortStableFunc(tasks, func(a, b task) int { return cmp.Compare(a.event, b.event) })
+	sorting.SortStableFunc(tasks, func(a, b task) int { return cmp.Compare(a.event, b.event) })
 
 	s.open()
 	for _, t := range tasks {

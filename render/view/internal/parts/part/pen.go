@@ -3,7 +3,7 @@ package part
 import (
 	"slices"
 
-	"tabletop/internal/colors"
+	"tabletop/assets/colors"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/parts/legend"
 	"tabletop/render/view/internal/parts/paint"

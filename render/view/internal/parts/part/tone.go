@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/colors"
 	"tabletop/engine/trace/vocab"
-	"tabletop/internal/colors"
 	"tabletop/render/draw"
 )
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/parts/paint"
 	"tabletop/render/view/internal/parts/part"

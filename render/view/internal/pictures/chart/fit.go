@@ -4,8 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 )
 
 // This file makes the lanes fit a chart that has room for only a few.
@@ -24,7 +25,7 @@ func fit(lanes []chronicle.Lane, room int, length trace.Time) []chronicle.Lane {
 		harms = append(harms, slices.DeleteFunc(slices.Clone(lane.Bars), func(b chronicle.Bar) bool { return !isHarm(b) })...)
 	}
 	worth := func(a, b chronicle.Lane) int { return slices.Compare(worthOf(b, harms), worthOf(a, harms)) }
-	ranked := slices.SortedStableFunc(slices.Values(lanes), worth)
+	ranked := sorting.SortedStableFunc(slices.Values(lanes), worth)
 	gravest := slices.IndexFunc(ranked, func(l chronicle.Lane) bool { return l.Node == 0 })
 	if gravest > 0 {
 		ranked = slices.Concat(ranked[gravest:gravest+1], ranked[:gravest], ranked[gravest+1:])
@@ -116,7 +117,7 @@ func shared(lanes []chronicle.Lane) chronicle.Lane {
 			edges = append(edges, b.From, b.To)
 		}
 	}
-	edges = slices.Compact(slices.Sorted(slices.Values(edges)))
+	edges = slices.Compact(sorting.Sorted(slices.Values(edges)))
 	for i := 1; i < len(edges); i++ {
 		if piece := barOfAll(lanes, edges[i-1]); piece.Label != "" {
 			piece.Span = chronicle.Span{From: edges[i-1], To: edges[i]}

@@ -5,8 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 )
 
 // Fold makes the lanes of a chronicle few enough to stand below a picture. All leaders share the cluster's lane, and all
@@ -21,7 +22,7 @@ func Fold(c *chronicle.Chronicle) []chronicle.Lane {
 		leaders, nodes = append(leaders, leads...), append(nodes, faults)
 	}
 	// A stale leader's bar must not hide that of its successor, and no leader's bar may hide the harm.
-	slices.SortStableFunc(leaders, func(a, b chronicle.Bar) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortStableFunc(leaders, func(a, b chronicle.Bar) int { return cmp.Compare(a.From, b.From) })
 	if len(tablets.Bars) == 0 || len(cluster.Bars) > 0 {
 		cluster.Bars = append(leaders, cluster.Bars...)
 	}

@@ -5,10 +5,10 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/prose"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/internal/text/prose"
 	"tabletop/render/view/internal/frame/viewmodel"
 	"tabletop/render/view/internal/text/eventtext"
 )

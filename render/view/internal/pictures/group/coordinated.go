@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/coordination"
 	"tabletop/render/view/internal/frame/viewmodel"
@@ -31,7 +32,7 @@ func (g *painter) workloadWords(c *viewmodel.Client) string {
 		return eventtext.KeepsWorking
 	}
 	var names []string
-	for _, id := range slices.Sorted(slices.Values(request.Avoided)) {
+	for _, id := range sorting.Sorted(slices.Values(request.Avoided)) {
 		names = append(names, eventtext.Name(g.Frame.Trace(), id))
 	}
 	return "avoids " + strings.Join(names, ", ")

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
@@ -93,6 +94,6 @@ func (g *painter) clockwise(members []trace.NodeID) (places []draw.Point) {
 		places, middle = append(places, at), middle.Add(at.X/share, at.Y/share)
 	}
 	angle := func(at draw.Point) float64 { return math.Atan2(float64(at.Y-middle.Y), float64(at.X-middle.X)) }
-	slices.SortFunc(places, func(a, b draw.Point) int { return cmp.Compare(angle(a), angle(b)) })
+	sorting.SortFunc(places, func(a, b draw.Point) int { return cmp.Compare(angle(a), angle(b)) })
 	return places
 }

@@ -11,8 +11,8 @@
 //  1. InMaintenance in matrix/belief.go reads the value from the trace. For a master, that belongs in package content.
 //     It runs for every frame, so ask the state or the index History, and never scan the events.
 //  2. annotateServers in annotation.go paints it, unless a drill hides the nodes' state.
-//  3. beliefsText in matrix/belief.go says the same to screen readers. For a master, that belongs in package
-//     frametext.
+//  3. beliefsText in matrix/belief.go says the same to screen readers. For a master, that belongs in
+//     pictures/sentences_node.go.
 //  4. A row in picturetest/live_test.go checks that the label comes and goes.
 //
 // Draw with the parts of package part. A new symbol belongs there, and also needs an entry in package legend. The file

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
@@ -202,7 +203,7 @@ func (k *painter) linesOf(m *viewmodel.Message) ([]part.Value, bool) {
 	t := k.Frame.Trace()
 	said := vocab.ContentOf(t, m.Send)
 	byHue := func(a, b vocab.TabletInfo) int { return k.markOf(a).Hue - k.markOf(b).Hue }
-	tablets := slices.SortedFunc(slices.Values(said.Tablets), byHue)
+	tablets := sorting.SortedFunc(slices.Values(said.Tablets), byHue)
 	if m.Form == viewmodel.Report {
 		return []part.Value{k.report(m, tablets)}, true
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 )
 
@@ -32,7 +33,7 @@ func NewAxis(end trace.Time, stops []trace.Time) Axis {
 			borders = append(borders, float64(s))
 		}
 	}
-	slices.Sort(borders)
+	sorting.Sort(borders)
 	a := Axis{times: slices.Compact(borders), x: []float64{0}}
 	n := len(a.times) - 1
 	sum := 0.0

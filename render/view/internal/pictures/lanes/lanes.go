@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
@@ -96,7 +97,7 @@ func NewLanes(t *trace.Trace, group trace.GroupID, stops []trace.Time) *Lanes {
 	for i := range t.Events {
 		b.read(trace.EventID(i))
 	}
-	slices.Sort(l.stale)
+	sorting.Sort(l.stale)
 	l.stale = slices.Compact(l.stale)
 	for i, row := range l.place {
 		if row >= 0 && l.rows[row].node != 0 {

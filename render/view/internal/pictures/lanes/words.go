@@ -2,9 +2,9 @@ package lanes
 
 import (
 	"maps"
-	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
@@ -224,7 +224,7 @@ const mostWords = 100
 // wrong returns the operations of a client whose answers contradict earlier ones.
 func (f *laneFrame) wrong(row int) []operation {
 	var found []operation
-	for _, end := range slices.Sorted(maps.Keys(f.model.Illegal)) { // in order: equal arguments give equal lists
+	for _, end := range sorting.Sorted(maps.Keys(f.model.Illegal)) { // in order: equal arguments give equal lists
 		e := &f.trace.Events[end]
 		if e.Cause >= 0 && f.rowOf(e.Cause) == row {
 			found = append(found, operation{f.trace.Events[e.Cause].At, e.At, e.Cause, end})

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/parts/paint"
 	"tabletop/render/view/internal/parts/part"
@@ -81,7 +82,7 @@ var offsets = func() (all []offset) {
 			all = append(all, offset{draw.Point{X: x, Y: y}, paint.Distance(draw.Point{}, draw.Point{X: x, Y: y})})
 		}
 	}
-	slices.SortStableFunc(all, func(a, b offset) int { return int(1000 * (a.distance - b.distance)) })
+	sorting.SortStableFunc(all, func(a, b offset) int { return int(1000 * (a.distance - b.distance)) })
 	return all[1:] // The first offset is zero, and would cover the point itself.
 }()
 

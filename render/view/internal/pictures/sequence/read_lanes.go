@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/view/internal/parts/paint"
@@ -137,7 +138,7 @@ func (r *reader) orderLanes(others []content) []lane {
 		all = append(all, c.usedLanes()...)
 		arrows = append(arrows, c.arrows...)
 	}
-	slices.SortFunc(all, func(a, b lane) int {
+	sorting.SortFunc(all, func(a, b lane) int {
 		return cmp.Or(r.placeOf(a, arrows)-r.placeOf(b, arrows), cmp.Compare(a.node, b.node))
 	})
 	return slices.Compact(all)

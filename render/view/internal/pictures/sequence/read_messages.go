@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 )
@@ -60,7 +61,7 @@ func (r *reader) readMessages() {
 		r.addOtherChecks(request)
 		r.addReply(request)
 	}
-	slices.SortStableFunc(r.arrows, func(a, b arrow) int { return int(a.role) - int(b.role) })
+	sorting.SortStableFunc(r.arrows, func(a, b arrow) int { return int(a.role) - int(b.role) })
 }
 
 // isTooBrief reports whether two events are so close on the axis that drawing both messages would only add clutter.

@@ -3,10 +3,10 @@ package sequence
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 )
 
@@ -75,7 +75,7 @@ func (d *Diagram) happenings() (sentences []string) {
 		all = append(all, happening{at: o.at, event: o.Event, text: when(o.at) + ", the outcome: " + o.Text})
 	}
 	byTime := func(a, b happening) int { return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.event, b.event)) }
-	slices.SortStableFunc(all, byTime)
+	sorting.SortStableFunc(all, byTime)
 	for _, h := range all {
 		sentences = append(sentences, sentence(h.text))
 	}

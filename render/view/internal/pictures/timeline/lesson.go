@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/service"
@@ -34,7 +35,7 @@ func (t *Timeline) ShowWhole(tr *trace.Trace, now service.Instant, wrong map[tra
 		}
 		t.rows = slices.DeleteFunc(t.rows, func(r row) bool { return !r.Routine && (!isCloseUp || len(r.requests) == 0) })
 		t.run.SetUpUntil = now.At
-		slices.SortStableFunc(t.rows, func(a, b row) int { return cmp.Compare(a.Client, b.Client) })
+		sorting.SortStableFunc(t.rows, func(a, b row) int { return cmp.Compare(a.Client, b.Client) })
 		t.sortRows()
 	}
 	for _, id := range tr.Commands() {
@@ -43,7 +44,7 @@ func (t *Timeline) ShowWhole(tr *trace.Trace, now service.Instant, wrong map[tra
 			t.run.Actions = append(t.run.Actions, Action{At: tr.TimeOf(id), Verb: words[0], Args: words[1:]})
 		}
 	}
-	slices.SortStableFunc(t.run.Actions, func(a, b Action) int { return cmp.Compare(a.At, b.At) })
+	sorting.SortStableFunc(t.run.Actions, func(a, b Action) int { return cmp.Compare(a.At, b.At) })
 }
 
 // showUpTo loads the run up to the instant now, with a row for each kind of request that wanted accepts. It also adds

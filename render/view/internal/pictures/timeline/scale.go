@@ -3,6 +3,7 @@ package timeline
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/render/view/internal/pictures/lanes"
 )
@@ -50,7 +51,7 @@ func (t *Timeline) changes() []trace.Time {
 			times = append(times, request.Call)
 		}
 	}
-	slices.Sort(times)
+	sorting.Sort(times)
 	return times
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/service"
 )
@@ -110,6 +111,6 @@ func (t *Timeline) wronglyAnswered(requests []service.Request) (wrong []service.
 			wrong = append(wrong, requests[i])
 		}
 	}
-	slices.SortFunc(wrong, func(a, b service.Request) int { return byInvoke(a, b.Invoke) })
+	sorting.SortFunc(wrong, func(a, b service.Request) int { return byInvoke(a, b.Invoke) })
 	return wrong
 }

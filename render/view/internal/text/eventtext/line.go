@@ -1,9 +1,9 @@
 package eventtext
 
 import (
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/vocab"
-	"tabletop/internal/chronicle"
 	"tabletop/render/view/internal/frame/viewmodel"
 )
 

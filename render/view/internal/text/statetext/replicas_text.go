@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
@@ -158,7 +159,7 @@ func (d *diagram) mapText(m query.ReplicaMap) []string {
 		}
 		return q.Tablet
 	}
-	squares := slices.SortedStableFunc(slices.Values(m.Squares), func(a, b query.Square) int { return rank(a) - rank(b) })
+	squares := sorting.SortedStableFunc(slices.Values(m.Squares), func(a, b query.Square) int { return rank(a) - rank(b) })
 	for i, q := range squares {
 		lines = append(lines, "")
 		if i < mostLines {

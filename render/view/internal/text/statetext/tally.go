@@ -3,8 +3,8 @@ package statetext
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 )
@@ -24,7 +24,7 @@ func (d *diagram) tallies(g trace.GroupID) (all []query.Tally) {
 		}
 	}
 	decided := map[bool]int{true: 1}
-	slices.SortStableFunc(all, func(a, b query.Tally) int {
+	sorting.SortStableFunc(all, func(a, b query.Tally) int {
 		return cmp.Or(decided[a.Reached()]-decided[b.Reached()], cmp.Compare(b.Term, a.Term))
 	})
 	return all

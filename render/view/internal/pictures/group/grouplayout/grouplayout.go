@@ -5,6 +5,7 @@ package grouplayout
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/frame/route"
@@ -194,7 +195,7 @@ func (p *Plan) capacity() int { return 2 * int(p.compactArea().Dy()/compactPitch
 // modifies members.
 func Keep(members []trace.NodeID, count int, rank func(trace.NodeID) int) (kept []trace.NodeID, leftOut int) {
 	ranked := slices.Clone(members)
-	slices.SortStableFunc(ranked, func(a, b trace.NodeID) int { return rank(a) - rank(b) })
+	sorting.SortStableFunc(ranked, func(a, b trace.NodeID) int { return rank(a) - rank(b) })
 	leftOut = max(0, len(ranked)-count)
 	ranked = ranked[:len(ranked)-leftOut]
 	return slices.DeleteFunc(members, func(n trace.NodeID) bool { return !slices.Contains(ranked, n) }), leftOut

@@ -3,8 +3,8 @@ package grouplayout
 import (
 	"cmp"
 	"math"
-	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/parts/part"
 )
@@ -128,7 +128,7 @@ func (p *Plan) narrowRing() {
 	p.Radii.X = (p.Size.X/2 - wide - radius - 16) / max(reach, 0.8)
 	p.Spots = make([]Spot, n)
 	for side, members := range sides {
-		slices.SortFunc(members, func(a, b int) int { return cmp.Compare(p.OnRing(float32(a)).Y, p.OnRing(float32(b)).Y) })
+		sorting.SortFunc(members, func(a, b int) int { return cmp.Compare(p.OnRing(float32(a)).Y, p.OnRing(float32(b)).Y) })
 		left, align, pitch := p.Size.X-6-wide, draw.Left, (bottom-top-state)/float32(max(1, len(members)-1))
 		if side == 1 {
 			left, align = 6, draw.Right

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/frame/route"
@@ -48,7 +49,7 @@ func (p *Plan) Paths() *route.Router {
 			r.Blocks = append(r.Blocks, s.Status)
 		}
 	}
-	slices.SortStableFunc(r.Ends, func(a, b route.End) int { return cmp.Compare(b.Box.Min.Y, a.Box.Min.Y) })
+	sorting.SortStableFunc(r.Ends, func(a, b route.End) int { return cmp.Compare(b.Box.Min.Y, a.Box.Min.Y) })
 	for _, s := range members {
 		end := route.End{Node: s.Node, Box: s.Box, Inner: s.side, Also: s.also}
 		if s.Radius != 0 {

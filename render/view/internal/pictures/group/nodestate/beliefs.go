@@ -3,6 +3,7 @@ package nodestate
 import (
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
@@ -81,7 +82,7 @@ func (p *Painter) drawBeliefs() {
 			return headings[b.Topic] == "" || b.AboutNodes() && (p.Focus.Inbox || unremarkable)
 		})
 		// Reverse the order of the topics, so that the tables are kept if not all lines fit.
-		slices.SortStableFunc(beliefs, func(a, b query.Belief) int { return int(b.Topic) - int(a.Topic) })
+		sorting.SortStableFunc(beliefs, func(a, b query.Belief) int { return int(b.Topic) - int(a.Topic) })
 		var lines []chipLine
 		for _, b := range beliefs {
 			l := chipLine{heading: headings[b.Topic], chips: depict.Belief(b), whole: shelf(s.Node, trace.Memory)}

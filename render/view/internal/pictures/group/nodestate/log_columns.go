@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/parts/paint"
@@ -157,7 +158,7 @@ func (p *Painter) ranges(first, last uint64, logs []query.Log, width float32) (a
 	for _, log := range logs {
 		ends = append(ends, min(log.Last, last), min(log.Compacted, last))
 	}
-	slices.Sort(ends)
+	sorting.Sort(ends)
 	var used float32
 	for _, end := range ends {
 		if end < first {

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
@@ -182,7 +183,7 @@ func (p *Painter) drawHeld(n trace.NodeID, area draw.Rect, values []heldValue, z
 	// Not all values fit, so keep the most recently changed ones.
 	if len(boxes) < len(values) {
 		values = slices.Clone(values)
-		slices.SortStableFunc(values, func(a, b heldValue) int { return int(b.Source - a.Source) })
+		sorting.SortStableFunc(values, func(a, b heldValue) int { return int(b.Source - a.Source) })
 		area.Max.X -= counter
 		boxes = tiles(area, values, z)
 		p.writeRight(line, part.Label(part.Quiet), "+"+strconv.Itoa(len(values)-len(boxes)))

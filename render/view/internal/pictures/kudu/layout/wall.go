@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/frame/route"
@@ -79,7 +80,7 @@ func spansOf(nodes []trace.NodeID, indexOf func(trace.NodeID) int) (spans []span
 	for _, n := range nodes {
 		places = append(places, indexOf(n))
 	}
-	slices.Sort(places)
+	sorting.Sort(places)
 	for _, i := range places {
 		switch last := len(spans) - 1; {
 		case i < 0:

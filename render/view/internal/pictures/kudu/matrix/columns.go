@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace/query"
 	"tabletop/render/view/internal/parts/paint"
 )
@@ -136,9 +137,9 @@ func (m *Matrix) split(tables []table, key func([]byte, tablet) []byte) bool {
 			}
 		}
 		if key == nil {
-			slices.SortStableFunc(span.columns, byHistory)
+			sorting.SortStableFunc(span.columns, byHistory)
 		} else {
-			slices.SortStableFunc(span.columns, bySize)
+			sorting.SortStableFunc(span.columns, bySize)
 		}
 		m.tables = append(m.tables, span)
 	}
@@ -219,7 +220,7 @@ func (t table) columnsByHealth() (n int) {
 // least two columns.
 func foldTables(tables []table, room, gap float32) []table {
 	tables = slices.Clone(tables)
-	slices.SortStableFunc(tables, func(a, b table) int {
+	sorting.SortStableFunc(tables, func(a, b table) int {
 		return cmp.Or(
 			cmp.Compare(b.counts.Unavailable, a.counts.Unavailable),
 			cmp.Compare(b.counts.UnderReplicated, a.counts.UnderReplicated),

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
@@ -72,7 +73,7 @@ func unappliedKeys(state query.State, server trace.NodeID, group trace.GroupID) 
 			keys = append(keys, keysOfEntry(state, group, e)...)
 		}
 	}
-	slices.Sort(keys)
+	sorting.Sort(keys)
 	return slices.DeleteFunc(slices.Compact(keys), func(key int64) bool { return slices.Contains(applied, key) })
 }
 

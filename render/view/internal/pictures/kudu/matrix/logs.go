@@ -5,9 +5,10 @@ import (
 	"fmt"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chronicle"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/frame/content"
 	"tabletop/render/view/internal/parts/paint"
@@ -57,7 +58,7 @@ func Choose(state query.State, cast content.Cast, cluster int) *Chosen {
 			}
 		}
 	}
-	slices.SortStableFunc(c.tablets, func(a, b *query.TabletHistory) int { return cmp.Compare(healths[b], healths[a]) })
+	sorting.SortStableFunc(c.tablets, func(a, b *query.TabletHistory) int { return cmp.Compare(healths[b], healths[a]) })
 	c.tables = len(tables)
 	return c
 }
@@ -115,7 +116,7 @@ func (m *Matrix) arrangeChosenColumns(in Instant) {
 	if m.leftOut = len(c.tablets) - len(kept); len(kept) == 0 {
 		m.countReplicas(in)
 	}
-	slices.SortStableFunc(kept, func(a, b *query.TabletHistory) int {
+	sorting.SortStableFunc(kept, func(a, b *query.TabletHistory) int {
 		return cmp.Or(cmp.Compare(a.Table, b.Table), m.hues.ofLogs[a].Number-m.hues.ofLogs[b].Number)
 	})
 	m.pitch = min(mostLoggedPitch, room/float32(max(1, len(kept))))

@@ -8,6 +8,7 @@ import (
 	"math"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
@@ -206,7 +207,7 @@ func (m *Matrix) tabletsAt(in Instant) (tables []table) {
 		}
 	}
 	// Sort the tables by creation, so that in a simulation a new table moves no column.
-	slices.SortStableFunc(tables, func(a, b table) int { return m.hues.first[a.name] - m.hues.first[b.name] })
+	sorting.SortStableFunc(tables, func(a, b table) int { return m.hues.first[a.name] - m.hues.first[b.name] })
 	return tables
 }
 
@@ -298,9 +299,9 @@ func chooseServers(in Instant, tables []table, room int) (servers []trace.NodeID
 		isDown := known && process != trace.Running
 		return lost[n] == 0 && !isHostThatFits && !isDown
 	})
-	slices.SortStableFunc(chosen, func(a, b trace.NodeID) int { return cmp.Compare(lost[b], lost[a]) })
+	sorting.SortStableFunc(chosen, func(a, b trace.NodeID) int { return cmp.Compare(lost[b], lost[a]) })
 	chosen = chosen[:min(len(chosen), room-1)]
-	slices.Sort(chosen)
+	sorting.Sort(chosen)
 	return chosen, len(servers) - len(chosen)
 }
 

@@ -3,8 +3,8 @@ package clientcard
 import (
 	"slices"
 
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chronicle"
 	"tabletop/render/view/internal/frame/viewmodel"
 	"tabletop/render/view/internal/parts/part"
 	"tabletop/render/view/internal/text/eventtext"

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"tabletop/internal/chronicle"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/render/view/internal/frame/viewmodel"
 	"tabletop/render/view/internal/parts/part"
 	"tabletop/render/view/internal/text/eventtext"

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/chronicle"
 	"tabletop/engine/trace/query"
-	"tabletop/internal/chronicle"
 	"tabletop/render/view/internal/frame/viewmodel"
 	"tabletop/render/view/internal/parts/part"
 	"tabletop/render/view/internal/text/machinetext"

@@ -4,8 +4,8 @@ package subject
 
 import (
 	"cmp"
-	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/parts/paint"
 	"tabletop/render/view/internal/parts/part"
@@ -64,7 +64,7 @@ func beside(p *part.Pen, at, within draw.Rect, size draw.Point) draw.Rect {
 		rows = append(rows, y)
 	}
 	apart := func(y float32) float32 { return max(0, at.Min.Y-y-size.Y, y-at.Max.Y) }
-	slices.SortStableFunc(rows, func(a, b float32) int { return cmp.Compare(apart(a), apart(b)) })
+	sorting.SortStableFunc(rows, func(a, b float32) int { return cmp.Compare(apart(a), apart(b)) })
 	for _, y := range rows {
 		// The rows are sorted by distance, so no later row can be better.
 		if apart(y) >= least {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/view/internal/frame/route"
@@ -27,7 +28,7 @@ func (t *Painter) numbers(trips []*route.Trip) map[*route.Trip]int {
 		}
 		return trip.Send
 	}
-	slices.SortStableFunc(groups, func(a, b []*route.Trip) int { return cmp.Compare(handled(a[0]), handled(b[0])) })
+	sorting.SortStableFunc(groups, func(a, b []*route.Trip) int { return cmp.Compare(handled(a[0]), handled(b[0])) })
 	numbers := map[*route.Trip]int{}
 	for i, group := range groups {
 		for _, trip := range group {

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/assets/sorting"
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/frame/route"
@@ -81,7 +82,7 @@ func (t *Painter) DrawMessages() {
 			labelled = append(labelled, trip)
 		}
 	}
-	slices.SortStableFunc(labelled, func(a, b *route.Trip) int {
+	sorting.SortStableFunc(labelled, func(a, b *route.Trip) int {
 		return cmp.Or(
 			t.layerOf(a.Message)-t.layerOf(b.Message),
 			rank(a.Message, f.Selected)-rank(b.Message, f.Selected),
