@@ -84,7 +84,7 @@ func TestStatesAgreeWithTheEndAndTheIncidents(t *testing.T) {
 			outages += len(s.Outages)
 		}
 	}
-	require.Greater(t, outages, testsize.Choose(5, 200))
+	require.Greater(t, outages, testsize.Choose(t, 5, 200))
 
 	r := recordedInput(t, "random-faults/8123-all").report(t)
 	r.AtEnd = slices.Clone(r.AtEnd)

@@ -53,12 +53,12 @@ func parts(all []captured, whole *replay.Import) map[string][]captured {
 func TestAuditOfAllInputs(t *testing.T) {
 	t.Parallel()
 	inputs := sweptInputs(t)
-	require.Greater(t, len(inputs), testsize.Choose(50, 250))
+	require.Greater(t, len(inputs), testsize.Choose(t, 50, 250))
 	var mu sync.Mutex
 	compared := map[string]int{}
 	// A cleanup function runs after all parallel subtests have finished.
 	t.Cleanup(func() {
-		least := testsize.Choose(0, 5) // In the short run's few inputs, some rules have nothing to compare.
+		least := testsize.Choose(t, 0, 5) // In the short run's few inputs, some rules have nothing to compare.
 		for _, rule := range auditRules {
 			assert.GreaterOrEqual(t, compared[rule], least, "comparisons of the rule %q", rule)
 		}

@@ -146,7 +146,7 @@ func TestAnExcerptInventsNothing(t *testing.T) {
 	} {
 		logs := recordedInput(t, "captures/"+path).logs()
 		whole := read(t, logs, options()).Report
-		for seed := range testsize.Seeds[uint64](4, 240) {
+		for seed := range testsize.Seeds[uint64](4) {
 			part, how := excerpt(logs, rand.New(rand.NewPCG(seed, 1)))
 			m, _ := readPart(t, part)
 			for _, f := range m.Report.Findings {

@@ -30,7 +30,7 @@ func TestCopiesInRotatedLogs(t *testing.T) {
 		return all
 	}
 	for _, names := range [][2]string{{"debug.log", "system.log"}, {"b.log", "a.log"}} {
-		for pieces := 1; pieces <= testsize.Choose(2, 6); pieces++ {
+		for pieces := 1; pieces <= testsize.Choose(t, 2, 6); pieces++ {
 			var all []captured
 			for _, node := range slices.Sorted(maps.Keys(logs)) {
 				var some strings.Builder

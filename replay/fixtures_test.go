@@ -163,10 +163,10 @@ func (s sweptInput) input(t *testing.T) *input { return s.load(t, s.name) }
 
 // sweptInputs returns the recordings, and the cases that have logs of their own.
 func sweptInputs(t *testing.T) (all []sweptInput) {
-	for _, name := range testsize.Choose(alwaysVaried[:1], sweptRecordings(t)) {
+	for _, name := range testsize.Choose(t, alwaysVaried[:1], sweptRecordings(t)) {
 		all = append(all, sweptInput{name, recordedInput})
 	}
-	for _, name := range testsize.Sample(capturetest.CasesWithLogs(t), 60) {
+	for _, name := range testsize.Sample(t, capturetest.CasesWithLogs(t), 60) {
 		all = append(all, sweptInput{name, caseInput})
 	}
 	return all

@@ -184,7 +184,7 @@ func TestAllLinesGiveTheSameAccountHoweverTheyAreHandedIn(t *testing.T) {
 	testsize.NeedsFull(t)
 	eachRecording(t, func(t *testing.T, files []captured, whole report.Report) {
 		logs, others := split(files, whole)
-		for seed := range testsize.Seeds[uint64](1, 3) {
+		for seed := range testsize.Seeds[uint64](1) {
 			for how, changed := range repacked(logs, rand.New(rand.NewPCG(seed, 92))) {
 				m := read(t, append(changed, others...), options())
 				// Joining the logs loses the folder that identified a server, so the report may say less.
@@ -277,7 +277,7 @@ func contradictions(t *testing.T, part, whole report.Report) []string {
 func TestSomeLinesSayNothingThatAllLinesContradict(t *testing.T) {
 	eachRecording(t, func(t *testing.T, files []captured, whole report.Report) {
 		logs, others := split(files, whole)
-		for seed := range testsize.Seeds[uint64](1, 4) {
+		for seed := range testsize.Seeds[uint64](1) {
 			for how, changed := range thinned(t, logs, whole, rand.New(rand.NewPCG(seed, uint64(whole.Events)))) {
 				m, hasNodes := readPart(t, append(changed, others...))
 				if hasNodes {
@@ -316,7 +316,7 @@ func startedAtAnyLine(logs []captured, random *rand.Rand) []captured {
 func TestLogsThatStartAtAnyLineDenyNothingAndContradictNothing(t *testing.T) {
 	eachRecording(t, func(t *testing.T, files []captured, whole report.Report) {
 		logs, others := split(files, whole)
-		for seed := range testsize.Seeds[uint64](2, 4) {
+		for seed := range testsize.Seeds[uint64](2) {
 			late := startedAtAnyLine(logs, rand.New(rand.NewPCG(seed, uint64(whole.Events))))
 			m, hasNodes := readPart(t, append(late, others...))
 			if !hasNodes {

@@ -78,7 +78,7 @@ func zapAt(level string, at int64, message string, fields ...string) string {
 func oneFile(text string) []captured { return []captured{{name: "all.log", data: []byte(text)}} }
 
 // seeds returns how many seeds a property is tried with.
-func seeds(usual int) uint64 { return testsize.Seeds(uint64(usual), uint64(20*usual)) }
+func seeds(usual int) uint64 { return testsize.Seeds(uint64(usual)) }
 
 func summaryOf(r report.Report) string { return strings.Join(r.Summary, "\n") }
 

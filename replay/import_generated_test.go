@@ -38,7 +38,7 @@ func wrong() [glogtext.Masters]glogtext.Clock {
 // What was planted in generated logs is found: who was elected when, and by how much the clocks were wrong, with a bound
 // that is true. Regions of any size and any number of workers find the same.
 func TestPlantedElectionsAndClocksAreFound(t *testing.T) {
-	for seed := range testsize.Choose[uint64](1, 4) {
+	for seed := range testsize.Choose[uint64](t, 1, 4) {
 		o := glogtext.Options{Seed: seed, Bytes: 2 << 20, Elections: 20, Files: 3, Clocks: wrong()}
 		c, files := generated(t, o)
 		m, err := replay.Read(files, options())

@@ -37,6 +37,9 @@ func TestFilesThatStateTooMuchAreRefused(t *testing.T) {
 		"Jepsen's history": func() []source.File { return []source.File{fileOfLines("history.edn", jepsen, most+2)} },
 	} {
 		t.Run(name, func(t *testing.T) {
+			if !strings.HasPrefix(name, "logs") {
+				testsize.NeedsRelease(t)
+			}
 			options := formats.All()
 			options.Workers = 2
 			m, err := replay.Read(files(), options)

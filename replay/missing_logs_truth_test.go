@@ -142,6 +142,9 @@ func TestFewerLogsGiveTheSameCauseOrNone(t *testing.T) {
 	for _, name := range sweptRecordings(t) {
 		t.Run(name, func(t *testing.T) {
 			testsize.NeedsFullExcept(t, "scenes/recorded/kudu-3266-recorded", "trials/judged/followers-frozen")
+			if !testsize.IsShort(t) && !testsize.Takes(name, 4) {
+				t.Skip("left to the release's check")
+			}
 			t.Parallel()
 			files, whole := recordedInput(t, name).files, recordedInput(t, name).report(t)
 			judge := func(t *testing.T, view []captured) report.Report {

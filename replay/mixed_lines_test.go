@@ -32,7 +32,7 @@ func TestLinesInAnyOrderAndAtAnyNodeAreRead(t *testing.T) {
 	for _, folder := range []string{"kudu/testdata", "etcd/testdata/plays", "cassandra/testdata/logs"} {
 		inputs = append(inputs, sweptInput{"replay/" + folder, recordedInput})
 	}
-	seeds := testsize.Seeds[uint64](3, 60)
+	seeds := testsize.Seeds[uint64](3)
 	tried, readable := 0, 0
 	for _, swept := range inputs {
 		if !isVaried(swept.name) {

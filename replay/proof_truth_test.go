@@ -338,7 +338,7 @@ func TestEndsAndBoundsHoldInWholeAndPartialViews(t *testing.T) {
 	var bounds atomic.Int64
 	t.Cleanup(func() {
 		t.Logf("checked %d bounds", bounds.Load())
-		if sweepsAll := !testsize.IsShort() && !strings.Contains(flag.Lookup("test.run").Value.String(), "/"); sweepsAll {
+		if sweepsAll := !testsize.IsShort(t) && !strings.Contains(flag.Lookup("test.run").Value.String(), "/"); sweepsAll {
 			assert.Greater(t, bounds.Load(), int64(20), "the pattern no longer matches the wording of bounds")
 		}
 	})
@@ -359,7 +359,7 @@ func TestEndsAndBoundsHoldInWholeAndPartialViews(t *testing.T) {
 				names[n.ID] = n.Name
 			}
 			bounds.Add(proofJudge{t: t, Report: whole.Report, truth: truth, names: names}.judge(true))
-			for seed := range seeds(6) {
+			for seed := range seeds(2) {
 				view, how := partialView(rand.New(rand.NewPCG(seed, uint64(len(lines)))), files, whole)
 				t.Run(fmt.Sprint(seed, " ", how), func(t *testing.T) {
 					part, err := replay.Read(sources(view), userOptions())

@@ -17,7 +17,7 @@ func TestARunAllocatesInProportionToItsEvents(t *testing.T) {
 		bytesPerEvent = 2 << 10
 		bytesForSetup = 512 << 10
 	)
-	for _, s := range testsize.Sample(Catalogue(), 4) {
+	for _, s := range testsize.Sample(t, Catalogue(), 4) {
 		if s.Kind == Recorded {
 			continue
 		}

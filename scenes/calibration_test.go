@@ -85,7 +85,7 @@ func TestCalibration(t *testing.T) {
 	testsize.NeedsFull(t)
 	t.Parallel()
 	s := find(t, "kudu-3266")
-	seeds := testsize.Seeds[uint64](150, 2000)
+	seeds := testsize.ForRelease[uint64](150, 2000)
 	var b strings.Builder
 	var tallies []Tally
 	for _, c := range clusters() {
@@ -129,7 +129,7 @@ func TestABurntTermBesideAKilledVoter(t *testing.T) {
 	require.NoError(t, err)
 	s, err := Parse("killed-leader.scene", source)
 	require.NoError(t, err)
-	seeds := testsize.Seeds[uint64](300, 2000)
+	seeds := testsize.ForRelease[uint64](300, 2000)
 	tally := hunt(t, s, Options{}, seeds)
 	burnt := distribute(tally.Measures.BurntFailovers)
 	t.Log(share(len(tally.Measures.BurntFailovers), tally.Runs), milliseconds(burnt))

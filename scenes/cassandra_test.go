@@ -19,7 +19,7 @@ import (
 func TestCalibrationOfTheEchoRace(t *testing.T) {
 	testsize.NeedsFull(t)
 	t.Parallel()
-	s, seeds, before := cassandraCase(t, "real-test"), seedsOf(300, 4000), 0
+	s, seeds, before := cassandraCase(t, "real-test"), testsize.ForRelease[uint64](300, 4000), 0
 	for _, c := range []struct {
 		machine, delay string
 		least, most    int // per cent
@@ -49,9 +49,9 @@ func TestTheFixesOfTheEchoRaceNeverFail(t *testing.T) {
 	for _, o := range []Options{{Variant: "retry"},
 		{Variant: "retry", Settings: set("echo", "natural", "machine", "loaded")},
 		{Variant: "wait", Settings: set("echo", "late")}, {Variant: "ahead", Settings: set("machine", "fresh-jvm")}} {
-		seeds := seedsOf(100, 2000)
+		seeds := testsize.ForRelease[uint64](100, 2000)
 		if o.Settings == nil {
-			seeds = seedsOf(100, 10_000)
+			seeds = testsize.ForRelease[uint64](100, 10_000)
 		}
 		tally := hunt(t, s, o, seeds)
 		assert.Equal(t, tally.Runs, tally.Clean, "%v", o)
@@ -99,9 +99,9 @@ func BenchmarkMeasureCassandra(b *testing.B) {
 // With gossip on, node1 may know of node4 while its ring does not have it yet.
 func TestPaxosV2IsSafeWhileGossipChangesTheRing(t *testing.T) {
 	s := cassandraCase(t, "real-test")
-	tally := hunt(t, s, Options{Settings: set("gossip", "on")}, seedsOf(50, 2000))
+	tally := hunt(t, s, Options{Settings: set("gossip", "on")}, testsize.Seeds[uint64](50))
 	assert.Zero(t, tally.Anomalies+tally.NotLinearizable)
-	twin := hunt(t, s, Options{Variant: "v1", Settings: set("gossip", "on")}, seedsOf(50, 2000))
+	twin := hunt(t, s, Options{Variant: "v1", Settings: set("gossip", "on")}, testsize.Seeds[uint64](50))
 	assert.Positive(t, twin.Anomalies, "under v1")
 }
 
@@ -164,7 +164,7 @@ func TestTheExceptionsOfARefusedProposalAndOfALostCommit(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			for seed := range seedsOf(10, 200) {
+			for seed := range testsize.Seeds[uint64](10) {
 				r := run(t, c.scene, Options{Variant: c.variant, Seed: seed + 1})
 				require.Equal(t, c.want, clientResults(r), "seed %d", seed+1)
 				require.True(t, r.AsDocumented, "seed %d", seed+1)
@@ -175,7 +175,7 @@ func TestTheExceptionsOfARefusedProposalAndOfALostCommit(t *testing.T) {
 
 // docs/models.md says that the model is safer here than Cassandra's source reads.
 func TestAPromiseDoesNotCountWhileTheRingIsChanging(t *testing.T) {
-	tally := hunt(t, cassandraCase(t, "v2-ring-window"), Options{}, seedsOf(100, 1000))
+	tally := hunt(t, cassandraCase(t, "v2-ring-window"), Options{}, testsize.Seeds[uint64](100))
 	assert.Zero(t, tally.Anomalies+tally.NotLinearizable)
 	requireRan(t, run(t, cassandraCase(t, "v2-ring-window"), Options{}).Trace)
 }
@@ -221,7 +221,7 @@ func TestWhatTheCassandraLessonsPredict(t *testing.T) {
 	for name, c := range claims {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			for seed := range seedsOf(10, 300) {
+			for seed := range testsize.Seeds[uint64](10) {
 				c.options.Seed = seed + 1
 				r := run(t, c.scene, c.options)
 				require.True(t, c.holds(r), "seed %d: %q", seed+1, clientResults(r))
@@ -230,7 +230,7 @@ func TestWhatTheCassandraLessonsPredict(t *testing.T) {
 	}
 	t.Run("without speculation v1 often times out", func(t *testing.T) {
 		t.Parallel()
-		tally := hunt(t, cassandraCase(t, "real-test"), Options{Variant: "v1", Settings: set("speculative-retry", "99p")}, seedsOf(50, 300))
+		tally := hunt(t, cassandraCase(t, "real-test"), Options{Variant: "v1", Settings: set("speculative-retry", "99p")}, testsize.Seeds[uint64](50))
 		assert.Greater(t, 2*tally.Timeouts, tally.Runs)
 	})
 }

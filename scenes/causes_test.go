@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/testkit/testsize"
 )
 
 // statedCause is what a lesson names as the cause of its failure.
@@ -107,7 +108,7 @@ func lessonWithScript(t *testing.T, c statedCause, script string) *Scene {
 func TestAStatedCauseAloneGivesTheFailureAndWithoutItThereIsNone(t *testing.T) {
 	for _, c := range statedCauses {
 		t.Run(c.lesson+": "+c.cause, func(t *testing.T) {
-			seeds := seedsOf(6, 100)
+			seeds := testsize.Seeds[uint64](6)
 			failures := func(script string, o Options) uint64 {
 				tally := hunt(t, lessonWithScript(t, c, script+"\ncount "+c.failure+" : fails"), o, seeds)
 				assert.Zero(t, tally.Refusing)
@@ -132,6 +133,7 @@ func TestAStatedCauseAloneGivesTheFailureAndWithoutItThereIsNone(t *testing.T) {
 
 // The lesson's own staging does not cause the failure either.
 func TestALessonsRunWithoutItsStatedCauseEndsWell(t *testing.T) {
+	testsize.NeedsFull(t)
 	for _, c := range statedCauses {
 		key, value, isSetting := strings.Cut(c.setting, "=")
 		if !isSetting {

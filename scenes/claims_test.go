@@ -11,15 +11,12 @@ import (
 	"tabletop/internal/testkit/testsize"
 )
 
-// seedsOf returns how many seeds a claim is tried with: few in an ordinary test, many in a long one.
-func seedsOf(few, many uint64) uint64 { return testsize.Seeds(few, many) }
-
 // What scenes/calibration.md says of the switches, beside the table of the recorded cluster.
 func TestWhatTheSwitchesDo(t *testing.T) {
 	testsize.NeedsFull(t)
 	t.Parallel()
 	s := find(t, "kudu-3266")
-	n := seedsOf(100, 2000)
+	n := testsize.ForRelease[uint64](100, 2000)
 	share := func(variant string, settings ...string) float64 {
 		tally := hunt(t, s, Options{Variant: variant, Settings: set(settings...)}, n)
 		require.Zero(t, tally.ExpectationsFailed, "%s %v", variant, settings)
@@ -46,10 +43,10 @@ func TestVouchedReadsAreNeverStale(t *testing.T) {
 		for _, more := range [][]string{nil, {"sockets", "reset"}, {"client", "connected"}, {"masters", "restarted"}} {
 			settings := set(append([]string{"machine", machine}, more...)...)
 			for _, variant := range []string{"read-index", "clock-lease"} {
-				require.Zero(t, hunt(t, s, Options{Variant: variant, Settings: settings}, seedsOf(40, 1500)).Anomalies, "%s %s %v", variant, machine, more)
+				require.Zero(t, hunt(t, s, Options{Variant: variant, Settings: settings}, testsize.Seeds[uint64](40)).Anomalies, "%s %s %v", variant, machine, more)
 			}
 			if unvouched == 0 {
-				unvouched = hunt(t, s, Options{Settings: settings}, seedsOf(40, 1500)).Anomalies
+				unvouched = hunt(t, s, Options{Settings: settings}, testsize.Seeds[uint64](40)).Anomalies
 			}
 		}
 		require.Positive(t, unvouched, "as many seeds catch local reads on the machine %s", machine)
@@ -60,7 +57,7 @@ func TestVouchedReadsAreNeverStale(t *testing.T) {
 func TestElectionsOfKudu(t *testing.T) {
 	testsize.NeedsFull(t)
 	t.Parallel()
-	tally := hunt(t, find(t, "kudu-3266"), Options{Settings: set("machine", "idle")}, seedsOf(300, 2000))
+	tally := hunt(t, find(t, "kudu-3266"), Options{Settings: set("machine", "idle")}, testsize.ForRelease[uint64](300, 2000))
 	require.Greater(t, float64(tally.Measures.LastWon), 0.95*float64(tally.Measures.Detected))
 	for _, d := range tally.Measures.BurntFailovers {
 		require.Greater(t, d, trace.Time(5_500_000))
@@ -76,7 +73,7 @@ func TestElectionsOfKudu(t *testing.T) {
 func TestOtherSeedsTellTheSameStory(t *testing.T) {
 	testsize.NeedsRelease(t)
 	t.Parallel()
-	n := seedsOf(10, 100)
+	n := testsize.Seeds[uint64](10)
 	for _, s := range simulations() {
 		for _, v := range s.Variants {
 			splitsByChance := s.ID == "raft-leader-election" && v.ID == s.DefaultVariant

@@ -14,7 +14,7 @@ import (
 // raft-leader-election says that random timeouts make split votes less likely. Kudu's own timeouts without pre-vote do not.
 func TestOnlyRandomizedTimeoutsMakeSplitVotesRare(t *testing.T) {
 	testsize.NeedsFull(t)
-	n := seedsOf(100, 3000)
+	n := testsize.ForRelease[uint64](100, 3000)
 	burnt := func(s *Scene, variant string) float64 {
 		m := hunt(t, s, Options{Variant: variant}, n).Measures
 		require.Len(t, append(m.Failovers, m.BurntFailovers...), int(n))
@@ -38,7 +38,7 @@ func TestAHuntCountsTheBurntTermsThatFindingsName(t *testing.T) {
 		settings []trace.Setting
 	}{{"default", nil}, {"etcd", set("rtt", "400ms")}} { // slow links make ties common
 		s, total := fromTestdata(t, "leader-crash"), 0
-		for seed := uint64(1); seed <= seedsOf(40, 300); seed++ {
+		for seed := uint64(1); seed <= testsize.Seeds[uint64](40); seed++ {
 			o := Options{Variant: c.variant, Seed: seed, Settings: c.settings}
 			r, named := run(t, s, o), 0
 			for _, f := range r.Findings {
@@ -58,7 +58,7 @@ func TestAHuntCountsTheBurntTermsThatFindingsName(t *testing.T) {
 // Until raft-replication crashes a node, nothing is lost or reordered, so every append fits.
 func TestAHealthyFollowerRefusesNoAppend(t *testing.T) {
 	s := continued(t, "raft-replication", "heal", "wait 1s")
-	for seed := uint64(1); seed <= seedsOf(40, 1000); seed++ {
+	for seed := uint64(1); seed <= testsize.Seeds[uint64](40); seed++ {
 		tr := run(t, s, Options{Seed: seed}).Trace
 		requireRan(t, tr)
 		for i, e := range tr.Events {

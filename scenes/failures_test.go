@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/testkit/testsize"
 	"tabletop/scenes/chapter"
 )
 
@@ -29,7 +30,7 @@ func TestAFailureLessonIsShortAsksAndNamesItsLimits(t *testing.T) {
 
 // TestOtherSeedsTellTheSameStory leaves out variants with a wrong answer, which in other lessons is a race.
 func TestTheWrongAnswersOfTheFailureLessonsNeedNoLuck(t *testing.T) {
-	n := seedsOf(10, 300)
+	n := testsize.Seeds[uint64](10)
 	for _, c := range [][2]string{
 		{"keeping-copies", "default"},
 		{"lease-clock", "default"}, {"lease-clock", "slow-clock"},
@@ -142,7 +143,7 @@ func TestWhatTheFailureLessonsPredict(t *testing.T) {
 	} {
 		t.Run(c.scene+": "+c.claim, func(t *testing.T) {
 			s := continued(t, c.scene, c.after, c.script+"\ncount "+c.holds+" : holds")
-			tally := hunt(t, s, Options{Variant: c.variant}, seedsOf(5, 200))
+			tally := hunt(t, s, Options{Variant: c.variant}, testsize.Seeds[uint64](5))
 			assert.Zero(t, tally.ExpectationsFailed)
 			assert.Zero(t, tally.Refusing)
 			assert.GreaterOrEqual(t, 100*tally.Counts[0].Runs, c.least*tally.Runs)
@@ -158,7 +159,7 @@ func TestEachReturnOfTheLeadersLinkDeposesIt(t *testing.T) {
 		script += fmt.Sprintf("partition A C\nwait 7s\nmark healed%d\ncount role A leader : led\nheal\nwait 500ms\n"+
 			"count steps-down A since healed%[1]d : deposed\n", i)
 	}
-	tally := hunt(t, continued(t, "etcd-flaky-link", "-- script --", script), Options{}, seedsOf(5, 200))
+	tally := hunt(t, continued(t, "etcd-flaky-link", "-- script --", script), Options{}, testsize.Seeds[uint64](5))
 	for pair := range slices.Chunk(tally.Counts, 2) {
 		assert.Positive(t, pair[0].Runs) // The count falls with each cut, because B becomes the leader in more runs.
 		assert.Equal(t, pair[0].Runs, pair[1].Runs)
@@ -170,7 +171,7 @@ func TestALongerTimeoutSlowsAFailover(t *testing.T) {
 	s := continued(t, "etcd-slow-disk", "-- script --",
 		"lead A\nwait 1s to 2s\nmark crashed\ncrash A\nstop ready leader since crashed within 1m\ncaption Elected.")
 	median := func(variant string) float64 {
-		all := slices.Sorted(slices.Values(hunt(t, s, Options{Variant: variant}, seedsOf(20, 200)).Measures.Failovers))
+		all := slices.Sorted(slices.Values(hunt(t, s, Options{Variant: variant}, testsize.Seeds[uint64](20)).Measures.Failovers))
 		return float64(all[len(all)/2])
 	}
 	assert.InDelta(t, 5, median("long-timeout")/median("default"), 1)

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"tabletop/internal/testkit/testsize"
 )
 
 // The same scene, variant, settings and seed give the same trace on every machine: the file was written on amd64, and
@@ -15,7 +17,7 @@ func TestTheHashesAreThoseOnRecord(t *testing.T) {
 	const path = "testdata/hashes.txt"
 	s := find(t, "kudu-3266")
 	const all = 200
-	seeds := seedsOf(15, all)
+	seeds := testsize.ForRelease[uint64](15, all)
 	if rewriting() {
 		seeds = all
 	}

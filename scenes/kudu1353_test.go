@@ -10,6 +10,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/testkit/testsize"
 	"tabletop/scenes/internal/condition"
 )
 
@@ -79,7 +80,7 @@ func TestTheAlterIsStuckBecauseNothingRefillsTheMap(t *testing.T) {
 			text := strings.Replace(source, whileM2Leads, c.commands+whileM2Leads, 1)
 			sc, err := Parse("stuck-alter.scene", []byte(text))
 			require.NoError(t, err)
-			for seed := range seedsOf(3, 100) {
+			for seed := range testsize.Seeds[uint64](3) {
 				r := run(t, sc, Options{Variant: "no-missed-report", Seed: seed + 1, Settings: set(c.settings...)})
 				rename := lastOperation(r)
 				require.Equal(t, "rename orders purchases", rename.Op)
@@ -95,7 +96,7 @@ const reloadStop = 6
 
 func TestTheReloadEmptiesAMapThatIsRight(t *testing.T) {
 	sc := find(t, "kudu-1353-stuck-alter")
-	for seed := range seedsOf(3, 100) {
+	for seed := range testsize.Seeds[uint64](3) {
 		r := run(t, sc, Options{Variant: "no-missed-report", Seed: seed + 1, Details: true})
 		require.True(t, r.AsDocumented, "seed %d", seed+1)
 		mapAt := func(stop int) query.ReplicaMap {

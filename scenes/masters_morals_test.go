@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/testkit/testsize"
 )
 
 // These tests are like those of morals_test.go, for the lessons on what a master knows.
@@ -21,7 +22,7 @@ func waitForInvoices(t *testing.T, o Options) trace.Time {
 
 func TestFailoverCostsHalfAMinuteInKudu07AndSecondsToday(t *testing.T) {
 	const second = 1_000_000
-	for seed := range seedsOf(3, 20) {
+	for seed := range testsize.Seeds[uint64](3) {
 		then := waitForInvoices(t, Options{Seed: seed + 1})
 		assert.Greater(t, then, trace.Time(30*second))
 		today := waitForInvoices(t, Options{Seed: seed + 1, Variant: "today"})

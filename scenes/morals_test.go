@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"tabletop/internal/testkit/testsize"
 )
 
 // A lesson's closing sentences must hold beyond its own run. Each test here shows a sentence's claim, and the exception that
@@ -30,7 +32,7 @@ func (m moralTrial) always(t *testing.T, conditions ...string) {
 	for i, condition := range conditions {
 		script += fmt.Sprintf("\ncount %s : condition %d", condition, i)
 	}
-	seeds := seedsOf(3, 20)
+	seeds := testsize.Seeds[uint64](3)
 	tally := hunt(t, lessonWithScript(t, statedCause{lesson: m.lesson}, script), m.options, seeds)
 	assert.Zero(t, tally.Refusing, m.script)
 	for i, condition := range conditions {

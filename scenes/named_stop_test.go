@@ -142,7 +142,7 @@ func TestMistakesInANamedStop(t *testing.T) {
 }
 
 func TestEveryLessonMeetsItsNamedStops(t *testing.T) {
-	for _, s := range testsize.Sample(simulations(), 6) {
+	for _, s := range testsize.Sample(t, simulations(), 6) {
 		for _, v := range s.Variants {
 			for _, w := range run(t, s, Options{Variant: v.ID}).Warnings {
 				assert.NotContains(t, w.Text, "lacks the stop", "%s %s", s.ID, v.ID)

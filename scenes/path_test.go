@@ -105,7 +105,7 @@ func TestALessonNamesOnlyVariantsAndLessonsThatExist(t *testing.T) {
 // masters are the control, with which bob's write succeeds.
 func TestWhatStopsWithTheOnlyMaster(t *testing.T) {
 	sc := find(t, "kudu-422-masters")
-	for seed := range testsize.Choose[uint64](3, 40) {
+	for seed := range testsize.Choose[uint64](t, 3, 40) {
 		for variant, bad := range map[string]bool{"two-masters": true, "default": false} {
 			r := run(t, sc, Options{Variant: variant, Seed: seed + 1})
 			assert.True(t, stopSaying(t, r, "bob cannot find the tablets").Occurred, "%s %d", variant, seed+1)

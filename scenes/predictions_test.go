@@ -71,7 +71,7 @@ func TestWhatTheLessonsPredict(t *testing.T) {
 	} {
 		t.Run(c.scene+": "+c.claim, func(t *testing.T) {
 			s := continued(t, c.scene, c.after, c.script+"\ncount "+c.holds+" : holds")
-			n := seedsOf(5, 200)
+			n := testsize.Seeds[uint64](5)
 			tally := hunt(t, s, Options{Variant: c.variant}, n)
 			assert.Zero(t, tally.ExpectationsFailed)
 			assert.Zero(t, tally.Refusing)
@@ -83,7 +83,7 @@ func TestWhatTheLessonsPredict(t *testing.T) {
 
 // kudu-3266 says that without pre-vote the term after the pause passes without a leader.
 func TestWithoutPreVoteKuduBurnsATerm(t *testing.T) {
-	tally := hunt(t, find(t, "kudu-3266"), Options{Variant: "no-prevote"}, seedsOf(20, 300))
+	tally := hunt(t, find(t, "kudu-3266"), Options{Variant: "no-prevote"}, testsize.Seeds[uint64](20))
 	assert.Len(t, tally.Measures.BurntFailovers, tally.Runs)
 }
 
@@ -91,6 +91,6 @@ func TestWithoutPreVoteKuduBurnsATerm(t *testing.T) {
 func TestARecoveredMasterIsStaleInOneRunOfTwenty(t *testing.T) {
 	testsize.NeedsFull(t)
 	s := find(t, "recover-dead-master")
-	tally := hunt(t, s, Options{}, seedsOf(100, 1000))
+	tally := hunt(t, s, Options{}, testsize.Seeds[uint64](100))
 	assert.InDelta(t, 0.05, float64(tally.Anomalies)/float64(tally.Runs), 0.03)
 }

@@ -37,7 +37,7 @@ func TestTheAnswersAreTheEngines(t *testing.T) {
 func answers(t *testing.T, s *Scene, variant, operation string) {
 	given := map[int]int{}
 	for _, settings := range [][]trace.Setting{nil, set("machine", "loaded", "client", "connected"), set("sockets", "reset")} {
-		for seed := uint64(1); seed <= seedsOf(15, 400); seed++ {
+		for seed := uint64(1); seed <= testsize.Seeds[uint64](15); seed++ {
 			at := fmt.Sprintf("%s %s seed %d %v", s.ID, variant, seed, settings)
 			r := run(t, s, Options{Variant: variant, Seed: seed, Settings: settings})
 			for _, q := range questionsOf(r) {
@@ -245,7 +245,7 @@ func TestNoQuestionGradesAGuessAtARace(t *testing.T) {
 		}
 		taught := run(t, s, Options{})
 		require.True(t, taught.AsDocumented, s.ID)
-		for seed := uint64(1); seed <= seedsOf(3, 30); seed++ {
+		for seed := uint64(1); seed <= testsize.Seeds[uint64](3); seed++ {
 			for i, stop := range run(t, s, Options{Seed: seed}).Stops {
 				if q := stop.Question; q != nil && q.Answer >= 0 {
 					require.Equal(t, taught.Stops[i].Question.Answer, q.Answer, "%s, seed %d: %s", s.ID, seed, q.Text)

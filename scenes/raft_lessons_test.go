@@ -11,6 +11,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/internal/testkit/testsize"
 )
 
 func TestHowManyServersOfAGroupMayFail(t *testing.T) {
@@ -25,7 +26,7 @@ func TestHowManyServersOfAGroupMayFail(t *testing.T) {
 			"-- cluster --\nmembers %s\nclients client\n-- variants --\ndefault clean linearizable Any.\n-- script --\n%s",
 			strings.Join(servers[:size], " "), script))
 		require.NoError(t, err)
-		return hunt(t, s, Options{}, seedsOf(3, 100))
+		return hunt(t, s, Options{}, testsize.Seeds[uint64](3))
 	}
 	for size, mayFail := range map[int]int{2: 0, 3: 1, 4: 1, 5: 2} {
 		enough, tooFew := writes(size, mayFail), writes(size, mayFail+1)
@@ -73,7 +74,7 @@ func TestALeaderStepsDownWhenItHearsOfAHigherTermAndNotBefore(t *testing.T) {
 	stepDowns := func(heal string) Tally {
 		script := "lead A\nwait 3s\nmark cut\nsplit A\nwait for elections 1 since cut within 60s\n" + heal + "\nwait 5s\n" +
 			"count steps-down A since cut : steps down"
-		return hunt(t, continued(t, "raft-leader-election", "-- script --", script), Options{}, seedsOf(5, 200))
+		return hunt(t, continued(t, "raft-leader-election", "-- script --", script), Options{}, testsize.Seeds[uint64](5))
 	}
 	healed := stepDowns("heal")
 	assert.Equal(t, healed.Runs, healed.Counts[0].Runs)
@@ -81,7 +82,7 @@ func TestALeaderStepsDownWhenItHearsOfAHigherTermAndNotBefore(t *testing.T) {
 }
 
 func TestALeaderCountsAMajorityForAnOldEntryAndStillWaits(t *testing.T) {
-	for seed := uint64(1); seed <= seedsOf(5, 200); seed++ {
+	for seed := uint64(1); seed <= testsize.Seeds[uint64](5); seed++ {
 		for variant, commits := range map[string]bool{"default": false, "own-term": true} {
 			r := run(t, find(t, "raft-commit-rule"), Options{Variant: variant, Seed: seed, Details: true})
 			require.True(t, r.AsDocumented, "%s, seed %d", variant, seed)

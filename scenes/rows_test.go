@@ -69,7 +69,7 @@ func TestWipesAtAnyMomentBreakNoRuleOfRaft(t *testing.T) {
 	t.Parallel()
 	verbs := []string{"wipe-server %[1]s\nrestart %[1]s", "wipe-server %s", "restart %s", "restart %s", "crash %s", "pause %s",
 		"resume %s", "add-server %s", "write-row orders\nheartbeat %s", "create-table of-%s"}
-	for seed := range testsize.Seeds[uint64](30, 1500) {
+	for seed := range testsize.Seeds[uint64](30) {
 		random := rand.New(rand.NewPCG(seed, 1))
 		var commands []string
 		for range 14 {

@@ -20,7 +20,7 @@ func TestAScriptThatWaitsTooLongIsRefusedBeforeItRuns(t *testing.T) {
 }
 
 func TestARunWithTooManyEventsIsGivenUp(t *testing.T) {
-	testsize.NeedsFull(t)
+	testsize.NeedsRelease(t)
 	runFor := func(wait string) (*Run, error) {
 		s, err := Parse("busy.scene", []byte("-- scene --\nid busy\ntitle Busy\nsystem kudu\n"+
 			"-- cluster --\nmasters M1 M2 M3\nservers ts-1 ts-2 ts-3\nclients c\n"+

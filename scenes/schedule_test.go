@@ -132,8 +132,7 @@ func exerciseSeeds(from, to uint64) exercise {
 func TestRandomSchedules(t *testing.T) {
 	testsize.NeedsFull(t)
 	t.Parallel()
-	long := testsize.IsRelease()
-	n := seedsOf(150, 10_000)
+	n := testsize.Seeds[uint64](150)
 	shares := make([]exercise, runtime.GOMAXPROCS(0))
 	var running sync.WaitGroup
 	for i := range shares {
@@ -150,13 +149,9 @@ func TestRandomSchedules(t *testing.T) {
 		t.Error(f)
 	}
 	require.Positive(t, x.Anomalies, "local reads are stale now and then")
-	least := x.Runs / 2
-	if long {
-		least = 5_000
-		require.GreaterOrEqual(t, x.Elections, 20_000)
-		require.GreaterOrEqual(t, x.Entries, 100_000)
-	}
+	require.GreaterOrEqual(t, x.Elections, 2*x.Runs)
+	require.GreaterOrEqual(t, x.Entries, 10*x.Runs)
 	for _, k := range faultKinds() {
-		require.GreaterOrEqual(t, x.Faults[k], least, k)
+		require.GreaterOrEqual(t, x.Faults[k], x.Runs/2, k)
 	}
 }

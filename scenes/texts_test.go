@@ -14,7 +14,7 @@ import (
 // The Learn layout has space for only a few lines below a stop's picture, and a small card for each variant.
 func TestTextsFitTheLayOut(t *testing.T) {
 	sentenceEnd := regexp.MustCompile(`[.?]”?(\s|$)`)
-	for _, s := range testsize.Sample(Catalogue(), 10) {
+	for _, s := range testsize.Sample(t, Catalogue(), 10) {
 		fits := func(text string, most int) {
 			assert.LessOrEqual(t, utf8.RuneCountInString(text), most, "%s: %s", s.ID, text)
 		}
@@ -31,7 +31,7 @@ func TestTextsFitTheLayOut(t *testing.T) {
 		if s.Question != "" {
 			fits(s.Story, 240)
 		}
-		for _, v := range testsize.Sample(s.Variants, 1) {
+		for _, v := range testsize.Sample(t, s.Variants, 1) {
 			fits(v.Title, 40)
 			fits(v.Text, 110)
 			for _, stop := range runOrPlay(t, s, v.ID).Stops {

@@ -75,7 +75,7 @@ func TestEveryStepOfATicketHasAStopOnThePath(t *testing.T) {
 
 func TestTheStuckAlterDoesNotDependOnTheSeed(t *testing.T) {
 	sc := find(t, "kudu-1353-stuck-alter")
-	for seed := range seedsOf(8, 100) {
+	for seed := range testsize.Seeds[uint64](8) {
 		for variant, bad := range map[string]bool{"default": true, "hard-state": false} {
 			r, err := sc.Result(Options{Variant: variant, Seed: seed + 1})
 			require.NoError(t, err)
@@ -151,7 +151,7 @@ func TestKudusFixEndsTheFailuresOfTheTestButNotTheStaleAnswers(t *testing.T) {
 func TestTheRejectedPatchPassesEvenWithTheOldPaxos(t *testing.T) {
 	oldPaxos := []trace.Setting{{Key: "paxos", Value: "v1"}}
 	for variant, want := range map[string]string{"default": "applied", "known-ring": "not applied: alice"} {
-		for seed := range seedsOf(3, 20) {
+		for seed := range testsize.Seeds[uint64](3) {
 			r := run(t, find(t, "cassandra-echo-race"), Options{Variant: variant, Seed: seed + 1, Settings: oldPaxos})
 			operations := trace.Operations(r.Trace)
 			bobsLast := operations[len(operations)-1]

@@ -53,7 +53,7 @@ func TestAMissedStopHasNoTurn(t *testing.T) {
 
 func TestEverySimulatedLessonHasATurnThatChangesNoRun(t *testing.T) {
 	turn := regexp.MustCompile(`your-turn (.*) : .*`)
-	for _, s := range testsize.Sample(simulations(), 4) {
+	for _, s := range testsize.Sample(t, simulations(), 4) {
 		if s.Sandbox || s.IsDrill() {
 			continue
 		}

@@ -13,7 +13,7 @@ import (
 
 // Each scene restates the test or rule that its line "source" names. Package kudutest does the same for Kudu.
 func TestTheOwnTestsOfCassandraAndEtcd(t *testing.T) {
-	seeds := testsize.Choose[uint64](2, 50)
+	seeds := testsize.Seeds(testsize.Choose[uint64](t, 2, 17))
 	files, err := filepath.Glob("testdata/upstream/*.scene")
 	require.NoError(t, err)
 	require.NotEmpty(t, files)

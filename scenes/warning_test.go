@@ -13,6 +13,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
+	"tabletop/internal/testkit/testsize"
 	"tabletop/scenes/internal/condition"
 )
 
@@ -75,6 +76,7 @@ func TestALineThatCannotDoWhatItSaysGetsAWarning(t *testing.T) {
 
 // If a system's list of names lacked one, a scene that expects that name not to occur would get a false warning.
 func TestEachSystemListsTheNamesThatItsRunsHave(t *testing.T) {
+	testsize.NeedsFull(t)
 	t.Parallel()
 	all := append([]*Scene{}, Catalogue()...)
 	files, err := filepath.Glob("internal/kudutest/testdata/*.scene")

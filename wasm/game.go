@@ -1,3 +1,7 @@
+//go:build js || e2e
+
+// The tag e2e builds this file natively for its tests. A plain go test is spared compiling Ebitengine once more.
+
 package main
 
 //lint:file-ignore SA1019 what is named as the successor of FPS modes keeps running 60 empty frames a second

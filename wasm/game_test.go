@@ -1,3 +1,5 @@
+//go:build js || e2e
+
 package main
 
 import (

@@ -37,7 +37,7 @@ type command struct {
 func newCommand(ctx context.Context, checkout string) *command {
 	c := &command{started: make(chan struct{})}
 	c.ctx, c.cancel = context.WithCancel(ctx)
-	c.build = progress.Build{Package: "./cmd/tabletop", Go: func(args ...string) *exec.Cmd {
+	c.build = progress.Build{Package: "./cmd/tabletop", Command: func(args ...string) *exec.Cmd {
 		cmd := exec.CommandContext(c.ctx, "go", args...)
 		cmd.Dir = checkout
 		return cmd
@@ -66,7 +66,7 @@ func (c *command) run(stderr io.Writer) error {
 
 // runGo returns an error in any case, because a server does not end by itself.
 func (c *command) runGo(advance func(percent int)) error {
-	cmd := c.build.Go("run", "-v", c.build.Package, "serve", "--addr", "127.0.0.1:0", "--end-with-input")
+	cmd := c.build.Command("run", "-v", c.build.Package, "serve", "--addr", "127.0.0.1:0", "--end-with-input")
 	stdin, errIn := cmd.StdinPipe()
 	stdout, errOut := cmd.StdoutPipe()
 	stderr, errErr := cmd.StderrPipe()

@@ -140,7 +140,7 @@ func TestPurePackagesKnowNoMachine(t *testing.T) {
 }
 
 func TestClocksAndGoroutines(t *testing.T) {
-	goroutines := []string{"replay/internal/read/logfile", "wasm", "cmd/tabletop", "cmd/tabletop/internal/hunt", 
+	goroutines := []string{"replay/internal/read/logfile", "wasm", "cmd/tabletop", "cmd/tabletop/internal/hunt",
 		"cmd/tabletop/internal/outfile", "cmd/tabletop/internal/parallel", "cmd/internal/wasmbuild", "cmd/internal/localserver", "cmd/start"}
 	clocks := []string{"Now", "Since", "Until", "Sleep", "After", "AfterFunc", "Tick", "NewTimer", "NewTicker"}
 	everyPlatform(t, func(p listed) (found []string) {

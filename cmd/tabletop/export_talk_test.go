@@ -172,10 +172,7 @@ func TestAnEarlierTalkThatNamesStopsOfLogsShowsItsCaptionsAsCards(t *testing.T) 
 func TestAnEarlierTalkIsHandedOutWithoutItsNotesAndTheStopsThatItLeftOut(t *testing.T) {
 	file := markedTalk(t, "")
 	require.NoError(t, os.WriteFile(file, []byte("version 3\nlogs last week incident=2 stops=2-3\n caption 2 : OUR-CAPTION\n note 2 : OUR-NOTE\n"), 0o644))
-	for _, command := range waysToHandOut(file) {
-		if command[0] == "bundle" && !testsize.IsRelease() { // A site takes long to search, and has the same page.
-			continue
-		}
+	for _, command := range waysToHandOut(t, file) {
 		out := filepath.Join(t.TempDir(), "out")
 		status, _, stderr := call(append(command, "--out", out)...)
 		require.Zero(t, status, stderr)

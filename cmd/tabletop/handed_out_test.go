@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bufio"
 	"bytes"
 	"compress/gzip"
 	"encoding/base64"
@@ -8,7 +9,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -25,26 +25,39 @@ import (
 // These tests plant a marker in what an author leaves out, and look for it in the files that they hand out.
 const marker = "PAYROLL-OF-ACME"
 
-var base64Run = regexp.MustCompile(`[A-Za-z0-9+/]{60,}`)
+func isNotBase64(r rune) bool {
+	return !('A' <= r && r <= 'Z' || 'a' <= r && r <= 'z' || '0' <= r && r <= '9' || r == '+' || r == '/')
+}
 
 // holdsUnpacked reports whether data has a word in plain text, or inside base64 or gzip at any depth.
 func holdsUnpacked(t *testing.T, data []byte, word string) bool {
+	const program = "\x00asm" // A program has the built-in lessons, and nothing of its user's.
 	switch {
 	case bytes.Contains(data, []byte(word)):
 		return true
-	case bytes.HasPrefix(data, []byte("\x00asm")): // A program has the built-in lessons, and nothing of its user's.
+	case bytes.HasPrefix(data, []byte(program)):
 		return false
 	case bytes.HasPrefix(data, []byte("\x1f\x8b\x08")):
 		packed, err := gzip.NewReader(bytes.NewReader(data))
 		require.NoError(t, err)
-		inner, err := io.ReadAll(packed)
+		unpacked := bufio.NewReader(packed)
+		if head, _ := unpacked.Peek(len(program)); string(head) == program {
+			return false
+		}
+		inner, err := io.ReadAll(unpacked)
 		require.NoError(t, err)
 		return holdsUnpacked(t, inner, word)
 	}
-	return slices.ContainsFunc(base64Run.FindAll(data, -1), func(run []byte) bool {
+	for run := range bytes.FieldsFuncSeq(data, isNotBase64) {
+		if len(run) < 60 {
+			continue
+		}
 		inner, _ := base64.RawStdEncoding.AppendDecode(nil, run) // A run that is no base64 still yields its beginning.
-		return holdsUnpacked(t, inner, word)
-	})
+		if holdsUnpacked(t, inner, word) {
+			return true
+		}
+	}
+	return false
 }
 
 // filesHolding returns the files at or below a path that have a word, whether it is packed or not.
@@ -71,14 +84,18 @@ func handOut(t *testing.T, args ...string) string {
 }
 
 // waysToHandOut returns the commands that make something of a course file for others. All but the first take long.
-func waysToHandOut(course string) [][]string {
+// A site has the same page as the export to html, and a test's first site takes a minute for its articles.
+func waysToHandOut(t *testing.T, course string) [][]string {
 	all := [][]string{
 		{"export", course, "--to", "handout"},
 		{"export", course, "--to", "slides"},
 		{"export", course, "--to", "html"},
 		{"bundle", "--scenes", filepath.Dir(course)},
 	}
-	return testsize.Choose(all[:1], all)
+	if !testsize.IsRelease() {
+		all = all[:3]
+	}
+	return testsize.Choose(t, all[:1], all)
 }
 
 // markedTalk is like talkWithLogs, with the marker as the name of the table that the clients get wrong answers about.
@@ -96,12 +113,12 @@ func markedTalk(t *testing.T, text string) string {
 
 func TestATalkHoldsNothingOfTheStopsThatItOmits(t *testing.T) {
 	const omitting = "logs last week incident=2 stops=1-2\n title : One\nlogs last week incident=1 stops=2\n title : Two"
-	for _, command := range waysToHandOut(markedTalk(t, omitting)) {
+	for _, command := range waysToHandOut(t, markedTalk(t, omitting)) {
 		out := handOut(t, command...)
 		assert.Empty(t, filesHolding(t, out, marker), command)
 		assert.Empty(t, filesHolding(t, out, "last week"), command)
 	}
-	for _, command := range waysToHandOut(markedTalk(t, "logs last week incident=2 stops=4-7")) {
+	for _, command := range waysToHandOut(t, markedTalk(t, "logs last week incident=2 stops=4-7")) {
 		assert.NotEmpty(t, filesHolding(t, handOut(t, command...), marker), command)
 	}
 }
@@ -111,7 +128,7 @@ func TestOnlyThePresentersCopyAndTheNotesOfSlidesHoldANote(t *testing.T) {
 	_, lesson, _ := call("scenes", "raft-partition", "--source")
 	lesson = strings.Replace(lesson, "raft-partition", "own\n# "+marker, 1)
 	require.NoError(t, os.WriteFile(filepath.Join(filepath.Dir(course), "own.scene"), []byte(lesson), 0o644))
-	for _, command := range waysToHandOut(course) {
+	for _, command := range waysToHandOut(t, course) {
 		out := filepath.Join(t.TempDir(), "out")
 		status, _, stderr := call(append(command, "--notes", "--out", out)...)
 		require.Zero(t, status, stderr)
@@ -136,7 +153,7 @@ func TestAPageHoldsNoWordsOfTheOmittedStopsOfAnOwnLesson(t *testing.T) {
 	_, lesson, _ := call("scenes", "raft-partition", "--source")
 	lesson = strings.NewReplacer("raft-partition", "own", "split brain", marker, "The nodes elect", "SHOWN-WORDS").Replace(lesson)
 	require.NoError(t, os.WriteFile(filepath.Join(filepath.Dir(course), "own.scene"), []byte(lesson), 0o644))
-	for _, command := range [][]string{{"export", course, "--to", "html"}, {"bundle", "--scenes", filepath.Dir(course)}} {
+	for _, command := range waysToHandOut(t, course)[2:] {
 		out := handOut(t, command...)
 		assert.Empty(t, filesHolding(t, out, marker), command)
 		if command[0] == "bundle" {
@@ -148,8 +165,9 @@ func TestAPageHoldsNoWordsOfTheOmittedStopsOfAnOwnLesson(t *testing.T) {
 	}
 }
 
+// Package site has a test of the same without the articles.
 func TestABundleHoldsOnlyTheScenesThatItsCourseNames(t *testing.T) {
-	testsize.NeedsFull(t)
+	testsize.NeedsRelease(t)
 	course, out := talkWithLogs(t, "version 3\nlesson exam\n"), t.TempDir()
 	_, lesson, _ := call("scenes", "raft-partition", "--source")
 	lesson = strings.Replace(lesson, "raft-partition", "exam", 1) + "\n" + marker + "\n"
@@ -180,6 +198,7 @@ func TestAnEditedPostMortemIsReplacedOnlyWithForce(t *testing.T) {
 }
 
 func TestAPostMortemHoldsNothingOfTheStopsThatWereDropped(t *testing.T) {
+	testsize.NeedsFull(t)
 	course := markedTalk(t, "logs saved.html")
 	logs, saved := filepath.Join(filepath.Dir(course), "last week"), filepath.Join(filepath.Dir(course), "saved.html")
 	whole := handOut(t, "export", logs, "--to", "handout")
@@ -196,8 +215,8 @@ func TestAPostMortemHoldsNothingOfTheStopsThatWereDropped(t *testing.T) {
 	require.NoError(t, os.WriteFile(saved, page.Bytes(), 0o644))
 
 	assert.Empty(t, filesHolding(t, saved, marker))
-	commands := waysToHandOut(course)
-	for _, form := range testsize.Choose([]string{"ndjson"}, []string{"ndjson", "handout", "svg", "html"}) {
+	commands := waysToHandOut(t, course)
+	for _, form := range []string{"ndjson", "handout", "svg", "html"} {
 		commands = append(commands, []string{"export", saved, "--to", form})
 	}
 	for _, command := range commands {

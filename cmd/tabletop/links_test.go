@@ -75,7 +75,7 @@ func TestOnlyPackageManualHasAddressesOfManuals(t *testing.T) {
 	for _, folder := range []string{"replay", "internal/rehearsal", "internal/export", "render", "wasm", "cmd/tabletop/internal/brief"} {
 		require.NoError(t, fs.WalkDir(repository, folder, func(name string, entry fs.DirEntry, err error) error {
 			isSource := slices.Contains([]string{".go", ".js"}, path.Ext(name)) && !strings.HasSuffix(name, "_test.go")
-			if err != nil || !isSource {
+			if err != nil || !isSource || path.Dir(name) == "replay/manual" {
 				return err
 			}
 			source, err := fs.ReadFile(repository, name)

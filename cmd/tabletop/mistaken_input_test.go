@@ -13,7 +13,8 @@ import (
 func TestAPostMortemIsNotReadAsALog(t *testing.T) {
 	const logs = "../../scenes/recorded/kudu-3266-recorded"
 	file := filepath.Join(t.TempDir(), "incident.html")
-	status, _, stderr := call("export", logs, "--to", "handout", "--out", file)
+	// An incident of Cassandra has no cures to simulate, so its post-mortem is quick to write.
+	status, _, stderr := call("export", "../../scenes/recorded/example-cassandra-node", "--to", "handout", "--out", file)
 	require.Equal(t, exitOK, status, stderr)
 	for _, command := range []string{"replay", "run"} {
 		status, stdout, stderr := call(command, file)

@@ -15,6 +15,7 @@ import (
 
 	"tabletop/cmd/tabletop/internal/logfs"
 	"tabletop/internal/logreader"
+	"tabletop/internal/testkit/testsize"
 	"tabletop/internal/workerproto"
 	"tabletop/replay/report"
 )
@@ -64,6 +65,7 @@ func TestTheSameLogsGiveTheSameTraceFromAnyFolder(t *testing.T) {
 }
 
 func TestATraceKeepsEqualNamesApartWithoutTheirFolders(t *testing.T) {
+	testsize.NeedsFull(t)
 	logs := logsBelowMarker(t)
 	var files, folders []string
 	for _, member := range []string{"m1", "m2", "m3"} {

@@ -89,7 +89,7 @@ func TestAPrintedQuoteIsInTheLineThatItCites(t *testing.T) {
 	// Replay reformats the times or strips the colours of these logs, so their quotes differ from the raw words.
 	reformatted := []string{"formats/docker-swarm", "formats/etcd-3.3-in-a-json-journal", "formats/matches-coloured-by-grep"}
 	// Only the cases are sampled, so that a new case cannot push out the recordings, which have every form of quote.
-	for _, name := range testsize.Sample(capturetest.CasesWithLogs(t), 8) {
+	for _, name := range testsize.Sample(t, capturetest.CasesWithLogs(t), 8) {
 		if !slices.Contains(reformatted, name) {
 			folders = append(folders, capturetest.CaseLogs(t, name))
 		}

@@ -53,7 +53,7 @@ func TestATicketsNameAndARetiredIDOpenACurrentLesson(t *testing.T) {
 
 // The browser tests compare the page with the same list.
 func TestAStopHasOneNumberInEveryCommand(t *testing.T) {
-	for _, sc := range testsize.Sample(scenes.Catalogue(), 4) {
+	for _, sc := range testsize.Sample(t, scenes.Catalogue(), 4) {
 		if sc.Sandbox || sc.IsDrill() {
 			continue
 		}

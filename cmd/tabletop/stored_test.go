@@ -39,7 +39,7 @@ func readStoredJSON(t *testing.T, name string, into any) {
 // slideSentences returns the sentence of each slide that has a picture.
 func slideSentences(t *testing.T, talk site.Own) (sentences []string) {
 	t.Helper()
-	if testsize.IsShort() { // Cures and the races that an audience decides need many runs.
+	if testsize.IsShort(t) { // Cures and the races that an audience decides need many runs.
 		for i := range talk.Course.Parts {
 			talk.Course.Parts[i].Cures, talk.Course.Parts[i].Asks = nil, nil
 		}
@@ -93,7 +93,7 @@ func assertKeepsCaptions(t *testing.T, courseFile string, talk, withoutCaptions 
 	}
 
 	captioned, plain := slideSentences(t, talk), slideSentences(t, withoutCaptions)
-	if testsize.IsShort() {
+	if testsize.IsShort(t) {
 		want.Captions = slices.DeleteFunc(want.Captions, func(c storedCaption) bool { return c.Place == "serial" })
 	} else {
 		assert.Len(t, captioned, len(want.Slides))
@@ -129,7 +129,7 @@ func TestEachCaptionOfAStoredCourseReplacesTheSameSentence(t *testing.T) {
 		t.Run(file, func(t *testing.T) {
 			talk := readTalk(t, stored("courses")+file)
 			assertKeepsNotesAndQuestions(t, stored("courses")+file, talk.Course)
-			testsize.NeedsFullExcept(t, "outages.course") // The other file has the whole of soft-state, whose race needs many runs.
+			testsize.NeedsFull(t)
 			assertKeepsCaptions(t, file, talk, readWithoutCaptions(t, stored("courses"), file))
 		})
 	}

@@ -76,7 +76,7 @@ func versionedTrace(calls []versionedCall) *trace.Trace {
 
 func TestJepsenRegistersAgainstEveryOrder(t *testing.T) {
 	random, passed := rand.New(rand.NewPCG(1, 2)), 0
-	runs := testsize.Choose(500, 5000)
+	runs := testsize.Choose(t, 500, 5000)
 	for range runs {
 		calls := make([]versionedCall, 1+random.IntN(10))
 		for i := range calls {

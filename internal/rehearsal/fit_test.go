@@ -28,7 +28,7 @@ func trueCauses(t *testing.T, name string) *replay.Import {
 
 func assess(t *testing.T, logs *replay.Import, number int) *Assessment {
 	t.Helper()
-	a, err := Assess(ofLogs(t, logs, recorded.Options{Incident: number}), seeds(5, 10), nil)
+	a, err := Assess(ofLogs(t, logs, recorded.Options{Incident: number}), testsize.ForRelease(5, 10), nil)
 	require.NoError(t, err)
 	return a
 }
@@ -37,7 +37,7 @@ func assess(t *testing.T, logs *replay.Import, number int) *Assessment {
 func assessTrueCause(t *testing.T, name string, number int) *Assessment {
 	t.Helper()
 	read := func() *replay.Import { return trueCauses(t, name) }
-	_, a := assessOnce(t, fmt.Sprint(name, " #", number), recorded.Options{Incident: number}, seeds(5, 10), read)
+	_, a := assessOnce(t, fmt.Sprint(name, " #", number), recorded.Options{Incident: number}, testsize.ForRelease(5, 10), read)
 	return a
 }
 

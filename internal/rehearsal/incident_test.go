@@ -30,8 +30,6 @@ import (
 
 var rewrite = flag.Bool("rewrite", false, "write the golden scene")
 
-func seeds(short, long int) int { return testsize.Seeds(short, long) }
-
 // logsBelow imports the logs in a folder. The arguments replace are pairs of old and new strings, which are substituted
 // in every file.
 func logsBelow(t *testing.T, dir string, replace ...string) *replay.Import {
@@ -99,7 +97,7 @@ func TestTheSceneOfARecording(t *testing.T) {
 func TestStaleAnswersOfKudu(t *testing.T) {
 	testsize.NeedsFull(t)
 	t.Parallel()
-	n := seeds(100, cure.MostRuns)
+	n := testsize.ForRelease(100, cure.MostRuns)
 	r, scene := rehearse(t, ofLogs(t, logsBelow(t, capturetest.Path(t, "captures/kudu/run1-3266")), recorded.Options{}), n)
 	assert.Positive(t, r.Fit.Shown)
 	assert.Equal(t, r.Fit.Shown, anomalies(t, scene, "default", n))
@@ -183,7 +181,7 @@ func TestRoundTrip(t *testing.T) {
 		if scene.Kind == scenes.Recorded || scene.System != "kudu" || scene.Sandbox {
 			continue
 		}
-		for seed := range uint64(seeds(1, 3)) {
+		for seed := range uint64(testsize.ForRelease(1, 3)) {
 			options := scenes.Options{Seed: seed * 7}
 			if scene.IsDrill() {
 				options.Variant = drill.Revealed // A drill's default variant hides its faults.

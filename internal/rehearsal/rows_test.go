@@ -23,7 +23,7 @@ func TestTheTableFillsByRowsAndEndsWithTheSameEffects(t *testing.T) {
 	testsize.NeedsFull(t)
 	t.Parallel()
 	recordings := []string{"slow-leader-3.7", "rejoin-3.7", "partial-3.4", "kill-pause-3.4"}
-	for _, name := range recordings[:testsize.Seeds(1, len(recordings))] {
+	for _, name := range recordings[:testsize.ForRelease(1, len(recordings))] {
 		in := ofLogs(t, logsAnd(t, capturetest.Path(t, "captures/etcd-faults/"+name)), recorded.Options{})
 		whole, err := Assess(in, 10, nil)
 		require.NoError(t, err)

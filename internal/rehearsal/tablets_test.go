@@ -46,7 +46,7 @@ func kuduLogs(t testing.TB, name, nodes string) *replay.Import {
 
 func assessKudu(t *testing.T, name string) (*replay.Import, *Assessment) {
 	t.Helper()
-	return assessOnce(t, name, recorded.Options{}, seeds(3, 10), func() *replay.Import { return kuduLogs(t, name, "*") })
+	return assessOnce(t, name, recorded.Options{}, testsize.ForRelease(3, 10), func() *replay.Import { return kuduLogs(t, name, "*") })
 }
 
 func effects(a *Assessment) map[string]cure.Effect {

@@ -75,7 +75,7 @@ func withServers(masters, servers int) *fixture {
 func TestServersHaveTheirPlaces(t *testing.T) {
 	for _, size := range []draw.Point{{X: 860, Y: 396}, {X: 1280, Y: 720}, {X: 604, Y: 534}, {X: 1500, Y: 900}} {
 		for masters := range 6 {
-			for _, servers := range testsize.Sample([]int{2, 3, 4, 7, 13, 20, 23}, 2) {
+			for _, servers := range testsize.Sample(t, []int{2, 3, 4, 7, 13, 20, 23}, 2) {
 				if masters == 0 && servers < 4 {
 					continue
 				}

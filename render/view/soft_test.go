@@ -103,7 +103,7 @@ func (f *fixture) reports() {
 
 // TestSoftStateIsReadable: at any instant, with any number of tablets, no words lie on others.
 func TestSoftStateIsReadable(t *testing.T) {
-	for _, tablets := range testsize.Sample([]int{1, 3, 7, 12, 200}, 2) {
+	for _, tablets := range testsize.Sample(t, []int{1, 3, 7, 12, 200}, 2) {
 		tr := softState(tablets).Trace()
 		for _, size := range []draw.Point{{X: 860, Y: 396}, {X: 1500, Y: 756}, {X: 604, Y: 534}, {X: 390, Y: 330}} {
 			layout := anyLayout(size, tr)

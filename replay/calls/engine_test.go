@@ -157,12 +157,12 @@ func committed(t *trace.Trace) map[string][]vocab.EntryID {
 	return all
 }
 
-func schedules() uint64 { return testsize.Seeds(testsize.Choose[uint64](5, 25), 1000) }
+func schedules(t testing.TB) uint64 { return testsize.Seeds(testsize.Choose[uint64](t, 5, 25)) }
 
 func TestTheEnginesCallsShowItsLeadersAndCommitsAndNoFindingOrStall(t *testing.T) {
 	t.Parallel()
 	terms, entries := 0, 0
-	for seed := range schedules() {
+	for seed := range schedules(t) {
 		run := faultyRun(t, seed+1, "400ms")
 		r := judge(t, callsOf(run))
 		require.Empty(t, r.Findings, "seed %d", seed+1)
@@ -181,14 +181,14 @@ func TestTheEnginesCallsShowItsLeadersAndCommitsAndNoFindingOrStall(t *testing.T
 		}
 		terms, entries = terms+len(leaders(run)), entries+len(committed(run)["s0"])
 	}
-	t.Logf("%d leaders and %d committed entries in %d schedules", terms, entries, schedules())
-	assert.Greater(t, terms, 2*int(schedules()))
-	assert.Greater(t, entries, 5*int(schedules()))
+	t.Logf("%d leaders and %d committed entries in %d schedules", terms, entries, schedules(t))
+	assert.Greater(t, terms, 2*int(schedules(t)))
+	assert.Greater(t, entries, 5*int(schedules(t)))
 }
 
 func TestTheEnginesCallsGiveNoFindingOrStallWhenRepliesComeVeryLate(t *testing.T) {
 	t.Parallel()
-	for seed := range schedules() {
+	for seed := range schedules(t) {
 		r := judge(t, callsOf(faultyRun(t, seed+1, "2500ms")))
 		isReceipt := func(e trace.Event) bool { return e.Kind == trace.Receive }
 		require.True(t, slices.ContainsFunc(r.Trace.Events, isReceipt), "seed %d has calls", seed+1)
@@ -200,7 +200,7 @@ func TestTheEnginesCallsGiveNoFindingOrStallWhenRepliesComeVeryLate(t *testing.T
 func TestTheSameSchedulesCatchAnEngineThatAnswersBeforeItSyncs(t *testing.T) {
 	testsize.NeedsFull(t)
 	t.Parallel()
-	for seed := range schedules() {
+	for seed := range schedules(t) {
 		run := faultyRun(t, seed+1, "400ms", trace.Setting{Key: "sync", Value: "after-ack"})
 		if r := judge(t, callsOf(run)); len(r.Findings) > 0 {
 			t.Logf("seed %d: %s", seed+1, r.Verdict())

@@ -137,7 +137,7 @@ func TestAMalformedLineIsNamed(t *testing.T) {
 
 func TestAFileThatIsCutOffAnywhereAccusesNobody(t *testing.T) {
 	text := sample(t, "healthy")
-	for end := strings.IndexByte(text, '\n'); end < len(text); end += testsize.Choose(13, 1) {
+	for end := strings.IndexByte(text, '\n'); end < len(text); end += testsize.Choose(t, 13, 1) {
 		r := judge(t, []byte(text[:end]))
 		require.Empty(t, r.Findings, end)
 		if whole := text[end] == '\n' || text[end-1] == '\n'; !whole {

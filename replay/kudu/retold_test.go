@@ -31,7 +31,7 @@ func TestWhatIsToldAgainIsLeftOutTheSame(t *testing.T) {
 	for range map[bool]int{false: 1, true: 5}[testing.Short()] { // rapid then makes a fifth of its checks, too few for the count below
 		testsize.Check(t, property)
 	}
-	require.Greater(t, passed, testsize.Choose(20, 100))
+	require.Greater(t, passed, testsize.Choose(t, 20, 100))
 }
 
 // almost returns a line with another number, thread or end.

@@ -13,7 +13,6 @@ import (
 
 	"tabletop/internal/testkit/capturetest"
 	"tabletop/internal/testkit/testsize"
-	"tabletop/replay/formats"
 	"tabletop/replay/source"
 )
 
@@ -89,7 +88,7 @@ func BenchmarkRegions(b *testing.B) {
 // BenchmarkUnpack: opening into memory, and reading as a stream.
 func BenchmarkUnpack(b *testing.B) {
 	body := log(benchLines)
-	for name, decode := range map[string]func(io.Reader) (io.Reader, error){"gzip": formats.All().Source.Decoders.Gzip, "zstd": formats.All().Source.Decoders.Zstd} {
+	for name, decode := range map[string]func(io.Reader) (io.Reader, error){"gzip": decoders().Gzip, "zstd": decoders().Zstd} {
 		packed := gz(body)
 		if name == "zstd" {
 			packed = zst(body)

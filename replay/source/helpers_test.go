@@ -4,22 +4,27 @@ import (
 	"archive/tar"
 	"archive/zip"
 	"bytes"
-	"compress/gzip"
 	"fmt"
 	"io"
 	"testing"
 	"time"
 
+	"github.com/klauspost/compress/flate"
+	"github.com/klauspost/compress/gzip"
 	"github.com/klauspost/compress/zstd"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/replay/formats"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
 )
 
+// decoders stands in for those of package formats. Importing that would compile all of replay again for these tests.
 func decoders() source.Decoders {
-	return source.Decoders{Gzip: formats.All().Source.Decoders.Gzip, Zstd: formats.All().Source.Decoders.Zstd, Deflate: formats.All().Source.Decoders.Deflate}
+	return source.Decoders{
+		Gzip:    func(r io.Reader) (io.Reader, error) { return gzip.NewReader(r) },
+		Zstd:    func(r io.Reader) (io.Reader, error) { return zstd.NewReader(r, zstd.WithDecoderConcurrency(1)) },
+		Deflate: func(r io.Reader) (io.Reader, error) { return flate.NewReader(r), nil },
+	}
 }
 
 // file is one of bytes.

@@ -15,7 +15,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/internal/testkit/testsize"
-	"tabletop/replay/formats"
 	"tabletop/replay/source"
 )
 
@@ -147,7 +146,7 @@ func TestCutAnywhere(t *testing.T) {
 				if name == "tar" {
 					end -= 512 // one of the two blocks at the end is enough
 				}
-				for n := 40; n < end; n += 1 + len(b)/testsize.Choose(6, 40) {
+				for n := 40; n < end; n += 1 + len(b)/testsize.Choose(t, 6, 40) {
 					entries, skipped := open(source.Limits{KeepEntry: keep}, file("x", b[:n:n]))
 					for _, e := range entries {
 						c := strings.TrimRight(content(t, e), "PK\a") // a mark that was cut
@@ -264,7 +263,7 @@ func TestManyMembersOfAStream(t *testing.T) {
 	d := decoders()
 	d.Gzip = func(r io.Reader) (io.Reader, error) {
 		opened++
-		return formats.All().Source.Decoders.Gzip(r)
+		return decoders().Gzip(r)
 	}
 	entries, _ := source.Open([]source.File{file("x", gz(tarred(items...)))},
 		source.Options{Limits: source.Limits{KeepEntry: 1}, Decoders: d, Tar: source.Tar()})

@@ -17,7 +17,7 @@ import (
 	"tabletop/scenes/drill"
 )
 
-func seeds() uint64 { return testsize.Seeds[uint64](40, 500) }
+func seeds() uint64 { return testsize.Seeds[uint64](40) }
 
 func run(t *testing.T, seed uint64, variant string) *scenes.Run {
 	t.Helper()

@@ -98,6 +98,7 @@ func TestAFindMarksTheClientsCutLink(t *testing.T) {
 // The long test uses the number of runs that the manual states. The short test only checks that the offered settings
 // find a failure quickly.
 func TestWhatIsExpectedToHoldHoldsAndWhatIsOfferedDoesNot(t *testing.T) {
+	testsize.NeedsFull(t)
 	for _, c := range []struct{ scene, find, settings string }{
 		{"sandbox-etcd", "", ""}, {"sandbox-etcd", explore.NoLeader, ""}, {idleRing, "", ""},
 		{"sandbox", "", "read=read-index"}, {"sandbox", explore.NoLeader, "check-quorum=true"},

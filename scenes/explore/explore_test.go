@@ -306,6 +306,7 @@ func TestAScriptThatFailsByItselfNeedsNoCommand(t *testing.T) {
 }
 
 func TestAStoryIsTheSameOnAnyNumberOfCores(t *testing.T) {
+	testsize.NeedsFull(t)
 	o := options("", "pause", "")
 	want, batches := story(t, search(t, "sandbox", o), 1), 0
 	o.Cores = explore.Cores{N: 3, Each: func(n int, job func(int)) {

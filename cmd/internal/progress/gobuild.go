@@ -19,7 +19,7 @@ const compiledShare = 0.9
 
 // Build is one build of the go command, with the flag -v.
 type Build struct {
-	Go      func(args ...string) *exec.Cmd // Go prepares a call of the go command, in the build's folder and environment.
+	Command func(args ...string) *exec.Cmd // Command prepares a call of the go command, in the build's folder and environment.
 	Flags   []string
 	Package string
 }
@@ -46,7 +46,7 @@ func (b Build) Follow(stderr io.Reader, advance func(percent int)) (complaint st
 // returns nil if the go command fails, because the build will then report the error.
 func (b Build) packageShares() map[string]float64 {
 	args := slices.Concat([]string{"list", "-deps", "-json=ImportPath,Dir,GoFiles,Stale"}, b.Flags, []string{b.Package})
-	listed, err := b.Go(args...).Output()
+	listed, err := b.Command(args...).Output()
 	if err != nil {
 		return nil
 	}

@@ -130,8 +130,8 @@ func (b *Builder) compile(ctx context.Context, tools Toolchain, c compilation) e
 	if !tools.tunes() {
 		flags = append(flags, "-ldflags=-s -w") // Tuning needs the symbol names, and strips them itself.
 	}
-	build := progress.Build{Flags: flags, Package: c.path, Go: func(args ...string) *exec.Cmd { return b.goForWasm(ctx, args) }}
-	cmd := build.Go(slices.Concat([]string{"build", "-v"}, flags, []string{"-o", c.out, c.path})...)
+	build := progress.Build{Flags: flags, Package: c.path, Command: func(args ...string) *exec.Cmd { return b.goForWasm(ctx, args) }}
+	cmd := build.Command(slices.Concat([]string{"build", "-v"}, flags, []string{"-o", c.out, c.path})...)
 	pipe, err := cmd.StderrPipe()
 	if err != nil {
 		return err

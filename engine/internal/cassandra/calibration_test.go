@@ -53,7 +53,7 @@ func recordedFailures(t *testing.T, recording string) (f failures) {
 
 func medianFailures(t *testing.T, faults string) (median failures) {
 	var counts [kindsOfFailure][]int
-	for seed := range seeds(5, 41) {
+	for seed := range testsize.ForRelease[uint64](5, 41) {
 		r := start(t, seed+1, "n1 n2 n3", "n4=2305843009213693952", "ring-delay=30s")
 		r.do("workload 1; wait 20s; " + faults + "; wait 20s")
 		var f failures

@@ -112,8 +112,6 @@ var casTests = map[string]string{
 	"T6": booting + partial + dropFrom1 + w2 + "node1;" + joined + "filter node3 node2 prepare,propose;" + w2 + "node3",
 }
 
-func seeds(few, many uint64) uint64 { return testsize.Seeds(few, many) }
-
 func TestTheOutcomesOfCASTest(t *testing.T) {
 	const refused, none = "not applied: v1=1", "<not found>"
 	for _, row := range []struct {
@@ -147,7 +145,7 @@ func TestTheOutcomesOfCASTest(t *testing.T) {
 		{"T6", "v2", "late", check.Timeout, []string{"timeout 1 of 3", "timeout 2 of 3", refused}},
 	} {
 		t.Run(row.test+" "+row.paxos+" "+row.echo, func(t *testing.T) {
-			for seed := range seeds(20, 300) {
+			for seed := range testsize.Seeds[uint64](20) {
 				r := startCASTest(t, seed+1, "paxos="+row.paxos, "echo="+row.echo)
 				r.do(casTests[row.test])
 				require.Equal(t, row.results, r.results(), "seed %d", seed+1)
@@ -196,7 +194,7 @@ func TestT2FollowsItsGoldenTrace(t *testing.T) {
 // second prepare, node4 was asked, and the write was answered.
 func TestTheOrderOfEchoAndPrepareDecidesT2(t *testing.T) {
 	lost := uint64(0)
-	for seed := range seeds(100, 1000) {
+	for seed := range testsize.Seeds[uint64](100) {
 		r := startCASTest(t, seed+1)
 		r.do(casTests["T2"])
 		text, second := story(r.trace()), r.operations()[1]

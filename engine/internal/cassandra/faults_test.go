@@ -102,10 +102,10 @@ func randomRunOf(t testing.TB, seed uint64, o Options, withoutPaxos bool) []trac
 
 // randomRuns returns how many seeds to run. The test with a planted bug gets the same number, which shows that it is
 // enough to find a bug.
-func randomRuns() uint64 { return testsize.Seeds(testsize.Choose[uint64](30, 300), 10_000) }
+func randomRuns(t testing.TB) uint64 { return testsize.Seeds(testsize.Choose[uint64](t, 30, 300)) }
 
 func TestRandomFaultsLeaveAStableRingLinearizable(t *testing.T) {
-	runs := randomRuns()
+	runs := randomRuns(t)
 	for _, version := range []Version{V1, V2} {
 		t.Run(fmt.Sprint("v", version), func(t *testing.T) {
 			t.Parallel()
@@ -132,7 +132,7 @@ func TestAPromiseThatIsNotPersistedIsCaught(t *testing.T) {
 	testsize.NeedsFull(t)
 	for _, version := range []Version{V1, V2} {
 		caught := false
-		for seed := uint64(1); !caught && seed <= randomRuns(); seed++ {
+		for seed := uint64(1); !caught && seed <= randomRuns(t); seed++ {
 			verdict := check.Linearizable(randomRun(t, seed, Options{Paxos: version, volatilePromises: true}))
 			caught = verdict != nil && !*verdict
 			if caught {
@@ -164,7 +164,7 @@ func readGoesBack(history []trace.Operation) bool {
 func TestQuorumReadsGoBackOnlyWithoutReadRepair(t *testing.T) {
 	testsize.NeedsFull(t)
 	caught := 0
-	for seed := range randomRuns() {
+	for seed := range randomRuns(t) {
 		history := randomRunOf(t, seed+1, Options{Paxos: V2}, true)
 		require.False(t, readGoesBack(history), "seed %d", seed+1)
 		require.Equal(t, new(true), check.Linearizable(history), "seed %d", seed+1)
@@ -172,7 +172,7 @@ func TestQuorumReadsGoBackOnlyWithoutReadRepair(t *testing.T) {
 			caught++
 		}
 	}
-	t.Logf("without read repair, reads go back in %d of %d runs", caught, randomRuns())
+	t.Logf("without read repair, reads go back in %d of %d runs", caught, randomRuns(t))
 	require.Positive(t, caught)
 }
 

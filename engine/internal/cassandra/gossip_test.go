@@ -10,6 +10,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/internal/testkit/testsize"
 )
 
 // noted returns the time of a node's first note that begins with text, or -1 if there is none.
@@ -26,7 +27,7 @@ func (r ring) noted(node, text string) trace.Time {
 
 // On real nodes, nobody noticed a pause of 12 s. A longer pause or a kill was noticed after 18 to 20 s.
 func TestTheFailureDetector(t *testing.T) {
-	for seed := range seeds(5, 50) {
+	for seed := range testsize.Seeds[uint64](5) {
 		r := start(t, seed+1, "a b c", "")
 		r.do("wait 5s; pause c; wait 12s; resume c; wait 13s")
 		assert.Negative(t, r.noted("a", "c is down"))

@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/coordination"
+	"tabletop/internal/testkit/testsize"
 )
 
 // pendingReplica is a node whose token makes it a replica of key 0.
@@ -46,7 +47,7 @@ func TestAJoinerThatExitedJoinsOnceItsSourceIsBack(t *testing.T) {
 }
 
 func TestAHealthyRingTakesAJoinerAfterTheShortestDelay(t *testing.T) {
-	for seed := range seeds(5, 50) {
+	for seed := range testsize.Seeds[uint64](5) {
 		r := start(t, seed+1, "a b c", pendingReplica, "ring-delay=1s")
 		r.do("join d; wait 20s")
 		assert.Equal(t, "NORMAL", r.cell("a", trace.Memory, "ring/d"), "seed %d", seed+1)

@@ -19,7 +19,7 @@ import (
 func TestCalibrationOfTheFailover(t *testing.T) {
 	testsize.NeedsFull(t)
 	t.Parallel()
-	m := hunt(t, parse(t, "", "wait 3s to 4s\ncrash leader\nwait 5s"), seeds(300, 2000)).Measures
+	m := hunt(t, parse(t, "", "wait 3s to 4s\ncrash leader\nwait 5s"), testsize.ForRelease(300, 2000)).Measures
 	all := slices.Sorted(slices.Values(slices.Concat(m.Failovers, m.BurntFailovers)))
 	at := func(percent int) trace.Time { return all[(len(all)-1)*percent/100] / 1000 }
 	t.Logf("%d failovers, ms: %d / %d / %d / %d / %d; %d terms without a leader",
@@ -31,7 +31,7 @@ func TestCalibrationOfTheFailover(t *testing.T) {
 func TestCalibrationOfOneStalledSync(t *testing.T) {
 	testsize.NeedsFull(t)
 	t.Parallel()
-	n := seeds(150, 2000)
+	n := testsize.ForRelease(150, 2000)
 	share := func(ms int) float64 {
 		script := fmt.Sprintf("wait 3s to 4s\nmark stalled\nstall-disk leader %dms\nput x 1\nwait %dms\n"+
 			"count elections 1 since stalled : new term", ms, ms+400)
@@ -90,7 +90,7 @@ func TestCalibrationOfTheRecordings(t *testing.T) {
 				"wait 4s\nmark start\n"+c.faults+"\nwait 10s")
 			var elections []int
 			var failed [3][]int
-			n, broken := seeds(9, 41), 0
+			n, broken := testsize.ForRelease(9, 41), 0
 			for seed := range uint64(n) {
 				r, err := s.Run(scenes.Options{Seed: seed + 1})
 				require.NoError(t, err)

@@ -152,7 +152,7 @@ func (r *randomRun) isLinearizable() bool {
 func TestRandomChangesAndSnapshotsBreakNoInvariant(t *testing.T) {
 	t.Parallel()
 	results, restored := map[string]int{}, 0
-	n := seeds(testsize.Choose(60, 2000), 10_000)
+	n := testsize.Seeds(testsize.Choose(t, 60, 300))
 	for seed := range uint64(n) {
 		run := newRandomRun(t, seed, func(*etcd.System, trace.NodeID) {})
 		script := strings.Join(run.script, "\n")
@@ -192,7 +192,7 @@ func TestTheSameRunsCatchAnIncompleteSnapshot(t *testing.T) {
 func TestATraceShowsWhenAMemberHasAnnouncedItself(t *testing.T) {
 	t.Parallel()
 	afterRestarts := 0
-	for seed := range uint64(testsize.Choose(30, 300)) {
+	for seed := range uint64(testsize.Choose(t, 30, 300)) {
 		run := newRandomRun(t, seed, func(*etcd.System, trace.NodeID) {})
 		index, cursor, seen := new(query.Index), run.trace().Cursor(), map[trace.NodeID]bool{}
 		serves := func(n trace.NodeID, at trace.EventID) bool {

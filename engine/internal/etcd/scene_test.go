@@ -5,7 +5,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"tabletop/internal/testkit/testsize"
 	"tabletop/scenes"
 )
 
@@ -39,5 +38,3 @@ func hunt(t testing.TB, s *scenes.Scene, seeds int) (tally scenes.Tally) {
 	}
 	return tally
 }
-
-func seeds(few, many int) int { return testsize.Seeds(few, many) }

@@ -66,7 +66,7 @@ func TestRandomSchedulesKeepRaftsInvariantsAndLinearizability(t *testing.T) {
 	for shard := range shards {
 		t.Run(fmt.Sprint(shard), func(t *testing.T) {
 			t.Parallel()
-			for seed := 1 + shard; seed <= seeds(testsize.Choose(60, 400), 10_000); seed += shards {
+			for seed := 1 + shard; seed <= testsize.Seeds(testsize.Choose(t, 60, 400)); seed += shards {
 				sample, violations, text := judge(t, uint64(seed), "")
 				require.Empty(t, violations, text)
 				require.True(t, sample.Linearizable != nil && *sample.Linearizable, text)
@@ -80,7 +80,7 @@ func TestRandomSchedulesKeepRaftsInvariantsAndLinearizability(t *testing.T) {
 func TestTheSameSchedulesCatchAnAcknowledgementBeforeTheSync(t *testing.T) {
 	testsize.NeedsFull(t)
 	t.Parallel()
-	n, violated, wrong := seeds(400, 2000), 0, 0
+	n, violated, wrong := testsize.Seeds(400), 0, 0
 	for seed := range uint64(n) {
 		sample, violations, _ := judge(t, seed+1, "sync=after-ack")
 		violated += min(1, len(violations))

@@ -31,7 +31,7 @@ type writtenRow struct {
 	key    int64
 }
 
-func absenceSeeds() uint64 { return testsize.Seeds(testsize.Choose[uint64](2, 8), 300) }
+func absenceSeeds(t testing.TB) uint64 { return testsize.Seeds(testsize.Choose[uint64](t, 2, 8)) }
 
 func startAbsences(t *testing.T, seed uint64, copiesFromAnyLeader bool) *absences {
 	a := &absences{isolated: map[trace.NodeID]bool{}, written: map[uint64]writtenRow{}}
@@ -207,7 +207,7 @@ func (a *absences) requireRecovered(tablet string) {
 }
 
 func TestLongAbsencesLoseNoRowAndEveryTabletWithAMajorityRecovers(t *testing.T) {
-	for seed := range absenceSeeds() {
+	for seed := range absenceSeeds(t) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			a := startAbsences(t, seed, false)
@@ -245,14 +245,14 @@ func TestLongAbsencesLoseNoRowAndEveryTabletWithAMajorityRecovers(t *testing.T) 
 func TestLongAbsencesFindTheRogueLeaderIfTombstonesAcceptAnyCopy(t *testing.T) {
 	testsize.NeedsFull(t)
 	caught := 0
-	for seed := range absenceSeeds() {
+	for seed := range absenceSeeds(t) {
 		a := startAbsences(t, seed, true)
 		playUntilRaftPanics(a)
 		if len(check.Invariants(a.b.Trace())) > 0 {
 			caught++
 		}
 	}
-	t.Logf("%d of %d seeds violate Raft's safety", caught, absenceSeeds())
+	t.Logf("%d of %d seeds violate Raft's safety", caught, absenceSeeds(t))
 	require.NotZero(t, caught)
 }
 

@@ -39,7 +39,7 @@ type stress struct {
 }
 
 // stressSeeds is how many seeds of each version are tried: thousands on demand.
-func stressSeeds() uint64 { return testsize.Seeds(testsize.Choose[uint64](2, 10), 700) }
+func stressSeeds(t testing.TB) uint64 { return testsize.Seeds(testsize.Choose[uint64](t, 2, 10)) }
 
 func newStress(t *testing.T, seed uint64, b Behaviour) *stress {
 	s := &stress{seed: seed, rig: rig{t: t, k: sim.New(seed), b: trace.NewBuilder(trace.Header{Seed: seed})}}
@@ -325,7 +325,7 @@ func TestRandomDDLUnderRandomFaults(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			nudges, undecided := 0, 0
-			for seed := uint64(1); seed <= stressSeeds(); seed++ {
+			for seed := uint64(1); seed <= stressSeeds(t); seed++ {
 				s := newStress(t, seed, b)
 				s.run()
 				nudges += s.nudges
@@ -338,7 +338,7 @@ func TestRandomDDLUnderRandomFaults(t *testing.T) {
 					require.Equal(t, trace.Hash(s.b.Trace()), trace.Hash(again.b.Trace()), "seed %d", seed)
 				}
 			}
-			t.Log(stressSeeds(), "seeds,", nudges, "with a change of leaders that a server has not noticed,",
+			t.Log(stressSeeds(t), "seeds,", nudges, "with a change of leaders that a server has not noticed,",
 				undecided, "of whose answers it is not known whether they are linearizable")
 		})
 	}

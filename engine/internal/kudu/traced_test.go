@@ -31,7 +31,7 @@ func TestTracedLogAndMapAreTheEngines(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			seen := map[string]int{}
-			for seed := uint64(1); seed <= 2+stressSeeds()/20; seed++ {
+			for seed := uint64(1); seed <= 2+stressSeeds(t)/20; seed++ {
 				s := &stress{seed: seed, rig: rig{t: t, k: sim.New(seed), b: trace.NewBuilder(trace.Header{Seed: seed})}}
 				s.b.KeepDetails()
 				s.Stream = s.k.Stream("stress")

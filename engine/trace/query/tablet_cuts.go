@@ -25,7 +25,7 @@ func (h *TabletHistory) AcrossCuts(t *trace.Trace) []TabletStatus {
 		status, exists := h.At(event)
 		if exists {
 			faults := LinkFaults(t, event)
-			status.Health = max(status.Health, status.healthAcross(faults, outOfReach(t, faults)))
+			status.Health = max(status.Health, status.HealthAcross(faults, outOfReach(t, faults)))
 		}
 		status.Since = event
 		all = append(all, status)
@@ -62,9 +62,9 @@ func outOfReach(t *trace.Trace, faults []LinkFault) (all []trace.NodeID) {
 	return all
 }
 
-// healthAcross returns the tablet's health if only those voters count that the best-connected voter can reach. Voters
+// HealthAcross returns the tablet's health if only those voters count that the best-connected voter can reach. Voters
 // on the servers in cutOff never count. Only links that are cut both ways matter, since scenes rely on that.
-func (s TabletStatus) healthAcross(faults []LinkFault, cutOff []trace.NodeID) Health {
+func (s TabletStatus) HealthAcross(faults []LinkFault, cutOff []trace.NodeID) Health {
 	running := 0
 	group := quorum.Group{Blocked: func(a, b trace.NodeID) bool {
 		return slices.ContainsFunc(faults, func(f LinkFault) bool { return f.Severed && f.Links(a, b) })

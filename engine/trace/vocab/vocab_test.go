@@ -1,4 +1,4 @@
-package vocab
+package vocab_test
 
 import (
 	"fmt"
@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace/vocab"
 )
 
 // parser parses a text, and reports whether the text was valid.
@@ -25,24 +27,24 @@ var wordings = []struct {
 	value fmt.Stringer
 	parse parser
 }{
-	{"2.7", EntryID{Term: 2, Index: 7}, strict(ParseEntryID)},
-	{"7: M1 M2 (M3#2)", Config{Index: 7, Voters: []Member{{Node: "M1"}, {Node: "M2"}}, NonVoters: []Member{{"M3", 1}}},
-		strict(ParseConfig)},
-	{"m1, m2", VoterList{"m1", "m2"}, lenient(ParseVoterList)},
-	{"v2", Version(2), strict(ParseVersion)},
-	{"2 of 7 tablets", Rebuilt{2, 7}, strict(ParseRebuilt)},
-	{"ts-1* ts-2 ts-3~", Placement{Voters: []string{"ts-1", "ts-2"}, NonVoters: []string{"ts-3"}, Leader: "ts-1"},
-		lenient(ParsePlacement)},
-	{"unknown", Placement{}, lenient(ParsePlacement)},
-	{"RUNNING ts-1*", TabletRow{Running, Placement{Voters: []string{"ts-1"}, Leader: "ts-1"}}, lenient(ParseTabletRow)},
-	{"DELETED", TabletRow{State: Deleted}, lenient(ParseTabletRow)},
-	{"key INT32 · v1 ALTERING", TableRow{"key INT32", 1, Altering}, lenient(ParseTableRow)},
-	{"v0, 10 rows", ReplicaData{Rows: 10}, strict(ParseReplicaData)},
-	{"tombstone", ReplicaData{Tombstone: true}, strict(ParseReplicaData)},
-	{"try 6: no leader known", Attempt{Try: 6, Obstacle: NoLeaderKnown}, strict(ParseAttempt)},
-	{"delay A B 200ms", LinkCommand{Delay, []string{"A", "B"}, "200ms"}, strict(ParseLinkCommand)},
-	{"ballot 3 for key=0", Promise{3, "key=0"}, strict(ParsePromise)},
-	{"v=1 (key=0, ballot 3)", Proposal{"v=1", "key=0", 3}, lenient(ParseProposal)},
+	{"2.7", vocab.EntryID{Term: 2, Index: 7}, strict(vocab.ParseEntryID)},
+	{"7: M1 M2 (M3#2)", vocab.Config{Index: 7, Voters: []vocab.Member{{Node: "M1"}, {Node: "M2"}}, NonVoters: []vocab.Member{{"M3", 1}}},
+		strict(vocab.ParseConfig)},
+	{"m1, m2", vocab.VoterList{"m1", "m2"}, lenient(vocab.ParseVoterList)},
+	{"v2", vocab.Version(2), strict(vocab.ParseVersion)},
+	{"2 of 7 tablets", vocab.Rebuilt{2, 7}, strict(vocab.ParseRebuilt)},
+	{"ts-1* ts-2 ts-3~", vocab.Placement{Voters: []string{"ts-1", "ts-2"}, NonVoters: []string{"ts-3"}, Leader: "ts-1"},
+		lenient(vocab.ParsePlacement)},
+	{"unknown", vocab.Placement{}, lenient(vocab.ParsePlacement)},
+	{"RUNNING ts-1*", vocab.TabletRow{vocab.Running, vocab.Placement{Voters: []string{"ts-1"}, Leader: "ts-1"}}, lenient(vocab.ParseTabletRow)},
+	{"DELETED", vocab.TabletRow{State: vocab.Deleted}, lenient(vocab.ParseTabletRow)},
+	{"key INT32 · v1 ALTERING", vocab.TableRow{"key INT32", 1, vocab.Altering}, lenient(vocab.ParseTableRow)},
+	{"v0, 10 rows", vocab.ReplicaData{Rows: 10}, strict(vocab.ParseReplicaData)},
+	{"tombstone", vocab.ReplicaData{Tombstone: true}, strict(vocab.ParseReplicaData)},
+	{"try 6: no leader known", vocab.Attempt{Try: 6, Obstacle: vocab.NoLeaderKnown}, strict(vocab.ParseAttempt)},
+	{"delay A B 200ms", vocab.LinkCommand{vocab.Delay, []string{"A", "B"}, "200ms"}, strict(vocab.ParseLinkCommand)},
+	{"ballot 3 for key=0", vocab.Promise{3, "key=0"}, strict(vocab.ParsePromise)},
+	{"v=1 (key=0, ballot 3)", vocab.Proposal{"v=1", "key=0", 3}, lenient(vocab.ParseProposal)},
 }
 
 func TestWordings(t *testing.T) {
@@ -55,18 +57,18 @@ func TestWordings(t *testing.T) {
 }
 
 func TestKeysAndLabels(t *testing.T) {
-	name, ok := Server.Name(Server.Key("ts-1"))
+	name, ok := vocab.Server.Name(vocab.Server.Key("ts-1"))
 	assert.True(t, ok)
 	assert.Equal(t, "ts-1", name)
-	_, ok = Tablet.Name(Locations.Key("orders"))
+	_, ok = vocab.Tablet.Name(vocab.Locations.Key("orders"))
 	assert.False(t, ok, "tablets/ is no tablet/")
 	for _, master := range []string{"", "M1"} {
-		got, ok := ParseDirtyKey(DirtyKey(master))
+		got, ok := vocab.ParseDirtyKey(vocab.DirtyKey(master))
 		assert.True(t, ok)
 		assert.Equal(t, master, got)
 	}
-	assert.Equal(t, "44d2", TaskTablet("alter schema 44d2"))
-	index, _ := ParseCompactionNote(CompactionNote(12))
+	assert.Equal(t, "44d2", vocab.TaskTablet("alter schema 44d2"))
+	index, _ := vocab.ParseCompactionNote(vocab.CompactionNote(12))
 	assert.EqualValues(t, 12, index)
 }
 
@@ -83,10 +85,10 @@ func FuzzParsers(f *testing.F) {
 				require.True(t, again, "%T: %q is written %q", value, text, value)
 			}
 		}
-		require.Contains(t, text, TaskTablet(text))
-		require.LessOrEqual(t, ParsePhase(text), GossipStopped)
-		ParseCompactionNote(text)
-		master, _ := ParseDirtyKey(text)
+		require.Contains(t, text, vocab.TaskTablet(text))
+		require.LessOrEqual(t, vocab.ParsePhase(text), vocab.GossipStopped)
+		vocab.ParseCompactionNote(text)
+		master, _ := vocab.ParseDirtyKey(text)
 		require.Contains(t, text, master)
 	})
 }

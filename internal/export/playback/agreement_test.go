@@ -206,7 +206,7 @@ func withEachLogLeftOut(t *testing.T, files []source.File) map[string]*report.Re
 }
 
 func TestTheBriefTheChartAndThePictureAgreeAtEveryStop(t *testing.T) {
-	for _, dir := range testsize.Choose([]string{judged + "pair-cut"}, recordings(t)) {
+	for _, dir := range testsize.Choose(t, []string{judged + "pair-cut"}, testsize.Share(recordings(t), 5)) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			t.Parallel()
 			for leftOut, r := range withEachLogLeftOut(t, filesBelow(t, dir)) {

@@ -84,6 +84,7 @@ func assertSamePictures(t *testing.T, story *trace.Trace, name string) {
 }
 
 func TestThePicturesStayTheSame(t *testing.T) {
+	testsize.NeedsFull(t)
 	dirs, err := filepath.Glob(recorded + "*-*")
 	require.NoError(t, err)
 	require.NoError(t, filepath.WalkDir("../../testkit/capturetest", func(path string, entry fs.DirEntry, err error) error {
@@ -93,7 +94,7 @@ func TestThePicturesStayTheSame(t *testing.T) {
 		return err
 	}))
 	incidents := 0
-	for _, dir := range testsize.Sample(dirs, 6) {
+	for _, dir := range testsize.Share(dirs, 4) {
 		logs := importLogs(t, dir)
 		if main := logs.Report.MainIncident(0); main >= 0 {
 			assertSamePictures(t, storyboard.TellIncident(logs, main), dir)

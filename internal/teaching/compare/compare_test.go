@@ -17,7 +17,7 @@ import (
 
 // seeds returns how many seeds to run: the given number in the long tests, and otherwise just enough to tell the ends
 // of a knob apart.
-func seeds(long int) int { return testsize.Seeds(24, long) }
+func seeds(long int) int { return testsize.ForRelease(24, long) }
 
 func find(t *testing.T, id string) *scenes.Scene {
 	sc, err := scenes.Find(id)
@@ -80,7 +80,7 @@ func TestTheBarsOfAKnobAreTheCountsOfAHunt(t *testing.T) {
 			for _, value := range sc.Knob.Values {
 				var tally scenes.Tally
 				o := sc.Knob.Options(value)
-				for o.Seed = 1; tally.Runs < testsize.Seeds(4, compare.KnobRuns); o.Seed++ {
+				for o.Seed = 1; tally.Runs < testsize.ForRelease(4, compare.KnobRuns); o.Seed++ {
 					sample, err := sc.Measure(o)
 					require.NoError(t, err)
 					tally.Add(sample)
@@ -173,7 +173,7 @@ func awaitedStops(r *scenes.Run) (positions []int) {
 
 func TestRunsAreEqualBeforeTheStopAtWhichTheyPart(t *testing.T) {
 	pairs, differing := 0, 0
-	for _, sc := range testsize.Sample(scenes.Catalogue(), 8) {
+	for _, sc := range testsize.Sample(t, scenes.Catalogue(), 8) {
 		if sc.Kind == scenes.Recorded || sc.Sandbox {
 			continue
 		}

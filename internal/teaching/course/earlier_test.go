@@ -1,4 +1,4 @@
-package course
+package course_test
 
 import (
 	"os"
@@ -10,18 +10,21 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/internal/export/storyboard"
+	"tabletop/internal/teaching/course"
+	"tabletop/internal/testkit/testsize"
 	"tabletop/scenes"
 )
 
-func parsed(t *testing.T, text string, own ...*scenes.Scene) *Course {
+func parsed(t *testing.T, text string, own ...*scenes.Scene) *course.Course {
 	t.Helper()
-	c, err := Parse("x", []byte(text), append(scenes.Outlines(), own...), nil)
+	c, err := course.Parse("x", []byte(text), append(scenes.Outlines(), own...), nil)
 	require.NoError(t, err, text)
 	return c
 }
 
 // If this fails after a lesson was edited, copy its released file into the archive.
 func TestVersion3NamesTheStopsThatItsReleaseHad(t *testing.T) {
+	testsize.NeedsFull(t)
 	text, err := os.ReadFile("testdata/version-3-stops.txt")
 	require.NoError(t, err)
 	released := map[string][]string{}

@@ -1,4 +1,4 @@
-package course
+package course_test
 
 import (
 	"strings"
@@ -7,13 +7,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/teaching/course"
 	"tabletop/scenes"
 )
 
 func TestACourseKeepsTheOrderOfItsFile(t *testing.T) {
 	const text = "\ufeff# Monday\r\nversion 1\r\ntitle\tRaft, C# and us\r\n\r\nlesson soft-state  # first\r\n" +
 		"  lesson mine\r\nlesson challenge-lost-entry"
-	course, err := Parse("x.course", []byte(text), append(scenes.Outlines(), &scenes.Scene{ID: "mine"}), nil)
+	course, err := course.Parse("x.course", []byte(text), append(scenes.Outlines(), &scenes.Scene{ID: "mine"}), nil)
 	require.NoError(t, err)
 	assert.Equal(t, "Raft, C# and us", course.Title)
 	assert.Equal(t, []string{"soft-state", "mine", "challenge-lost-entry"}, course.Lessons)
@@ -37,7 +38,7 @@ func TestTheMistakesOfACourse(t *testing.T) {
 		"version 5\nsection One": {`x:1: version "5": want 1 to 4, which this release of Tabletop reads`},
 		"lesson caf\xe9":         {`x:1: the file has another encoding: want UTF-8`},
 	} {
-		_, err := Parse("x", []byte(text), scenes.Outlines(), nil)
+		_, err := course.Parse("x", []byte(text), scenes.Outlines(), nil)
 		require.Error(t, err, text)
 		assert.Equal(t, want, scenes.ErrorLines(err))
 	}
@@ -46,8 +47,8 @@ func TestTheMistakesOfACourse(t *testing.T) {
 func TestACourseIsReadAsPeopleTypeIt(t *testing.T) {
 	const neat = "version 3\ntitle Us\nlesson kudu-3266 stops=4-5,8 cures=retry,read-index\n  note 8 : One and two.\n\n" +
 		"card A\n  caption : B\nlogs our logs stops=1-2\n"
-	parse := func(text []byte) *Course {
-		c, err := Parse("x", text, scenes.Outlines(), nil)
+	parse := func(text []byte) *course.Course {
+		c, err := course.Parse("x", text, scenes.Outlines(), nil)
 		require.NoError(t, err, "%q", text)
 		c.Warnings = nil
 		return c
@@ -69,10 +70,10 @@ func TestTheLinesOfTheThirdVersion(t *testing.T) {
 	const text = "title Ours\ncard A\n  text : - one # of two\n  text :   - nested\n  text :\n  image g/a b.png : A graph: up\n" +
 		"lesson kudu-3266 stops=7-8 cures=retry\n  title : Part 1: reads\n  title retry : Again\n" +
 		"  caption retry : Hidden.\n  ask 7\n"
-	c, err := Parse("x", []byte(text), scenes.Outlines(), nil)
+	c, err := course.Parse("x", []byte(text), scenes.Outlines(), nil)
 	require.NoError(t, err)
 	assert.Equal(t, "Ours", c.Title)
-	assert.Equal(t, Part{Line: 2, Minutes: 1, Card: "A", Text: "- one # of two\n  - nested\n\n", Image: "g/a b.png", ImageLine: 6,
+	assert.Equal(t, course.Part{Line: 2, Minutes: 1, Card: "A", Text: "- one # of two\n  - nested\n\n", Image: "g/a b.png", ImageLine: 6,
 		ImageDescription: "A graph: up"}, c.Parts[0])
 	assert.Equal(t, map[string]string{"": "Part 1: reads", "retry": "Again"}, c.Parts[1].Titles)
 	assert.Equal(t, c.Parts[1].Stops[:1], c.Parts[1].Asks)
@@ -87,7 +88,7 @@ func TestTheLinesOfTheThirdVersion(t *testing.T) {
 		"lesson kudu-3266 stops=8\n title retry : Oh":   "shows no cure retry",
 		"lesson kudu-3266\n note 8 : a\n captoin 8 : b": `unknown key "captoin"`,
 	} {
-		_, err := Parse("x", []byte(text), scenes.Outlines(), nil)
+		_, err := course.Parse("x", []byte(text), scenes.Outlines(), nil)
 		assert.ErrorContains(t, err, want)
 	}
 }

@@ -1,4 +1,4 @@
-package course
+package course_test
 
 import (
 	"slices"
@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"tabletop/internal/teaching/course"
 	"tabletop/scenes"
 )
 
@@ -16,7 +17,7 @@ func FuzzTalk(f *testing.F) {
 	f.Add("version 4\nchapter A\nlesson sandbox-etcd set=member-count:5\n minutes 3\nlesson KUDU-3266 stops=6,inbox\n")
 	known := scenes.Outlines()
 	f.Fuzz(func(t *testing.T, text string) {
-		c, err := Parse("own.course", []byte(text), known, func(Part) (int, bool, error) { return 4, false, nil })
+		c, err := course.Parse("own.course", []byte(text), known, func(course.Part) (int, bool, error) { return 4, false, nil })
 		if c == nil {
 			assert.NotEmpty(t, scenes.MistakesOf(err))
 			for _, line := range scenes.ErrorLines(err) {

@@ -1,4 +1,4 @@
-package course
+package course_test
 
 import (
 	"os"
@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
+	"tabletop/internal/teaching/course"
 	"tabletop/scenes"
 )
 
@@ -53,7 +54,7 @@ func TestTheMistakesOfAPlan(t *testing.T) {
 		"version 4\nlesson kudu-3266 stops=4-12":                "there is no stop 12: the last of kudu-3266 is 11",
 		"version 4\nlesson kudu-3266\n caption inbox : a":       "passes over stop inbox: want it named in stops=",
 	} {
-		_, err := Parse("x", []byte(text), scenes.Outlines(), nil)
+		_, err := course.Parse("x", []byte(text), scenes.Outlines(), nil)
 		assert.ErrorContains(t, err, want, text)
 	}
 }

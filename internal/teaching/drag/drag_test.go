@@ -106,7 +106,7 @@ func TestOnlySeparateDrawsKeepTheOutcomeFromFlippingBackAndForth(t *testing.T) {
 	overtakes := []uint64{4484, 4708}
 	const manyFlips = 5
 	var mostShared, mostSeparate int
-	for seed := uint64(4330); seed < 4330+testsize.Seeds[uint64](40, 400); seed++ {
+	for seed := uint64(4330); seed < 4330+testsize.Seeds[uint64](40); seed++ {
 		if mostShared < manyFlips {
 			mostShared = max(mostShared, flipsOf("shared", seed))
 		}

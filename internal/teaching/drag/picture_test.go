@@ -82,6 +82,7 @@ func someRuns(t *testing.T, sc *scenes.Scene) (curve drag.Curve) {
 }
 
 func TestNothingOverlapsAndTheRacersAreNamedAtEveryPosition(t *testing.T) {
+	testsize.NeedsFull(t)
 	forEachRace(t, func(t *testing.T, race *drag.Race) {
 		sc := race.Scene
 		variants := []string{sc.Knob.Variant}
@@ -91,9 +92,9 @@ func TestNothingOverlapsAndTheRacersAreNamedAtEveryPosition(t *testing.T) {
 			}
 		}
 		plots := drag.Plots(sc, someRuns(t, sc))
-		for _, variant := range testsize.Sample(variants, 1) {
+		for _, variant := range variants {
 			for i, at := range sc.Knob.Positions() {
-				if i%testsize.Seeds(5, 1) != 0 {
+				if i%testsize.ForRelease(5, 1) != 0 {
 					continue
 				}
 				run, err := race.Run(variant, at)

@@ -42,7 +42,7 @@ var checkFewerCases = sync.OnceFunc(func() {
 // 100 in any other. A failure prints its seed.
 func Check(t testing.TB, property func(*rapid.T)) {
 	t.Helper()
-	if IsShort() {
+	if IsShort(t) {
 		checkFewerCases()
 	}
 	rapid.Check(t, property)

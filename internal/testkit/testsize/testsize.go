@@ -1,8 +1,8 @@
 // Package testsize decides how much a test does. The product never imports it. There are three levels:
 //
-//	go test ./...   short: the main behaviours on small inputs, in about five seconds a package
+//	go test ./...   short: the main behaviours on small inputs, in under a second a test
 //	.ci/run         full: TABLETOP_TESTS=full, which is also the level of tests that are chosen with -run
-//	.ci/release     release: TABLETOP_TESTS=release, with every seed, lesson and input
+//	.ci/release     release: TABLETOP_TESTS=release, with every lesson and input, and three times the seeds
 //
 // Prefer a smaller input to skipping. A guard of the repository's own rules that takes under two seconds runs at every
 // level. The cases of a level are fixed, so a test gives the same result every time.
@@ -23,6 +23,7 @@ import (
 	"flag"
 	"os"
 	"path"
+	"path/filepath"
 	"slices"
 	"testing"
 )
@@ -37,10 +38,17 @@ func level() string {
 	return value
 }
 
-// IsShort reports whether this is a plain go test.
-func IsShort() bool {
+// IsShort reports whether this is a plain go test. If so, it logs that the test does less than it could. After a plain go
+// test, .ci/run runs only the tests that have logged this line, at the level full.
+func IsShort(t testing.TB) bool {
+	t.Helper()
 	chosen := flag.Lookup("test.run")
-	return level() == "" && (chosen == nil || chosen.Value.String() == "")
+	_, isBenchmark := t.(*testing.B) // A benchmark runs only when it is asked for.
+	if isBenchmark || level() != "" || chosen != nil && chosen.Value.String() != "" {
+		return false
+	}
+	t.Log("this test does more with TABLETOP_TESTS=full")
+	return true
 }
 
 // IsRelease reports whether this is the check before a release.
@@ -49,20 +57,16 @@ func IsRelease() bool { return level() == "release" }
 // NeedsFull skips a test that is too slow for a plain go test.
 func NeedsFull(t testing.TB) {
 	t.Helper()
-	skipIf(t, IsShort(), "full")
+	if IsShort(t) {
+		t.SkipNow()
+	}
 }
 
 // NeedsRelease skips a test that is too slow for .ci/run.
 func NeedsRelease(t testing.TB) {
 	t.Helper()
-	skipIf(t, !IsRelease(), "release")
-}
-
-// skipIf never skips a benchmark, which runs only when it is asked for.
-func skipIf(t testing.TB, isTooSlow bool, needed string) {
-	t.Helper()
-	if _, isBenchmark := t.(*testing.B); isTooSlow && !isBenchmark {
-		t.Skip("a slow test: set TABLETOP_TESTS=" + needed)
+	if _, isBenchmark := t.(*testing.B); !IsRelease() && !isBenchmark {
+		t.Skip("a slow test: set TABLETOP_TESTS=release")
 	}
 }
 
@@ -76,16 +80,18 @@ func NeedsFullExcept(t testing.TB, names ...string) {
 }
 
 // Choose returns short in a plain go test, and full in any other.
-func Choose[T any](short, full T) T {
-	if IsShort() {
+func Choose[T any](t testing.TB, short, full T) T {
+	t.Helper()
+	if IsShort(t) {
 		return short
 	}
 	return full
 }
 
 // Sample returns all cases, or in a plain go test at most the given number, evenly spread and beginning with the first.
-func Sample[T any](cases []T, most int) []T {
-	if !IsShort() || len(cases) <= most {
+func Sample[T any](t testing.TB, cases []T, most int) []T {
+	t.Helper()
+	if len(cases) <= most || !IsShort(t) {
 		return cases
 	}
 	sample := make([]T, most)
@@ -95,12 +101,22 @@ func Sample[T any](cases []T, most int) []T {
 	return sample
 }
 
-// Seeds returns how many seeds a sweep runs: all before a release, and otherwise a sample.
-func Seeds[N int | uint64](sample, all N) N {
+// Seeds returns how many consecutive seeds a sweep runs: the given number, and three times as many before a release. If
+// the sweep has a planted fault as its negative control, the given number must be enough to catch that.
+func Seeds[N int | uint64](enough N) N { return ForRelease(enough, 3*enough) }
+
+// ForRelease returns a second value before a release. It is for an amount that is not that of a sweep, such as the runs
+// that a share is estimated from.
+func ForRelease[T any](usual, beforeRelease T) T {
 	if IsRelease() {
-		return all
+		return beforeRelease
 	}
-	return min(sample, all)
+	return usual
+}
+
+// Share returns the cases that a sweep [Takes]. They are paths, of which only the last element counts.
+func Share(cases []string, oneIn int) []string {
+	return slices.DeleteFunc(slices.Clone(cases), func(name string) bool { return !Takes(filepath.Base(name), oneIn) })
 }
 
 // Takes reports whether a sweep runs a case: each before a release, and otherwise about one in oneIn. That depends only

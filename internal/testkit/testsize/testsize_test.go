@@ -31,10 +31,11 @@ func TestEachLevelDoesMoreThanTheOneBefore(t *testing.T) {
 			}
 		}
 		assert.Equal(t, c.ran, ran, c)
-		assert.Len(t, Sample([]int{1, 2, 3, 4}, 2), c.sample, c)
-		assert.Equal(t, c.seeds, Seeds(100, 1000), c)
+		assert.Len(t, Sample(t, []int{1, 2, 3, 4}, 2), c.sample, c)
+		assert.Equal(t, c.seeds, ForRelease(100, 1000), c)
+		assert.Equal(t, min(c.seeds, 300), Seeds(100), c)
 		assert.InEpsilon(t, c.seeds, taken, 0.3, c)
 	}
 	t.Setenv("TABLETOP_TESTS", "all")
-	assert.Panics(t, func() { IsShort() })
+	assert.Panics(t, func() { IsShort(t) })
 }

@@ -91,7 +91,7 @@ func TestTheWorkloadFeelsWhatRealClientsFelt(t *testing.T) {
 			t.Parallel()
 			var gaps []float64
 			var failures []int
-			for seed := uint64(1); seed <= max(9, seeds()); seed++ {
+			for seed := uint64(1); seed <= max(9, seeds(t)); seed++ {
 				script := "workload orders\nwait 3s to 4s\n" + c.fault + "\nwait 10s"
 				run := runScript(t, script, scenes.Options{Variant: c.variant, Seed: seed})
 				for thread, normalGap := range []float64{1, 0.25, 0.25, 0.25} {

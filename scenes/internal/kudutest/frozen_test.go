@@ -36,7 +36,7 @@ func TestACrashCostsAnElectionAndAFreezeATimeoutOrMinutes(t *testing.T) {
 	t.Parallel()
 	lesson, err := scenes.Find("kudu-1034")
 	require.NoError(t, err)
-	for seed := uint64(1); seed <= max(9, seeds()); seed++ {
+	for seed := uint64(1); seed <= max(9, seeds(t)); seed++ {
 		outages := outagesByTablet(runAsDocumented(t, lesson, scenes.Options{Seed: seed, Details: true}))
 		require.Len(t, outages[1], 3, "seed %d", seed)
 		crash, unfixed, fixed := outages[1][0], outages[1][1], outages[1][2]
@@ -88,7 +88,7 @@ func TestNoRowPassesThroughTheMaster(t *testing.T) {
 	withScan := strings.Replace(lesson.Text, "\n-- notes --", "read-rows orders\nwait 1s\n-- notes --", 1)
 	lesson, err = scenes.Parse("with-scan.scene", []byte(withScan))
 	require.NoError(t, err)
-	for seed := uint64(1); seed <= max(9, seeds()); seed++ {
+	for seed := uint64(1); seed <= max(9, seeds(t)); seed++ {
 		tr := runAsDocumented(t, lesson, scenes.Options{Seed: seed, Details: true}).Trace
 		master, rows := tr.Lookup("M1"), 0
 		for id, e := range tr.Events {

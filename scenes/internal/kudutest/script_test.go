@@ -109,7 +109,7 @@ step-down leader
 wait for steps-down M1 since asked and ready leader since asked`,
 	} {
 		t.Run(name, func(t *testing.T) {
-			for seed := uint64(1); seed <= seeds(); seed++ {
+			for seed := uint64(1); seed <= seeds(t); seed++ {
 				runScript(t, script, scenes.Options{Seed: seed, Details: seed == 1})
 			}
 		})

@@ -13,12 +13,7 @@ import (
 	"tabletop/scenes"
 )
 
-func seeds() uint64 {
-	if testsize.IsRelease() {
-		return 50
-	}
-	return testsize.Choose[uint64](1, 3)
-}
+func seeds(t testing.TB) uint64 { return testsize.Seeds(testsize.Choose[uint64](t, 1, 3)) }
 
 // runAsDocumented runs a scene, and fails unless every line of it has done what it says.
 func runAsDocumented(t *testing.T, scene *scenes.Scene, options scenes.Options) *scenes.Run {
@@ -43,7 +38,7 @@ func TestKudusOwnTests(t *testing.T) {
 			scene, err := scenes.Parse(file, text)
 			require.NoError(t, err)
 			for _, variant := range scene.Variants {
-				for seed := uint64(1); seed <= seeds(); seed++ {
+				for seed := uint64(1); seed <= seeds(t); seed++ {
 					// The page runs with details, which makes the engine explain every step.
 					run := runAsDocumented(t, scene, scenes.Options{Variant: variant.ID, Seed: seed, Details: seed == 1})
 					require.NotEmpty(t, run.Expectations)

@@ -159,7 +159,7 @@ func TestTroublesHoldAgainstTheFuture(t *testing.T) {
 		{scene: "cassandra-live", settings: []string{"client-count=2"}, moves: []string{"crash NODE", "clog NODE ANY"}},
 		{scene: "kudu-live", settings: kudu, moves: []string{"delay NODE ANY 2s", "drop NODE ANY 70%"}, length: 3},
 	} {
-		for seed := range testsize.Seeds[uint64](5, 100) {
+		for seed := range testsize.Seeds[uint64](5) {
 			t.Run(fmt.Sprint(i, "/", seed), func(t *testing.T) {
 				s, script := p.improvise(t, seed)
 				t.Log(strings.Join(script, ", "))

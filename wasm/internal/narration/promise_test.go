@@ -146,7 +146,7 @@ func TestPredictionsComeTrue(t *testing.T) {
 		{scene: "cassandra-live", moves: slices.Concat(weak, []string{"join node5", "decommission NODE"})},
 		{scene: "cassandra-live", opening: []string{"crash node2", "8s"}, moves: slices.Repeat([]string{"restart node2"}, 8)},
 	} {
-		for seed := range testsize.Seeds[uint64](4, 150) {
+		for seed := range testsize.Seeds[uint64](4) {
 			t.Run(fmt.Sprint(i, "/", seed), func(t *testing.T) {
 				p.length = 1 + int(seed%4)
 				s, script := p.improvise(t, seed+uint64(1000*i))

@@ -158,8 +158,9 @@ func (s sandbox) newsAtTime(at trace.Time) told {
 
 // Run this test with -v to read the transcripts.
 func TestRandomMovesAreToldTruly(t *testing.T) {
+	testsize.NeedsFull(t)
 	for _, p := range playgrounds {
-		for seed := range testsize.Seeds(testsize.Choose[uint64](1, 6), 150) {
+		for seed := range testsize.Seeds[uint64](4) {
 			t.Run(fmt.Sprint(p.scene, "/", seed), func(t *testing.T) {
 				s, script := p.improvise(t, seed)
 				t.Log(strings.Join(script, ", "))
@@ -181,6 +182,7 @@ func TestRandomMovesAreToldTruly(t *testing.T) {
 }
 
 func TestAnOutageIsAGraveTroubleWithItsCause(t *testing.T) {
+	testsize.NeedsFull(t)
 	for name, c := range map[string]struct {
 		playground playground
 		seed       uint64

@@ -66,16 +66,17 @@ func (s sandbox) linesAt(at trace.Time) string {
 }
 
 func TestEveryReturnThatChangesARoleOrALogIsTold(t *testing.T) {
+	testsize.NeedsFull(t)
 	total := 0
 	for _, p := range playgrounds {
-		for seed := range testsize.Seeds(testsize.Choose[uint64](2, 8), 150) {
+		for seed := range testsize.Seeds[uint64](6) {
 			s, script := p.improvise(t, seed)
 			untold, checked := untoldReturns(s, s.linesAt)
 			assert.Empty(t, untold, "%s, seed %d: %q", p.scene, seed, script)
 			total += checked
 		}
 	}
-	assert.True(t, total > 0 || testsize.IsShort())
+	assert.Positive(t, total)
 }
 
 func TestTheCheckOfReturnsCatchesASilentOne(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine"
+	"tabletop/internal/testkit/testsize"
 	"tabletop/render/draw"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
@@ -62,6 +63,7 @@ func attempts() map[string]struct{ solves, misses []string } {
 }
 
 func TestEveryChallengeIsSolvedByItsSolutionAlone(t *testing.T) {
+	testsize.NeedsFull(t)
 	t.Parallel()
 	for _, sc := range scenes.Catalogue() {
 		if sc.Challenge == nil {

@@ -13,6 +13,7 @@ import (
 )
 
 func TestEachWayOfADecisionIsToldToTheClosingCardAndReopens(t *testing.T) {
+	testsize.NeedsFull(t)
 	for id, goesWrong := range map[string][]bool{
 		"kudu-3266":           {true, false},
 		"soft-state":          {true, false},
@@ -90,6 +91,7 @@ func showsRacer(n *Navigator, racer int) bool {
 }
 
 func TestTheHarmlessOrderIsPlayedToItsEndAndThenTheOther(t *testing.T) {
+	testsize.NeedsFull(t)
 	for _, address := range []string{"kudu-3266&at=7", "soft-state&at=4", "cassandra-echo-race&at=9"} {
 		n := learning(t, address)
 		asked := n.ShortState().Step

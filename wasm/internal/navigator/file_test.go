@@ -65,7 +65,7 @@ func requireShown(t *testing.T, s *Navigator) {
 func TestListsAreNeverNull(t *testing.T) {
 	s := emptyInDetails()
 	requireLists(t, reflect.ValueOf(s.State()), "state")
-	for _, e := range testsize.Sample(s.Page.Library.Entries(), 6) {
+	for _, e := range testsize.Sample(t, s.Page.Library.Entries(), 6) {
 		x := script{Type: "open", Scene: e.ID}
 		if e.Kind == scenes.Recorded {
 			require.ErrorContains(t, s.try(x), "not read yet")

@@ -58,7 +58,7 @@ func TestDiagramText(t *testing.T) {
 // Every stop says what to look at, and all its labels are readable on a laptop, a projector, half a screen and phones.
 func TestEveryStopShowsItsSubject(t *testing.T) {
 	t.Parallel()
-	for _, sc := range testsize.Sample(scenes.Catalogue(), 4) {
+	for _, sc := range testsize.Sample(t, scenes.Catalogue(), 4) {
 		for _, variant := range sc.Variants {
 			t.Run(sc.ID+" "+variant.ID, func(t *testing.T) {
 				v := openLesson(t, sc.ID, variant.ID)
@@ -95,7 +95,7 @@ func TestAnyDiagramCanBeDrawnAtAnyInstant(t *testing.T) {
 		{},
 	} {
 		v, random := openSandbox(t, settings), rand.New(rand.NewPCG(uint64(seed), 1))
-		for range testsize.Choose(5, 40) {
+		for range testsize.Choose(t, 5, 40) {
 			v.randomAction(random)
 			v.wait(trace.Time(random.IntN(800_000)))
 			v.Arrange(draw.Point{X: float32(1 + random.IntN(1400)), Y: float32(1 + random.IntN(700))}, draw.Rect{}, 0)

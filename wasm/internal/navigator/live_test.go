@@ -124,7 +124,7 @@ func (v viewer) randomAction(random *rand.Rand) {
 
 func TestRandomActionsSeeksAndUndos(t *testing.T) {
 	t.Parallel()
-	seeds := testsize.Seeds(testsize.Choose[uint64](2, 16), 400)
+	seeds := testsize.Seeds(testsize.Choose[uint64](t, 2, 16))
 	var withMessages atomic.Uint64
 	t.Cleanup(func() { require.Positive(t, withMessages.Load(), "no cluster ran") })
 	for seed := range seeds {

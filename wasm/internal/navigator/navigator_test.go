@@ -74,6 +74,7 @@ func TestAWorseVariantIsNoFix(t *testing.T) {
 }
 
 func TestLuckIsNoCure(t *testing.T) {
+	testsize.NeedsFull(t)
 	n := learning(t, "cassandra-echo-race&tried=known-ring&screen=changes")
 	countAll(t, n)
 	want := protocol.Change{Variant: "known-ring", Tried: true, Verdict: "Passes, and tests nothing", Share: "in 200 runs"}

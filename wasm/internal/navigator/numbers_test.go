@@ -19,8 +19,9 @@ import (
 // kudu-3266 has the skipped stop "inbox" after its stop 6, and the skipped stop "refused-vote" after its stop 8.
 
 func TestAStopHasOneNumberEverywhere(t *testing.T) {
+	testsize.NeedsFull(t)
 	lacksScript := func(sc *scenes.Scene) bool { return sc.Kind == scenes.Recorded || sc.Sandbox || sc.IsDrill() }
-	for _, outline := range testsize.Sample(slices.DeleteFunc(scenes.Catalogue(), lacksScript), 4) {
+	for _, outline := range slices.DeleteFunc(scenes.Catalogue(), lacksScript) {
 		t.Run(outline.ID, func(t *testing.T) {
 			t.Parallel()
 			checkNumbers(t, outline)

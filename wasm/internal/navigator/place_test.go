@@ -99,6 +99,7 @@ func faultsOffered(n *Navigator, state protocol.State) (all []script) {
 }
 
 func TestAfterAnyPressThePlaceOpensTheSamePictureAndSentence(t *testing.T) {
+	testsize.NeedsFull(t)
 	const talk = "version 4\ncard Hello\nlesson kudu-3266 stops=6-9 cures=retry\n ask 7\n caption 8 : Ours.\nlesson sandbox-etcd\ncard Bye\n"
 	for _, c := range []struct{ activity, address, course, layout string }{
 		{activity: "a task", address: "#scene=kudu-3266&at=3"},
@@ -119,7 +120,7 @@ func TestAfterAnyPressThePlaceOpensTheSamePictureAndSentence(t *testing.T) {
 			if strings.HasPrefix(c.address, "#file") {
 				logs = receive(t, "kudu-3266-recorded", n, reloaded)
 			}
-			for seed := range testsize.Seeds(testsize.Choose[uint64](1, 4), 40) {
+			for seed := range testsize.Seeds[uint64](3) {
 				do(t, n, script{Type: "learn", On: true}, script{Type: "address", Text: c.address, Logs: logs})
 				pressAtRandom(t, rand.New(rand.NewPCG(seed, 0)), n, reloaded, logs)
 			}

@@ -29,7 +29,7 @@ type watcher struct {
 
 func watchedFrom(t *testing.T, scene string, opening ...string) *watcher {
 	w := &watcher{viewer: viewer{inLearn(t, scene), t}, now: 1}
-	w.do(script{Type: "motion", Reduced: testsize.IsShort()})
+	w.do(script{Type: "motion", Reduced: testsize.IsShort(t)})
 	w.script(opening...)
 	return w
 }
@@ -76,7 +76,8 @@ func (w *watcher) improvise(seed uint64, nodes ...string) {
 }
 
 func TestNoSentenceVanishesBeforeItsTime(t *testing.T) {
-	for seed := range testsize.Seeds(testsize.Choose[uint64](1, 2), 20) {
+	testsize.NeedsFull(t)
+	for seed := range testsize.Seeds[uint64](2) {
 		for _, c := range []struct {
 			scene          string
 			opening, nodes []string
@@ -101,6 +102,7 @@ func TestAtAHigherSpeedTheClockDoesNotWaitForSentences(t *testing.T) {
 }
 
 func TestAFailoversResultComesWithinEightSeconds(t *testing.T) {
+	testsize.NeedsFull(t)
 	for _, fault := range []string{"crash", "pause"} {
 		v := viewer{inLearn(t, "kudu-live"), t}
 		v.do(script{Type: "act", Text: fault + " M1", Animate: true})

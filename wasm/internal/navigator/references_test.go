@@ -28,11 +28,12 @@ import (
 )
 
 func TestWhatASentenceNamesIsDrawnAfterItsCause(t *testing.T) {
+	testsize.NeedsFull(t)
 	t.Run("lessons", func(t *testing.T) {
 		for _, sc := range scenes.Catalogue() {
 			isExercise := sc.Sandbox || sc.IsDrill() || sc.Challenge != nil
 			isLesson := !sc.Unlisted && !isExercise && sc.Kind != scenes.Recorded
-			if !isLesson || testsize.IsShort() && sc.ID != "soft-state" {
+			if !isLesson {
 				continue
 			}
 			s := inLearn(t, sc.ID)
@@ -49,8 +50,8 @@ func TestWhatASentenceNamesIsDrawnAfterItsCause(t *testing.T) {
 	})
 	t.Run("sandboxes", func(t *testing.T) {
 		checked := 0
-		for _, scene := range testsize.Sample([]string{"kudu-live", "sandbox-etcd", "sandbox", "cassandra-live"}, 1) {
-			for seed := range testsize.Seeds(testsize.Choose[uint64](1, 3), 40) {
+		for _, scene := range []string{"kudu-live", "sandbox-etcd", "sandbox", "cassandra-live"} {
+			for seed := range testsize.Seeds[uint64](2) {
 				unseen, count := unseenInSandbox(t, scene, seed)
 				assert.Empty(t, unseen, "%s, seed %d", scene, seed)
 				checked += count
@@ -65,7 +66,7 @@ func TestWhatASentenceNamesIsDrawnAfterItsCause(t *testing.T) {
 			"recovery/kudu/only-master",
 			"captures/etcd-faults/partial-3.4", "captures/etcd-faults/kill-pause-3.4", "trials/cassandra/pause",
 		}
-		for _, recording := range testsize.Sample(recordings, 1) {
+		for _, recording := range recordings {
 			assert.Empty(t, unseenInStops(t, watchingRecording(t, recording)), recording)
 		}
 	})
@@ -110,7 +111,7 @@ func TestTheCheckOfSentencesNoticesWhatIsWrong(t *testing.T) {
 		file := protocol.File{Name: "own.scene", Text: strings.Replace(text, c.old, c.wrong, 1)}
 		mustDo(t, s, script{Type: "open", Files: []protocol.File{file}})
 		assert.Contains(t, strings.Join(unseenInStops(t, s), "\n"), c.want)
-		if testsize.IsShort() {
+		if testsize.IsShort(t) {
 			break
 		}
 	}

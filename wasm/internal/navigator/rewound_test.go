@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/internal/testkit/testsize"
 	"tabletop/render/draw"
 	"tabletop/wasm/internal/runs"
 	"tabletop/wasm/internal/session"
@@ -26,6 +27,7 @@ func (v viewer) everythingShown() []any {
 }
 
 func TestUndoShowsWithoutAnEngineWhatTheReplayShows(t *testing.T) {
+	testsize.NeedsFull(t)
 	for scene, moves := range map[string][]string{
 		"kudu-live":      {"crash ts-2", "create-table more", "pause M1", "crash M2"},
 		"sandbox-etcd":   {"put x 1", "pause A", "crash B", "put x 2"},
@@ -60,6 +62,7 @@ func TestUndoShowsWithoutAnEngineWhatTheReplayShows(t *testing.T) {
 }
 
 func TestARewoundRunGoesOnAsIfNothingHadBeenUndone(t *testing.T) {
+	testsize.NeedsFull(t)
 	goOn := map[string]func(viewer){
 		"an action": func(v viewer) { v.script("pause M1", "3s") },
 		"a skip":    func(v viewer) { v.wait(5e6) },

@@ -84,7 +84,7 @@ func TestAChangingRingCanAlwaysBeDrawn(t *testing.T) {
 	testsize.NeedsFull(t)
 	moves := []string{"join X", "decommission X", "learn X X LEFT", "forget X Y", "crash X", "restart X", "pause X", "split X",
 		"cut X Y", "partition client X", "heal", "insert 0 red at=X", "put 7 purple", "read 3 at=X"}
-	for seed := range testsize.Seeds[uint64](8, 150) {
+	for seed := range testsize.Seeds[uint64](8) {
 		s, random := inLearn(t, "cassandra-live"), rand.New(rand.NewPCG(seed, 0))
 		node := func() string { return fmt.Sprint("node", 1+random.IntN(5)) }
 		for range 25 {

@@ -42,12 +42,13 @@ func eachRandomFrame(t *testing.T, scene string, stage draw.Point, seed uint64, 
 }
 
 func TestTheFramesOfRandomMovesAreClear(t *testing.T) {
+	testsize.NeedsFull(t)
 	margins := []float32{picturecheck.Margin, picturecheck.PhoneMargin}
 	frames, arrows := 0, 0
 	var crossings []string // of messages that are on their way
-	for _, scene := range testsize.Sample([]string{"kudu-live", "sandbox-etcd", "sandbox", "cassandra-live"}, 1) {
+	for _, scene := range []string{"kudu-live", "sandbox-etcd", "sandbox", "cassandra-live"} {
 		for i, stage := range sandboxStages {
-			for seed := range testsize.Seeds(testsize.Choose[uint64](1, 3), 20) {
+			for seed := range testsize.Seeds[uint64](2) {
 				eachRandomFrame(t, scene, stage, seed, func(v viewer, frame int) {
 					p := v.pictureOnStage()
 					flaws := p.BehindNodes()

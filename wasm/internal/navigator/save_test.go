@@ -253,12 +253,13 @@ func TestATrainersSessionIsSavedWithWhatEachStopNames(t *testing.T) {
 }
 
 func TestEveryStopOfASavedSceneHasItsSubjectInItsPicture(t *testing.T) {
+	testsize.NeedsFull(t)
 	for scene, opening := range map[string][]string{
 		"kudu-live":      {"crash ts-2", "305s"},
 		"sandbox-etcd":   slices.Concat(steadyEtcd, []string{"pause A", "8s", "resume A", "1s"}),
 		"cassandra-live": {"crash node2 node3", "3s", "insert 0 red", "4s", "restart node2 node3", "12s"},
 	} {
-		for seed := range testsize.Seeds(testsize.Choose[uint64](1, 2), 20) {
+		for seed := range testsize.Seeds[uint64](2) {
 			v, random := viewer{inLearn(t, scene), t}, rand.New(rand.NewPCG(seed, 2))
 			if seed == 0 || scene == "sandbox-etcd" {
 				v.script(opening...)

@@ -38,7 +38,7 @@ func (v viewer) eachStop(check func(caption, picture string)) {
 const etcdCutOff = "3s; workload x steady by=client within=5s; 4s; split A; 600ms; get x at=A serializable; "
 
 func TestASavedCardKeepsToTheUsersWriteUntilItsOwnAnswer(t *testing.T) {
-	for wait := range testsize.Choose(2, 8) {
+	for wait := range testsize.Choose(t, 2, 8) {
 		moves := fmt.Sprintf("400ms; crash B; 3s; put x 470; %dms; restart B; heal; 9s", 3000-310*wait)
 		saved := afterMoves(t, "sandbox-etcd", etcdCutOff+moves).savedLesson()
 		isOpen, answers := false, 0

@@ -14,7 +14,7 @@ func scrubTo(share float64) script { return script{Type: "scrub", Slider: &share
 
 func TestScrubbingStaysWithinEachStepOfTheCourse(t *testing.T) {
 	steps := 0
-	for _, id := range testsize.Sample(chapter.CorePath(), 2) {
+	for _, id := range testsize.Sample(t, chapter.CorePath(), 2) {
 		s := inLearn(t, id)
 		for stop := 1; !s.Session().Data().Growing() && stop <= len(s.Session().Data().Stops); stop++ {
 			seekPosition(t, s, stop-1)
@@ -41,7 +41,7 @@ func TestScrubbingStaysWithinEachStepOfTheCourse(t *testing.T) {
 			require.Equal(t, end, s.ShortState())
 		}
 	}
-	assert.Greater(t, steps, testsize.Choose(10, 50))
+	assert.Greater(t, steps, testsize.Choose(t, 10, 50))
 }
 
 func TestScrubbingLeavesRoomForMessages(t *testing.T) {

@@ -45,7 +45,7 @@ func labels(shortcuts []protocol.Shortcut) (all []string) {
 }
 
 func TestAPausedMasterAnswersWronglyAtAnyPace(t *testing.T) {
-	paces := testsize.Sample([]trace.Time{0, 700_000, 2_500_000, 12_000_000}, 2)
+	paces := testsize.Sample(t, []trace.Time{0, 700_000, 2_500_000, 12_000_000}, 2)
 	if testsize.IsRelease() {
 		paces = append(paces, 1000, 200_000, 1_200_000, 1_600_000, 2_000_000, 4_000_000, 9_900_000, 31_000_000, 70_000_000)
 	}

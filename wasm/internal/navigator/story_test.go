@@ -39,7 +39,7 @@ func TestEveryStopOfAStoryIsReadable(t *testing.T) {
 		"trials/kudu/failover", "trials/kudu-cuts/heartbeats-cut", "captures/etcd-faults/partial-3.4", "trials/cassandra/pause",
 		"trials/judged/pair-cut", "trials/kudu-cuts/rack-cut",
 	}
-	for _, recording := range testsize.Sample(recordings, 1) {
+	for _, recording := range testsize.Sample(t, recordings, 1) {
 		s := watchingRecording(t, recording)
 		for _, size := range []draw.Point{{X: 1280, Y: 440}, {X: 1024, Y: 500}, {X: 390, Y: 520}} {
 			s.Arrange(size, draw.Rect{}, 0)

@@ -30,7 +30,7 @@ func placeOf(n *Navigator) sight {
 }
 
 func TestEveryLessonIsWalkedForwardAndBackAndReopenedFromEachAddress(t *testing.T) {
-	for _, sc := range testsize.Sample(scenes.Outlines(), 4) {
+	for _, sc := range testsize.Sample(t, scenes.Outlines(), 4) {
 		devices := []device{desktop}
 		if sc.ID == "kudu-3266" || testsize.IsRelease() {
 			devices = append(devices, phone, present)
@@ -98,6 +98,7 @@ func walk(t *testing.T, sc *scenes.Scene, d device) {
 }
 
 func TestWhereStepLeadsInAnEnding(t *testing.T) {
+	testsize.NeedsFull(t)
 	for _, c := range []struct {
 		name    string
 		device  device

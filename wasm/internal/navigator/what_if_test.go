@@ -134,6 +134,7 @@ func TestTheButtonsClientShowsWhatAShorterElectionTimeoutGains(t *testing.T) {
 }
 
 func TestAFaultIsNotBlamedForTheFirstElection(t *testing.T) {
+	testsize.NeedsFull(t)
 	const workload = "0s workload x steady within=5s"
 	s := sandboxAfter(t, "sandbox-etcd", workload, "4.7s crash A")
 	result := triedChange(t, s, "election-timeout", "5s")

@@ -90,7 +90,7 @@ func TestBriefs(t *testing.T) {
 func TestEveryBriefFitsItsScreen(t *testing.T) {
 	linkOrCommand := regexp.MustCompile("^(https://\\S+|`[^`]+`[.,:]?)\n")
 	colour := regexp.MustCompile("\x1b\\[\\d+m")
-	for _, folder := range testsize.Sample(inputs(t), 20) {
+	for _, folder := range testsize.Sample(t, inputs(t), 20) {
 		m := imported(filesIn(t, folder))
 		assert.Equal(t, isUnreadable(folder), len(m.Trace.Nodes()) == 0, folder)
 		assert.LessOrEqual(t, strings.Count(briefOf(m), "\n"), 46, folder)
@@ -126,7 +126,7 @@ var fatalForms = []string{
 func TestTheReasonOfAnUnknownFatalLineIsInTheBrief(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	words := strings.Fields("the widget of a lantern is beyond repair: cannot turn (twice) - over ledger")
-	for _, folder := range testsize.Sample(inputs(t), 6) {
+	for _, folder := range testsize.Sample(t, testsize.Share(inputs(t), 3), 6) {
 		for range 4 {
 			files := filesIn(t, folder)
 			names := slices.DeleteFunc(slices.Sorted(maps.Keys(files)), func(name string) bool {

@@ -10,12 +10,18 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"tabletop/internal/testkit/testsize"
 )
 
-// accessible fails the test if axe-core has a serious or critical finding on the page as it is now.
+// accessible fails the test if axe-core has a serious or critical finding on the page as it is now. That takes a
+// second, so in .ci/run it checks only the first picture of a test.
 func (p *tab) accessible() {
 	p.t.Helper()
-	assert.Empty(p.t, p.axeFindings("serious", "critical"))
+	if !p.wasAudited || testsize.IsRelease() {
+		assert.Empty(p.t, p.axeFindings("serious", "critical"))
+	}
+	p.wasAudited = true
 }
 
 // axeFindings returns the violations that have one of the given impacts.

@@ -24,10 +24,9 @@ func (p person) dropText(selector, text string) {
 }
 
 func TestDroppedTextIsTakenAsPasted(t *testing.T) {
-	t.Parallel()
 	const line = `{"level":"info","ts":"2026-11-21T01:50:59.376891Z","logger":"raft","caller":"v3/raft.go:1",` +
 		`"msg":"4000000000000001 became leader at term 2"}`
-	p := learner(t, "#scene=keeping-copies", 1280, 720)
+	p := sharedPage(t, "#scene=keeping-copies")
 	p.run(chromedp.KeyEvent("o"))
 	p.until(`document.querySelector("#opener").open`)
 	p.dropText("#opener textarea", line)
@@ -52,8 +51,7 @@ func TestAChangeOfTheAddressThatWasIgnoredIsRepeated(t *testing.T) {
 }
 
 func TestBoldTextIsBolderThanSemibold(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=keeping-copies", 1280, 720)
+	p := sharedPage(t, "#scene=keeping-copies")
 	var widths [2]float64
 	p.run(evaluate(`[600, 700].map((weight) => {
 		const canvas = document.createElement("canvas").getContext("2d");

@@ -29,7 +29,8 @@ import (
 
 // tab is one page under test, with all that it asked for and complained of.
 type tab struct {
-	lastTap tap
+	lastTap    tap
+	wasAudited bool
 
 	t    testing.TB
 	ctx  context.Context
@@ -46,13 +47,18 @@ func openTab(t testing.TB, browser context.Context, base, hash string, width, he
 	t.Helper()
 	p := watchedTab(t, browser)
 	p.base = base
+	p.open(hash, width, height)
+	return p
+}
+
+func (p *tab) open(hash string, width, height int64) {
+	p.t.Helper()
 	p.prepare()
 	p.run(send(network.Enable, network.EnableParams{}), chromedp.EmulateViewport(width, height))
 	if width < 500 {
 		p.run(send(emulation.SetTouchEmulationEnabled, emulation.SetTouchEmulationEnabledParams{Enabled: true}))
 	}
-	p.run(chromedp.Navigate(base + hash))
-	return p
+	p.run(chromedp.Navigate(p.base + hash))
 }
 
 // watchedTab returns a new tab, or the one that an option names. The test fails if the tab has any uncaught error or

@@ -16,8 +16,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"tabletop/internal/testkit/testsize"
 )
 
 // gatedGo is a fake go command. It waits to build or run a program until the test has written a gate file with the
@@ -55,7 +53,7 @@ func serveWithEmptyCache(t *testing.T, args ...string) (cmd *exec.Cmd, gates str
 
 // The test of the launcher takes the same way, without the stills.
 func TestTheFrontPageIsReadDuringTheBuildAndComesAliveByItself(t *testing.T) {
-	testsize.NeedsRelease(t)
+	leftToRelease(t)
 	t.Parallel()
 	browser := context.WithValue(sharedBrowser(t), newcomer{}, true)
 	cmd, gates := serveWithEmptyCache(t, "serve")

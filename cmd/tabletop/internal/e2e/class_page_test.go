@@ -141,6 +141,7 @@ func TestAClassHasOneRowForEachLearnerAndNamesWhoMissedAQuestion(t *testing.T) {
 }
 
 func TestThreeLearnersLinksMakeATable(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	browser := sharedBrowser(t)
 	p := person{openTab(t, context.WithValue(browser, newcomer{}, true), sharedServer(t), "#scene=kudu-3266&at=7", 1280,

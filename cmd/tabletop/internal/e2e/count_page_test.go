@@ -31,6 +31,7 @@ const threeCores = `
 	};`
 
 func TestACountUsesEveryCore(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	p := learner(t, "#scene=kudu-server-dies", 1280, 720)
 	p.run(beforeEachPage(threeCores), chromedp.Reload())
@@ -41,6 +42,7 @@ func TestACountUsesEveryCore(t *testing.T) {
 }
 
 func TestIdleWorkersEndAndStartAgain(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	p := learner(t, "#scene=keeping-copies&cure=ask-majority&step=outcomes", 1280, 720)
 	const shortIdleTime = `{
@@ -67,6 +69,7 @@ const fatalError = `
 	};`
 
 func TestThePageSaysThatAWorkerHasDiedAndCountsOn(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	browser := context.WithValue(sharedBrowser(t), newcomer{}, true)
 	dir := filepath.Join(work, "site")

@@ -23,7 +23,10 @@ import (
 func TestCourse(t *testing.T) {
 	t.Parallel()
 	browser, base := sharedBrowser(t), sharedServer(t)
-	t.Run("by next", func(t *testing.T) { courseByNext(t, browser, base) })
+	t.Run("by next", func(t *testing.T) {
+		leftToRelease(t)
+		courseByNext(t, browser, base)
+	})
 	t.Run("without the simulator", func(t *testing.T) { frontPageAlone(t, browser) })
 	t.Run("bad storage", func(t *testing.T) { badStorage(t, browser, base) })
 	t.Run("markup", func(t *testing.T) { markupStaysText(t, browser) })

@@ -29,6 +29,7 @@ func deployNextVersion(t *testing.T, dir string) {
 }
 
 func TestASlowScriptAfterADeploymentIsNotReplacedByTheOldOne(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	browser := sharedBrowser(t)
 	dir := t.TempDir()

@@ -56,6 +56,7 @@ func TestADrillIsSolvedByMouse(t *testing.T) {
 }
 
 func TestBothDrillsCountInTheResults(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	p := learner(t, "#scene=drill", 390, 844)
 	for _, c := range []struct {
@@ -94,8 +95,7 @@ func TestBothDrillsCountInTheResults(t *testing.T) {
 }
 
 func TestADrillIsInvestigatedByKeys(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=drill&seed=1", 1280, 720)
+	p := sharedPage(t, "#scene=drill&seed=1")
 	p.run(chromedp.Focus(chromedp.CSS(`[data-key="check-5"]`)), chromedp.KeyEvent(kb.Tab+kb.Enter))
 	p.sees("#caption", "C sent the other two nothing")
 	p.run(chromedp.KeyEvent(kb.Tab + kb.Enter))

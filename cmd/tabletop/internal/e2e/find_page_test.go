@@ -12,6 +12,7 @@ import (
 )
 
 func TestAWeakenedSearchFindsALessonThatExplainsItselfAndSurvivesAReload(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	p := learner(t, "#scene=sandbox&set=read:read-index", 1280, 720)
 	p.press("#more-moves")

@@ -108,8 +108,7 @@ func TestADroppedFolderIsReadAsInTheTerminal(t *testing.T) {
 }
 
 func TestADroppedFolderWithoutFilesIsReported(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=keeping-copies", 1280, 720)
+	p := sharedPage(t, "#scene=keeping-copies")
 	p.dropFolders(t.TempDir())
 	p.sees("#alert", "contains no files")
 }

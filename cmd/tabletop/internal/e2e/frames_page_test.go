@@ -102,6 +102,7 @@ func mismatches(paints []paint) (found []string, captions int) {
 }
 
 func TestACaptionChangesTogetherWithItsPicture(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	for name, c := range map[string]struct {
 		script string
@@ -121,6 +122,7 @@ func TestACaptionChangesTogetherWithItsPicture(t *testing.T) {
 }
 
 func TestAPageThatDoesNotWaitForThePictureIsCaught(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	const neverWait = `tabletopHost.frames.aside.show = ((show) => function () { if (!this.busy) show.call(this); ` +
 		`})(tabletopHost.frames.aside.show);`

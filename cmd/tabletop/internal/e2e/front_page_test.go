@@ -115,8 +115,7 @@ func TestTheCourseBeginsWithItsChaptersAndEndsWithItsPictures(t *testing.T) {
 }
 
 func TestAWrongMoveAtATurnPlaysOut(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=kudu-422-masters&at=1", 1280, 720)
+	p := sharedPage(t, "#scene=kudu-422-masters&at=1")
 	assert.NotContains(t, p.text("#turn"), "M1")
 	p.stroke(p.place("ts-1"))
 	p.press(`#menu button[data-verb="crash"]`)

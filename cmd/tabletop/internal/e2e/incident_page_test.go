@@ -110,6 +110,7 @@ func TestIncidentScreenOnAPhone(t *testing.T) {
 }
 
 func TestUnusualLinesAreOnTheIncidentScreen(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	logs := memberLogs(capturetest.Path(t, "cases/field/defrag-3.5"))
 	dir := t.TempDir()

@@ -31,7 +31,7 @@ func digestsBelow(t *testing.T, dir string) map[string][sha256.Size]byte {
 }
 
 func TestAnInterruptedBundleLeavesTheOldSite(t *testing.T) {
-	testsize.NeedsFull(t)
+	leftToRelease(t)
 	t.Parallel()
 	course, parent := t.TempDir(), t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(course, "t.course"), []byte("version 4\ncard Hello\n note : Private\n"), 0o644))
@@ -45,7 +45,7 @@ func TestAnInterruptedBundleLeavesTheOldSite(t *testing.T) {
 
 	// The moment of the signal is a random number of staged files. Counting them keeps it independent of the machine's speed.
 	random, stopped := rand.New(rand.NewPCG(1, 2)), 0
-	for i := range testsize.Seeds(4, 24) {
+	for i := range testsize.Seeds(4) {
 		signal := []syscall.Signal{syscall.SIGINT, syscall.SIGHUP, syscall.SIGTERM, syscall.SIGKILL}[i%4]
 		cmd, staged := command(t, append(bundle, "--notes")...), random.IntN(len(old))/max(1, 4-i)
 		require.NoError(t, cmd.Start())

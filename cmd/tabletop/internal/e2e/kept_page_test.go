@@ -28,6 +28,7 @@ func (p person) goTo(hash string) {
 }
 
 func TestABegunLessonKeepsItsPlaceAndClearingItCanBeUndone(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	onLaptopAndPhone(t, func(t *testing.T, size window) {
 		p := learner(t, "#scene=kudu-3266&at=7", size.width, size.height)
@@ -133,8 +134,7 @@ func TestTextTypedForAStopStaysWithThatStop(t *testing.T) {
 }
 
 func TestLinesPastedIntoTheOpenDialogOutlastIt(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=kudu-3266", 1280, 720)
+	p := sharedPage(t, "#scene=kudu-3266")
 	p.run(chromedp.KeyEvent("o"), chromedp.SendKeys(chromedp.CSS("#opener textarea"), "some lines"), chromedp.KeyEvent(kb.Escape))
 	p.until(`!document.querySelector("#opener").open`)
 	p.run(chromedp.KeyEvent("o"))
@@ -186,8 +186,7 @@ func TestLogsThatAreDroppedWhileThePageLoadsAreOpened(t *testing.T) {
 }
 
 func TestAnAnswerInARecordedLessonReachesTheTrainerByMail(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=kudu-3266-recorded&at=5", 1280, 720)
+	p := sharedPage(t, "#scene=kudu-3266-recorded&at=5")
 	p.press("#ask .answer:nth-of-type(2)")
 	p.seesStop(6)
 	require.Empty(t, p.do(`{type: "next"}`))

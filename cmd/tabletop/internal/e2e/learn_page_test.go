@@ -112,8 +112,7 @@ func TestLearnShowsOnePictureAndFewControls(t *testing.T) {
 }
 
 func TestAWriteIsSeenAsAppendAcknowledgementAndCommit(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=sandbox&at=2s", 1280, 720)
+	p := sharedPage(t, "#scene=sandbox&at=2s")
 	p.press(`#hands [data-key="Create a table"]`)
 	var told, captions []string
 	for range 8 {
@@ -131,8 +130,7 @@ func TestAWriteIsSeenAsAppendAcknowledgementAndCommit(t *testing.T) {
 }
 
 func TestAStaleAnswerTakesOneDragAndFourClicks(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=sandbox", 1280, 720)
+	p := sharedPage(t, "#scene=sandbox")
 	p.holds(`tabletop.state().playing`)
 	old := p.leader()
 	p.until(`tabletop.state().at_us > 1e6`)
@@ -150,8 +148,7 @@ func TestAStaleAnswerTakesOneDragAndFourClicks(t *testing.T) {
 }
 
 func TestTheSandboxNeedsNoManual(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=sandbox&at=2s", 1280, 720)
+	p := sharedPage(t, "#scene=sandbox&at=2s")
 	p.stroke(p.place("client"), p.place("A"), p.place("C"))
 	p.press(`#hands [data-key="Open the table"]`)
 	p.until(`decodeURIComponent(location.hash).includes("masters=C")`)
@@ -173,8 +170,7 @@ func TestTheSandboxNeedsNoManual(t *testing.T) {
 }
 
 func TestTheLearnerCausesTheFailureAndTriesACure(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=raft-partition&at=1", 1280, 720)
+	p := sharedPage(t, "#scene=raft-partition&at=1")
 	hash := p.state().TraceHash
 	p.cutOff("A")
 	p.until(fmt.Sprintf(`tabletop.state().step === 2 && tabletop.state().trace_hash === %q`, hash))

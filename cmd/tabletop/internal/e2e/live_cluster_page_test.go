@@ -77,6 +77,7 @@ func (s *speaker) finish(task string, mostActions int) {
 }
 
 func TestASpeakerShowsThreeThingsInAFewActions(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	for _, way := range []string{"mouse", "keyboard", "phone", "presenter"} {
 		t.Run(way, func(t *testing.T) {
@@ -139,8 +140,7 @@ func TestTheTimelineRewindsAndItsLinkReproducesTheRun(t *testing.T) {
 }
 
 func TestARunAtItsLimitOffersAFreshCluster(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=sandbox&until=1800s&at=1800s", 1280, 720)
+	p := sharedPage(t, "#scene=sandbox&until=1800s&at=1800s")
 	p.sees("#caption", "has reached its limit")
 	p.press(`[data-key="Start a fresh cluster"]`)
 	p.until(`(s => s.playing && s.scene === "sandbox" && s.at_us < 60e6)(tabletop.state())`)
@@ -148,8 +148,7 @@ func TestARunAtItsLimitOffersAFreshCluster(t *testing.T) {
 }
 
 func TestEtcdsSandboxWritesUntilItsClientCrashes(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=kudu-live&at=9s", 1280, 720)
+	p := sharedPage(t, "#scene=kudu-live&at=9s")
 	p.press(`.switch [data-key="etcd"]`)
 	p.until(`tabletop.state().scene === "sandbox-etcd"`) // Kudu's cluster has a leader and answers too.
 	p.until(`(s => s.nodes.some((n) => n.role === "leader") && s.operations.some((o) => o.result === "OK"))(tabletop.state())`)
@@ -160,8 +159,7 @@ func TestEtcdsSandboxWritesUntilItsClientCrashes(t *testing.T) {
 }
 
 func TestASpeakerTakesTheFollowUpQuestions(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=kudu-live&do=10s crash ts-1&do=12s crash M2&do=12s wipe M2&until=20s", 1280, 720)
+	p := sharedPage(t, "#scene=kudu-live&do=10s crash ts-1&do=12s crash M2&do=12s wipe M2&until=20s")
 	p.sees("#hands", "Replace M2")
 	p.press("#try-change")
 	p.press(`#menu [data-key="with heartbeats every 2 s"]`)

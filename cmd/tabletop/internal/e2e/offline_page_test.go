@@ -141,7 +141,7 @@ const shortDelays = `{
 }`
 
 func TestAnOfflineVisitAfterADeploymentGetsOneWholeVersion(t *testing.T) {
-	testsize.NeedsFull(t)
+	leftToRelease(t)
 	t.Parallel()
 	command(t)
 	dir := t.TempDir()
@@ -189,7 +189,7 @@ func TestAnOfflineVisitAfterADeploymentGetsOneWholeVersion(t *testing.T) {
 }
 
 func TestTheReaderOfLogsIsFetchedOnlyForLogsAndThenKept(t *testing.T) {
-	testsize.NeedsFull(t)
+	leftToRelease(t)
 	t.Parallel()
 	command(t)
 	dir := t.TempDir()

@@ -71,6 +71,7 @@ const comparesEachFrame = `{
 }`
 
 func TestTheOperatorsViewAgreesWithThePictureWhileASandboxPlays(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	p := learner(t, steadyEtcd, 1280, 720)
 	p.withMotion()
@@ -134,8 +135,7 @@ func TestALessonHasTheOperatorsViewButItsLogsDoNot(t *testing.T) {
 }
 
 func TestTheDrillCallsEachMemberOfEtcdWithEtcdctl(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=drill&seed=1", 1280, 720)
+	p := sharedPage(t, "#scene=drill&seed=1")
 	require.Empty(t, p.do(`{type: "check", step: 3}`))
 	p.sees("#operator .command", "etcdctl endpoint status")
 	p.shot("operator drill")

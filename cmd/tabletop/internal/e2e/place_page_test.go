@@ -14,6 +14,7 @@ import (
 )
 
 func TestContinueAndAReloadKeepADecisionAndALearnersFault(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	p := learner(t, "#scene=kudu-3266&at=7", 1280, 720)
 	returnsByContinue := func() {
@@ -67,6 +68,7 @@ func TestADoubleClickOnADecisionPlaysThatChoice(t *testing.T) {
 }
 
 func TestAddingALogKeepsARewordedStopAndOffersAnother(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	logs, err := filepath.Abs(root + "/scenes/recorded/etcd-rejoin-recorded")
 	require.NoError(t, err)

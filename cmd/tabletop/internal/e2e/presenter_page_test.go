@@ -83,6 +83,7 @@ func TestTheSpeakerAndTheRoomSeeTheVerdictOfKsck(t *testing.T) {
 }
 
 func TestPresenterWindowFromAFile(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	command(t)
 	browser := sharedBrowser(t)

@@ -101,6 +101,7 @@ func TestAPressThatIsDraggedAwayDoesNothing(t *testing.T) {
 }
 
 func TestAHeldMouseHitsTheNodeAndTheButtonsInThePresentersWindow(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	room := runningEtcd(t)
 	room.run(chromedp.KeyEvent("s"))

@@ -75,8 +75,7 @@ func TestTheStaleAnswerIsCausedByAPause(t *testing.T) {
 }
 
 func TestNoHintUndoesAnything(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=challenge-stale-answer", 1280, 720)
+	p := sharedPage(t, "#scene=challenge-stale-answer")
 	p.pauseAndWrite()
 	p.verb("A", "resume")
 	p.hurry()
@@ -149,6 +148,7 @@ func BenchmarkReorder(b *testing.B) {
 }
 
 func TestTheHandleGoesAheadOfASlowRun(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	p := learner(t, "#scene=kudu-server-dies&screen=race&handle=0s", 1280, 720)
 	// No timer fires within this script, so only the first slice of the run is done. The clock jumps to end that slice.

@@ -85,14 +85,10 @@ func TestRandomInputThrowsNoException(t *testing.T) {
 		"kudu-3266&at=3", "raft-partition&at=1", "soft-state&at=why-soft", // These are tasks.
 		"kudu-3266&screen=race", "paxos-promises&at=4", "challenge-stale-answer", "kudu-live", "sandbox-etcd",
 	}
-	seeds := uint64(1)
-	if testsize.IsRelease() {
-		seeds = 8
-	}
 	for i, start := range starts {
-		for seed := range seeds {
+		for seed := range testsize.Seeds[uint64](1) {
 			t.Run(fmt.Sprint(start, " seed ", seed), func(t *testing.T) {
-				oneWalk(t, i%2 == 0)
+				oneWalk(t, i%4 == 0)
 				t.Parallel()
 				p := learner(t, "#scene="+start, 1280, 720)
 				require.Empty(t, p.state().Error)

@@ -20,6 +20,7 @@ import (
 const sweepDone = `document.querySelector("#sweep-status").textContent.includes("runs in")`
 
 func TestRehearsalAndSweep(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	p := person{openTab(t, sharedBrowser(t), sharedServer(t), "#scene=kudu-3266", 1280, 720), "mouse"}
 	p.ready()

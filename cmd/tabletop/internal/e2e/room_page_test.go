@@ -29,8 +29,7 @@ func TestPresentLeavesTheStageItsShare(t *testing.T) {
 }
 
 func TestAReaderMeetsCaptionPictureAndControlsInThatOrder(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=keeping-copies", 1280, 720)
+	p := sharedPage(t, "#scene=keeping-copies")
 	p.holds(`[...document.querySelectorAll("#caption, #twin, #step, #lanes-twin")].map((part) => part.id).join() ===
 		"caption,twin,step,lanes-twin"`)
 	for !p.is(`document.querySelector("#onward a.main") !== null`) {

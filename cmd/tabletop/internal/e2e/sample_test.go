@@ -24,7 +24,7 @@ func oneWalk(t *testing.T, isChosen bool) {
 }
 
 // checkedNatively leaves a test to the release's check, because the named tests of the navigator check the same behaviour
-// without a browser. It fails if one of them has been removed. A test that is chosen with -run is not skipped.
+// without a browser. It fails if one of them has been removed.
 func checkedNatively(t *testing.T, tests ...string) {
 	t.Helper()
 	files, err := filepath.Glob(root + "/wasm/internal/navigator/*_test.go")
@@ -33,6 +33,14 @@ func checkedNatively(t *testing.T, tests ...string) {
 		declares := func(file string) bool { return strings.Contains(readText(t, file), "func "+test+"(") }
 		require.True(t, slices.ContainsFunc(files, declares), "package navigator no longer has %s", test)
 	}
+	leftToRelease(t)
+}
+
+// leftToRelease leaves a slow test to the release's check, because another browser test takes the main way through its
+// feature. A test that is chosen with -run is not skipped.
+func leftToRelease(t *testing.T) {
+	t.Helper()
+	testsize.NeedsFull(t)
 	if isChosen := flag.Lookup("test.run").Value.String() != ""; !isChosen {
 		testsize.NeedsRelease(t)
 	}

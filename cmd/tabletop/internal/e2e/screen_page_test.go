@@ -62,8 +62,7 @@ func TestAReloadAndTheBrowsersBackKeepTheScreenAndItsAnswers(t *testing.T) {
 }
 
 func TestAGuessThatALinkBringsWithItsAnswerIsNotTheLearners(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=kudu-3266&guess=7:0&at=8", 1280, 720)
+	p := sharedPage(t, "#scene=kudu-3266&guess=7:0&at=8")
 	p.press("#home")
 	p.press("#my-results")
 	p.sees("#closing", "No answer counts yet.")

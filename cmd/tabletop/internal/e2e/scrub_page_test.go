@@ -25,9 +25,8 @@ func (p person) scrub(share float64) {
 }
 
 func TestAStepIsDraggedThrough(t *testing.T) {
-	t.Parallel()
 	stops := runOf(t, "kudu-3266").Stops
-	p := learner(t, "#scene=kudu-3266&at=5", 1280, 720)
+	p := sharedPage(t, "#scene=kudu-3266&at=5")
 	end := p.state()
 	p.scrub(0.85)
 	late := p.state()
@@ -63,8 +62,7 @@ func TestTheBarOfStopsIsDraggedAlongByMouseAndByTouch(t *testing.T) {
 }
 
 func TestAStepIsGoneThroughByKeys(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=kudu-3266&at=5", 1280, 720)
+	p := sharedPage(t, "#scene=kudu-3266&at=5")
 	end := p.state()
 	p.typeInto("#scrubber", kb.ArrowLeft+kb.ArrowLeft)
 	p.until(`document.activeElement.ariaValueText.startsWith("92 % of the way to stop 5")`)
@@ -80,6 +78,7 @@ func TestAStepIsGoneThroughByKeys(t *testing.T) {
 }
 
 func TestOnlyAStopOfLearnHasTheHandle(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	const none = `!document.querySelector("#scrubber")`
 	p := learner(t, "#scene=keeping-copies", 1280, 720)

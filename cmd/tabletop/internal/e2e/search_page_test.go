@@ -7,8 +7,7 @@ import (
 )
 
 func TestBreakItForMeFindsAStaleAnswerAndSearchesAgainWithACure(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=sandbox", 1280, 720)
+	p := sharedPage(t, "#scene=sandbox")
 	p.press("#more-moves")
 	p.press(`#menu [data-key="Break it for me"]`)
 	p.sees("#search", "What may go wrong")

@@ -53,6 +53,7 @@ func (p person) insistOnLink(hash string) {
 
 // It is not parallel, because it finds the presenter's window by its title.
 func TestAStopHasOneNumber(t *testing.T) {
+	leftToRelease(t)
 	room := learner(t, "#scene=keeping-copies", 1280, 720)
 	room.run(chromedp.KeyEvent("s"))
 	notes, _ := presenterOf(room, "")

@@ -120,9 +120,8 @@ func TestAStoredTraceKeepsItsStops(t *testing.T) {
 }
 
 func TestAStoredTracePlaysItsStops(t *testing.T) {
-	t.Parallel()
 	text, stops := releasedStops(t)
-	p := learner(t, "#scene=why-replicate", 1280, 720)
+	p := sharedPage(t, "#scene=why-replicate")
 	require.Empty(t, p.do(fmt.Sprintf(`{type: "open", files: [{name: "stops.ndjson", text: %q}]}`, text)))
 	assert.Equal(t, len(stops), p.state().Steps)
 	for i, stop := range stops {

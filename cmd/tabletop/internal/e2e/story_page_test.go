@@ -149,8 +149,7 @@ stop not process client crashed
 `
 
 func TestWithNothingToWatchTheCaptionIsShownFromTheStart(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=keeping-copies", 1280, 720)
+	p := sharedPage(t, "#scene=keeping-copies")
 	p.withMotion()
 	require.Empty(t, p.do(fmt.Sprintf(`{type: "open", files: [{name: "unwatched.scene", bytes: new TextEncoder()`+
 		`.encode(%q)}]}`, unwatched)))
@@ -219,6 +218,7 @@ func TestOnAPhoneTheTitleStandsAboveThePosition(t *testing.T) {
 }
 
 func TestOnAPhoneTheStageKeepsItsSize(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	const stageSize = `(r => r.width + "x" + r.height)(document.querySelector("#stage").getBoundingClientRect())`
 	p := learner(t, "#scene=kudu-3266", 390, 844)

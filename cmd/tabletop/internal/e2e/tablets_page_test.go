@@ -33,6 +33,7 @@ func TestAnOutageOfTablesOnThePage(t *testing.T) {
 }
 
 func TestTheCuresOfLostTabletServersAndTheirSandbox(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	p := learner(t, "#scene=kudu-3266", 1280, 720)
 	p.drop(kuduRecording(t, "../kudu-cures/one-replica")...)

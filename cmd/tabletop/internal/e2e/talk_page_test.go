@@ -115,6 +115,7 @@ func TestThePresenterWindowActsAndSurvivesAReload(t *testing.T) {
 }
 
 func TestThePresenterSeesTheNoteOfASandboxAndTheNextSlide(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	dir := t.TempDir()
 	saveInto(t, dir, "demo.course", "version 3\nlesson sandbox-etcd\n note : Crash the leader.\ncard What we changed\n")
@@ -146,6 +147,7 @@ func TestThePresenterIsToldThatTheNotesWereLeftOut(t *testing.T) {
 }
 
 func TestBothWindowsShowTheSameOnEitherWay(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	room := openTalk(t)
 	room.run(chromedp.KeyEvent("s"))

@@ -16,8 +16,7 @@ import (
 )
 
 func TestALearnersOwnMoveIsJudgedAndTheLessonGoesOn(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=kudu-3266&at=3", 1280, 720)
+	p := sharedPage(t, "#scene=kudu-3266&at=3")
 	p.sees("#in-course", "Lesson ")
 	hash := p.state().TraceHash
 
@@ -56,8 +55,7 @@ func TestATasksMoveStandsAtItsNode(t *testing.T) {
 }
 
 func TestTheStoryGoesOnFromTheLearnersRunUntilThePageSaysOtherwise(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=keeping-copies&at=1", 1280, 720)
+	p := sharedPage(t, "#scene=keeping-copies&at=1")
 	lesson := p.state().TraceHash
 	p.chooseOn("A", "Pause")
 	p.sees("#note", "Step goes on from your run")
@@ -71,8 +69,7 @@ func TestTheStoryGoesOnFromTheLearnersRunUntilThePageSaysOtherwise(t *testing.T)
 }
 
 func TestWhatAStopAsksForIsTheFirstStopOfTab(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=raft-partition&at=1", 1280, 720)
+	p := sharedPage(t, "#scene=raft-partition&at=1")
 	p.sees("#task-move", "Cut off A")
 	p.run(chromedp.KeyEvent(kb.Tab))
 	p.holds(`document.activeElement.id === "task-move"`)
@@ -90,8 +87,7 @@ func TestWhatAStopAsksForIsTheFirstStopOfTab(t *testing.T) {
 }
 
 func TestASecondMoveAddsToTheFirst(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=raft-partition&at=1", 1280, 720)
+	p := sharedPage(t, "#scene=raft-partition&at=1")
 	p.chooseOn("B", "Crash")
 	p.sees("#caption", "still reaches a follower")
 	p.shot("task-first-move")
@@ -103,8 +99,7 @@ func TestASecondMoveAddsToTheFirst(t *testing.T) {
 }
 
 func TestTheMenuOffersTheLessonAsOnePageAndTheGlossary(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=kudu-3266&at=refused-vote", 1280, 720)
+	p := sharedPage(t, "#scene=kudu-3266&at=refused-vote")
 	p.sees("#lines", "RequestConsensusVote")
 
 	article := p.readAsOnePage()

@@ -129,6 +129,7 @@ func TestTheCuresAreWalked(t *testing.T) {
 }
 
 func TestARunOfACureIsPickedAmongItsDots(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	for _, device := range []string{"mouse", "keyboard"} {
 		t.Run(device, func(t *testing.T) {
@@ -149,6 +150,7 @@ func TestARunOfACureIsPickedAmongItsDots(t *testing.T) {
 }
 
 func TestACureIsPlayedAndEndsOnItsOutcomes(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	p := learner(t, "#scene=kudu-1374&at=7", 390, 664)
 	for step := 1; step <= 3; step++ {
@@ -176,6 +178,7 @@ func TestACureIsPlayedAndEndsOnItsOutcomes(t *testing.T) {
 }
 
 func TestOutcomesThatNeedNoChanceShowTheirPictures(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	const pictures = `[...document.querySelectorAll(".outcome canvas")].filter((c) => c.checkVisibility({visibilityProperty: true}))`
 	const twoThatDiffer = `(([a, b]) => !!b && a.width > 0 && a.toDataURL() !== b.toDataURL())(` + pictures + `)`
@@ -190,6 +193,7 @@ func TestOutcomesThatNeedNoChanceShowTheirPictures(t *testing.T) {
 }
 
 func TestARoomIsGivenNoInstructions(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	const noInstructions = `!/\b(Drag|Click|Choose|Try it|press ` +
 		`Step|Next)\b/.test([...document.querySelectorAll("#text, #cure, #closing")].map((e) => ` +
@@ -246,6 +250,7 @@ func trialsOf(sc *scenes.Scene) (intents []string) {
 }
 
 func TestKnobsAndCuresFit(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	p := learner(t, "#scene=kudu-3266", 1280, 720)
 	for _, sc := range simulations() {
@@ -267,6 +272,7 @@ func TestKnobsAndCuresFit(t *testing.T) {
 }
 
 func TestACureWithTwoPricesFitsAndFollowsTheWindow(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	lesson, err := os.ReadFile(root + "/scenes/lessons/kudu-1353-stuck-alter.scene")
 	require.NoError(t, err)

@@ -19,6 +19,7 @@ import (
 const textFits = `(e => e.scrollHeight <= e.clientHeight + 1)(document.querySelector("#text"))`
 
 func TestEachExampleOpensInOneClickAndPlaysWithItsLines(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	for _, name := range []string{"stale-leader", "lost-tablets", "slow-disk", "cassandra-node"} {
 		if name != "lost-tablets" && !testsize.IsRelease() {
@@ -56,6 +57,7 @@ func TestEachExampleOpensInOneClickAndPlaysWithItsLines(t *testing.T) {
 }
 
 func TestAnExampleOpensWithoutANetwork(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	command(t)
 	p := openFile(t, sharedBrowser(t), filepath.Join(work, "site", site.SingleName))
@@ -65,8 +67,7 @@ func TestAnExampleOpensWithoutANetwork(t *testing.T) {
 }
 
 func TestARecordedLessonShowsItsLineAmongItsNeighbours(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "#scene=kudu-3266-log&at=3", 1280, 720)
+	p := sharedPage(t, "#scene=kudu-3266-log&at=3")
 	p.sees(litLine+" mark", "current role is: LEADER")
 	p.holds(`(l => l.file === "ticket.log" && l.line === 2)(tabletop.state().lines[0])`)
 	p.press(litLine)

@@ -31,6 +31,7 @@ func handoutOf(t *testing.T, id string, o scenes.Options) (*Lesson, string) {
 }
 
 func TestAHandoutHasEachStopAndTheAnswersLast(t *testing.T) {
+	testsize.NeedsFull(t)
 	lesson, page := handoutOf(t, "raft-partition", scenes.Options{})
 	assert.Equal(t, len(lesson.Run.Stops), strings.Count(page, `<img src="data:image/png;base64,`))
 	assert.Contains(t, page, `<b class="reference" data-color="alarm">times out</b>`)

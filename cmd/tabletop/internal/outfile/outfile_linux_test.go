@@ -163,6 +163,7 @@ func siteSaying(text string) map[string][]byte {
 }
 
 func TestAFolderSurvivesASignalAtAnyMoment(t *testing.T) {
+	testsize.NeedsFull(t)
 	if dir := os.Getenv(childFolder); dir != "" {
 		fmt.Println("begins")
 		if (&Writer{}).WriteFolder(dir, testKind, siteSaying(os.Getenv(childText))) != nil {
@@ -181,7 +182,7 @@ func TestAFolderSurvivesASignalAtAnyMoment(t *testing.T) {
 	duration, old := time.Since(began), write("public")
 
 	random, stopped := rand.New(rand.NewPCG(1, 2)), 0
-	for i := range testsize.Seeds(12, 80) {
+	for i := range testsize.Seeds(12) {
 		cmd, signal := child(t, dir, "private"), []syscall.Signal{syscall.SIGINT, syscall.SIGTERM, syscall.SIGHUP, syscall.SIGKILL}[i%4]
 		out, err := cmd.StdoutPipe()
 		require.NoError(t, err)

@@ -29,6 +29,7 @@ func sceneSaying(id, text string) []byte {
 }
 
 func TestAnOwnLessonsArticleKeepsItsTextAndFollowsItsFile(t *testing.T) {
+	testsize.NeedsFull(t)
 	const markup = `"><i>&amp;`
 	dir := t.TempDir()
 	file := filepath.Join(dir, "mine.scene")
@@ -59,7 +60,7 @@ func TestAnOwnLessonsArticleKeepsItsTextAndFollowsItsFile(t *testing.T) {
 		assert.Contains(t, article, tag)
 	}
 
-	if testsize.IsShort() { // The short run draws only one article, and the rest of this test would draw a second.
+	if testsize.IsShort(t) { // The short run draws only one article, and the rest of this test would draw a second.
 		return
 	}
 	require.NoError(t, os.WriteFile(file, sceneSaying("mine", "Reworded"), 0o600))

@@ -171,3 +171,27 @@ func TestNoStyleRuleIsNested(t *testing.T) {
 		assert.Empty(t, nested.FindString(answer.Body.String()), sheet)
 	}
 }
+
+func TestASiteHoldsOnlyTheScenesThatItsCourseNames(t *testing.T) {
+	const marker = "THE-ANSWERS-OF-THE-EXAM"
+	source, err := os.ReadFile("../../../../scenes/lessons/raft-partition.scene")
+	require.NoError(t, err)
+	dir, exam := t.TempDir(), strings.Replace(string(source), "raft-partition", "exam", 1)+"\n"+marker+"\n"
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "exam.scene"), []byte(exam), 0o600))
+	for lesson, isHeld := range map[string]bool{"exam": true, "soft-state": false} {
+		require.NoError(t, os.WriteFile(filepath.Join(dir, "own.course"), []byte("version 4\nlesson "+lesson+" stops=1\n"), 0o600))
+		own, err := ReadFolder(dir)
+		require.NoError(t, err)
+		require.Empty(t, own.Problems)
+		page, err := testPage(t).with(own.offered)
+		require.NoError(t, err)
+		files, err := page.static("")
+		require.NoError(t, err)
+		holds := false
+		for _, content := range files {
+			holds = holds || bytes.Contains(content, []byte(marker))
+		}
+		assert.Equal(t, isHeld, holds, lesson)
+		assert.Equal(t, isHeld, newArticles(page.lessonList(), "", false)["lessons/exam/index.html"] != nil, lesson)
+	}
+}

@@ -45,7 +45,7 @@ func TestEveryElectedMasterHasAMajorityOfBallots(t *testing.T) {
 			}
 		}
 	}
-	assert.Greater(t, elections, testsize.Choose(3, 100))
+	assert.Greater(t, elections, testsize.Choose(t, 3, 100))
 }
 
 func TestLogsShowALostMajorityOnlyOnceItIsLost(t *testing.T) {

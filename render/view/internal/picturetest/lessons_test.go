@@ -84,10 +84,10 @@ func sceneNamed(t testing.TB, id string) *scenes.Scene {
 // allLessons returns every variant of every built-in scene.
 func allLessons(t *testing.T) (all []*lesson) {
 	for _, sc := range catalogue() {
-		if testsize.IsShort() && !slices.Contains(oneLessonOfEachPicture, sc.ID) {
+		if testsize.IsShort(t) && !slices.Contains(oneLessonOfEachPicture, sc.ID) {
 			continue
 		}
-		for _, v := range testsize.Sample(sc.Variants, 1) {
+		for _, v := range testsize.Sample(t, sc.Variants, 1) {
 			all = append(all, playOnce(t, sc, scenes.Options{Variant: v.ID}))
 		}
 	}

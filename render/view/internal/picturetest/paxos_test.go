@@ -82,7 +82,7 @@ func TestEachStepOfTheEchoRaceRunsOnTheThreadWhereItIsDrawn(t *testing.T) {
 
 func TestWhatThePaxosLessonsClaimHoldsForOtherSeeds(t *testing.T) {
 	testsize.NeedsFull(t)
-	seeds := testsize.Seeds[uint64](20, 500)
+	seeds := testsize.Seeds[uint64](20)
 	count := func(sc *scenes.Scene, variant string, holds func(*scenes.Run) bool) (runs uint64) {
 		for seed := range seeds {
 			run, err := sc.Run(scenes.Options{Variant: variant, Seed: seed + 1})

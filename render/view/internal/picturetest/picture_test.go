@@ -223,12 +223,13 @@ func imported(t *testing.T) (all []*lesson) {
 }
 
 func TestAnyInstantCanBeDrawnAtAnySize(t *testing.T) {
+	testsize.NeedsFull(t)
 	random := rand.New(rand.NewPCG(1, 2))
 	diagrams := []query.Diagram{
 		query.NoDiagram, query.LogDiagram, query.MapDiagram, query.MembersDiagram, query.BeliefsDiagram,
 		query.RingDiagram, query.TabletsDiagram, query.ValuesDiagram, query.ReplicasDiagram, query.ThreadsDiagram,
 	}
-	for _, l := range testsize.Sample(slices.Concat(generatedSandboxes(t), imported(t), allLessons(t)), 8) {
+	for _, l := range slices.Concat(generatedSandboxes(t), imported(t), allLessons(t)) {
 		m, tr, frames := l.model(), l.Story.Trace, 20
 		if l.Run.Scene.Sandbox || m.Wall {
 			frames = 120

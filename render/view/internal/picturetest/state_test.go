@@ -48,7 +48,7 @@ func atRandom(t *testing.T, system string, d query.Diagram, check func(t *testin
 			}
 		})
 	}
-	require.Greater(t, compared, testsize.Choose(10, 100))
+	require.Greater(t, compared, testsize.Choose(t, 10, 100))
 }
 
 func (p *picture) wordsWhere(is func(draw.Op) bool) (all []string) {

@@ -63,7 +63,7 @@ func TestAStoresStopsTellTheirPointWithoutTheCaption(t *testing.T) {
 }
 
 func TestValuesAloneHaveNoWordOfRaft(t *testing.T) {
-	for _, members := range testsize.Sample([]string{"one", "three", "five"}, 1) {
+	for _, members := range testsize.Sample(t, []string{"one", "three", "five"}, 1) {
 		l := etcdLesson(t, members)
 		m := l.model()
 		m.Focus = query.Focus{Diagram: query.ValuesDiagram}

@@ -42,8 +42,9 @@ func recordings(t *testing.T) (all []string) {
 const recorded = "../../../../scenes/recorded/"
 
 func TestEveryStopOfEveryStoryIsClear(t *testing.T) {
+	testsize.NeedsFull(t)
 	frames, arrows := 0, 0
-	for _, dir := range testsize.Sample(recordings(t), 6) {
+	for _, dir := range recordings(t) {
 		logs := importLogs(t, dir)
 		for i := range logs.Report.Incidents {
 			l := storyOf(dir, logs, i)

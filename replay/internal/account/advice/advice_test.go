@@ -1,4 +1,4 @@
-package advice
+package advice_test
 
 import (
 	"cmp"
@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/internal/testkit/manualtest"
+	"tabletop/replay/internal/account/advice"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/withdrawn"
 	"tabletop/replay/manual"
@@ -25,14 +26,14 @@ func named(names string) func(claim.Nodes) string { return func(claim.Nodes) str
 var crossed = sync.OnceValue(func() map[situationKey]report.NextStep {
 	all := map[situationKey]report.NextStep{}
 	for problem := range claim.Problems {
-		if NextStep(claim.Situation{Advice: claim.Advice(problem)}, named("m1")) == nil {
+		if advice.NextStep(claim.Situation{Advice: claim.Advice(problem)}, named("m1")) == nil {
 			continue
 		}
 		for _, role := range []claim.Role{claim.RoleUnknown, claim.RoleMaster, claim.RoleTabletServer} {
 			for _, v := range versions() {
 				for flags := range 16 {
 					k := situationKey{problem, role, v, flags&1 != 0, flags&2 != 0, flags&4 != 0, flags&8 != 0}
-					all[k] = *NextStep(k.situation(), named("`m1`"))
+					all[k] = *advice.NextStep(k.situation(), named("`m1`"))
 				}
 			}
 		}
@@ -151,7 +152,7 @@ func TestAdviceFitsTheLoggedVersion(t *testing.T) {
 		{claim.SomeTablets, "1.7.1", "ksck", "open /masters"},
 	} {
 		situation := claim.Situation{Advice: claim.Advice(c.problem), Version: manual.ParseVersion(c.version)}
-		step := NextStep(situation, named("m1"))
+		step := advice.NextStep(situation, named("m1"))
 		assert.Contains(t, step.Text, c.says, c.version)
 		assert.NotContains(t, step.Text, c.not, c.version)
 	}
@@ -159,8 +160,8 @@ func TestAdviceFitsTheLoggedVersion(t *testing.T) {
 
 func TestALostMajorityIsSaidToRecoverUnlessARepairWasForced(t *testing.T) {
 	for _, problem := range []claim.Kind{claim.LacksVoters, claim.LacksMasters, claim.LacksMajority} {
-		assert.Contains(t, NextStep(claim.Situation{Advice: claim.Advice(problem)}, named("m1")).Text, "can return with intact data")
+		assert.Contains(t, advice.NextStep(claim.Situation{Advice: claim.Advice(problem)}, named("m1")).Text, "can return with intact data")
 	}
 	forced := claim.Situation{Advice: claim.Advice(claim.LacksMajority), AfterForcedRepair: true}
-	assert.NotContains(t, NextStep(forced, named("m1")).Text, "can return with intact data")
+	assert.NotContains(t, advice.NextStep(forced, named("m1")).Text, "can return with intact data")
 }

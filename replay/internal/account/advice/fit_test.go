@@ -1,4 +1,4 @@
-package advice
+package advice_test
 
 import (
 	"regexp"

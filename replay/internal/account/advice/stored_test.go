@@ -1,4 +1,4 @@
-package advice
+package advice_test
 
 import (
 	"encoding/json"
@@ -11,6 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/internal/testkit/manualtest"
+	"tabletop/internal/testkit/testsize"
+	"tabletop/replay/internal/account/advice"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/withdrawn"
 	"tabletop/replay/report"
@@ -22,6 +24,7 @@ func reopened(step report.NextStep) report.NextStep {
 }
 
 func TestAPostMortemKeepsEveryCurrentStep(t *testing.T) {
+	testsize.NeedsFull(t)
 	for _, step := range allSteps(t) {
 		assert.Equal(t, step, reopened(step))
 	}
@@ -64,7 +67,7 @@ func TestAStoredStepLosesAProcedureThatIsNowKnownToBeUnsafe(t *testing.T) {
 }
 
 func TestTheNameOfANodeIsNoInstruction(t *testing.T) {
-	step := NextStep(claim.Situation{Advice: claim.Advice(claim.SlowDisk)}, named("restore-1, etcd-start and add.example.org"))
+	step := advice.NextStep(claim.Situation{Advice: claim.Advice(claim.SlowDisk)}, named("restore-1, etcd-start and add.example.org"))
 	assert.Equal(t, *step, reopened(*step))
 }
 
