@@ -1,8 +1,9 @@
 // Package sorting has the sorting functions of package slices, and gives the same order as those.
 //
 // The compiler makes a copy of the whole algorithm of slices for each type of element, in each package that sorts. These
-// functions share the one copy in package sort, which makes the build shorter and the page smaller. They allocate and
-// are slower, so use slices where a benchmark shows that it matters, and list the file in the test of this rule.
+// functions share the one copy in package sort, which makes the build shorter and the page smaller. They allocate, and
+// swap by reflection. If a benchmark shows that this matters somewhere, use slices there, and exempt the file in
+// TestSortingSharesOneAlgorithm.
 package sorting
 
 import (

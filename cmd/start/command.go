@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log"
 	"net/http"
 	"net/http/httputil"
 	"net/url"
@@ -83,7 +84,7 @@ func (c *command) runGo(advance func(percent int)) error {
 	reading.Go(func() { c.passRequestsTo(stdout) })
 	complaint := c.build.Follow(stderr, advance)
 	reading.Wait()
-	err := cmp.Or(cmd.Wait(), io.EOF)
+	err := cmp.Or(cmd.Wait(), errors.New("it was stopped"))
 	if complaint != "" {
 		return errors.New(strings.TrimPrefix(complaint, "tabletop: "))
 	}
@@ -95,7 +96,9 @@ func (c *command) passRequestsTo(stdout io.Reader) {
 	line, errRead := bufio.NewReader(stdout).ReadString('\n')
 	address, errParse := url.Parse(strings.TrimSpace(line))
 	if errRead == nil && errParse == nil {
-		c.proxy = httputil.NewSingleHostReverseProxy(address)
+		proxy := httputil.NewSingleHostReverseProxy(address)
+		proxy.ErrorLog = log.New(io.Discard, "", 0) // It would print a line for each request that a browser gives up.
+		c.proxy = proxy
 		close(c.started)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -56,4 +57,16 @@ func otherPackageComments(t *testing.T, docFile string) (names []string) {
 		}
 	}
 	return names
+}
+
+func TestSortingSharesOneAlgorithm(t *testing.T) {
+	generic := regexp.MustCompile(`\bslices\.Sort\w*\(`)
+	require.Regexp(t, generic, "slices.SortedFunc(seq, compare)")
+	for _, file := range filesOfPackages(t, "*.go") {
+		text, err := os.ReadFile(file)
+		require.NoError(t, err)
+		if !strings.HasSuffix(file, "_test.go") {
+			assert.Empty(t, generic.FindString(string(text)), "%s: use assets/sorting", file)
+		}
+	}
 }

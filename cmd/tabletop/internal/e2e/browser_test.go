@@ -71,12 +71,17 @@ func watchedTab(t testing.TB, browser context.Context, options ...chromedp.Conte
 		assert.Empty(t, p.takeUncaught(), "the page did not catch these errors")
 		cancel()
 	})
-	require.NoError(t, chromedp.Do(ctx)) // The first call makes the tab, which lives as long as its context.
-	require.NoError(t, chromedp.Listen(ctx, p.listen))
+	p.watch()
+	return p
+}
+
+func (p *tab) watch() {
+	p.t.Helper()
+	require.NoError(p.t, chromedp.Do(p.ctx)) // The first call makes the tab, which lives as long as its context.
+	require.NoError(p.t, chromedp.Listen(p.ctx, p.listen))
 	// Enabling a domain repeats what a window has reported before the test found it.
 	p.run(send(runtime.Disable, cdp.Empty{}), send(runtime.Enable, cdp.Empty{}),
 		send(log.Disable, cdp.Empty{}), send(log.Enable, cdp.Empty{}))
-	return p
 }
 
 // window returns a window that this tab has opened.

@@ -6,7 +6,8 @@
 //
 // Where Step and Back lead is tested without a browser, in wasm/internal/navigator. Browser tests are for rendering and
 // input: assert wording natively, and compare the page with its state by seesState or seesStop. sharedBrowser starts with empty
-// storage and reduced motion, and does not paint; use startBrowser only for pixels and flags.
+// storage and reduced motion, and does not paint; use startBrowser only for pixels and flags. A short test that needs no
+// first visit calls sharedPage, which does not even start the simulator again.
 //
 // Each file begins with the build tag e2e. sharedBrowser and startBrowser skip the test below the level full.
 //
@@ -20,7 +21,7 @@
 //
 // A test that repeats one walk with several devices or lessons calls oneWalk, which leaves all but one to the release's
 // check. A test whose behaviour a native test of the navigator also checks calls checkedNatively, which leaves it to
-// that check too.
+// that check too. So does leftToRelease, for a slow test of a feature whose main way another browser test takes.
 //
 // A trainer, a speaker and an engineer with logs each keep a test from end to end in .ci/run:
 // TestATrainersCourse, TestTheTalkIsGivenByTwoKeys and TestFromDroppedLogsToWhatWouldHaveHelped.

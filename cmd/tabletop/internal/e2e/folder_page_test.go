@@ -114,6 +114,7 @@ func TestADroppedFolderWithoutFilesIsReported(t *testing.T) {
 }
 
 func TestAPageOnDiskOffersThePickerForADroppedFolder(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	browser := context.WithValue(sharedBrowser(t), newcomer{}, true)
 	dir := swappedServers(t, "%s")

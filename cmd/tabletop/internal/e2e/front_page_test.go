@@ -92,6 +92,7 @@ func (p person) isDrawn(within, id string) {
 }
 
 func TestTheCourseBeginsWithItsChaptersAndEndsWithItsPictures(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	p := learner(t, "", 1280, 720)
 	for _, chapter := range chapter.Chapters()[:4] {

@@ -138,7 +138,7 @@ func TestView(t *testing.T) {
 	for _, c := range [][2]string{{"replay", root + "/scenes/recorded/kudu-3266-recorded"}, {"run", "testdata/scenes/d374058/small.scene"},
 		{"run", "testdata/traces/d374058/small.ndjson"}, {"run", "failover"}} {
 		t.Run(filepath.Base(c[1]), func(t *testing.T) {
-			oneWalk(t, c[0] == "replay" || filepath.Ext(c[1]) == ".scene")
+			oneWalk(t, c[0] == "replay")
 			browser := sharedBrowser(t)
 			_, printed, _ := call(t, c[0], c[1], "--json")
 			p := openTab(t, browser, serving(t, command(t, "view", c[1])), "", 1280, 720)

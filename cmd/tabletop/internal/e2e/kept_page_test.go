@@ -73,6 +73,7 @@ func TestABegunLessonKeepsItsPlaceAndClearingItCanBeUndone(t *testing.T) {
 }
 
 func TestOnlyALessonThatWasReadIsDone(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	p := learner(t, "#scene=raft-partition&screen=remember", 1280, 720)
 	isDone := func() bool {
@@ -98,6 +99,7 @@ func TestOnlyALessonThatWasReadIsDone(t *testing.T) {
 }
 
 func TestTextTypedForAStopStaysWithThatStop(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	const sentence, note = "#editor label:nth-of-type(1) textarea", "#editor label:nth-of-type(2) textarea"
 	p := learner(t, "#file=example-slow-disk&screen=watch&incident=1&at=2", 1280, 720)
@@ -143,6 +145,7 @@ func TestLinesPastedIntoTheOpenDialogOutlastIt(t *testing.T) {
 }
 
 func TestLogsThatAreDroppedWhileThePageLoadsAreOpened(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	onLaptopAndPhone(t, func(t *testing.T, size window) {
 		command(t)

@@ -85,6 +85,7 @@ func TestALessonRunsWhileTheLauncherBuildsTheCommand(t *testing.T) {
 }
 
 func TestTheCommandEndsWithAKilledLauncher(t *testing.T) {
+	leftToRelease(t)
 	if runtime.GOOS != "linux" {
 		t.Skip("it finds the command in /proc")
 	}

@@ -130,7 +130,9 @@ func TestAWriteIsSeenAsAppendAcknowledgementAndCommit(t *testing.T) {
 }
 
 func TestAStaleAnswerTakesOneDragAndFourClicks(t *testing.T) {
-	p := sharedPage(t, "#scene=sandbox")
+	leftToRelease(t)
+	t.Parallel()
+	p := learner(t, "#scene=sandbox", 1280, 720)
 	p.holds(`tabletop.state().playing`)
 	old := p.leader()
 	p.until(`tabletop.state().at_us > 1e6`)

@@ -11,6 +11,7 @@ import (
 )
 
 func TestFromALinesMeaningToItsLessonAndBack(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	p := learner(t, "#scene=kudu-3266", 1280, 720)
 	logs, err := filepath.Abs("../../../../scenes/recorded/etcd-slow-disk-recorded")

@@ -48,6 +48,7 @@ func TestTheSpeakersKeysStayInThePresenterWindow(t *testing.T) {
 }
 
 func TestAnyKeyEndsTheBlackScreenOnACard(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	room := openTalk(t)
 	notes := room.openPresenter()

@@ -91,6 +91,7 @@ func TestNoHintUndoesAnything(t *testing.T) {
 }
 
 func TestEachRaceIsDraggedToBothOutcomesAndReopened(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	for device, width := range map[string]int64{"mouse": 1280, "keyboard": 1280, "touch": 390} {
 		t.Run(device, func(t *testing.T) {

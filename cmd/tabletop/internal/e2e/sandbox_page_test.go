@@ -27,6 +27,7 @@ func TestALocalReadTakesOneClick(t *testing.T) {
 }
 
 func TestAChallengeKeepsItsGoalAndItsHintsInView(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	for _, size := range [][2]int64{{1280, 720}, {390, 844}} {
 		p := learner(t, "#scene=challenge-stuck-alter&at=4s", size[0], size[1])

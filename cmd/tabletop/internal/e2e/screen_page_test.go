@@ -37,6 +37,7 @@ func (p person) reload() {
 }
 
 func TestAReloadAndTheBrowsersBackKeepTheScreenAndItsAnswers(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	p := learner(t, "#scene=kudu-3266&at=4", 1280, 720)
 	p.press(`#ask .answer:nth-of-type(3)`)

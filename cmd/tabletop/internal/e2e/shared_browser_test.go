@@ -31,6 +31,19 @@ type borrowed struct{}
 func sharedBrowser(t testing.TB) context.Context {
 	t.Helper()
 	testsize.NeedsFull(t)
+	closeIdlePage()
+	browser, giveBack := borrowBrowser(t)
+	t.Cleanup(func() {
+		if !t.Failed() { // Do not reuse a browser that may be hanging.
+			giveBack()
+		}
+	})
+	return browser
+}
+
+// borrowBrowser takes an idle browser, or starts one.
+func borrowBrowser(t testing.TB) (_ context.Context, giveBack func()) {
+	t.Helper()
 	var browser context.Context
 	idleBrowsers.Lock()
 	if n := len(idleBrowsers.list); n > 0 {
@@ -46,15 +59,11 @@ func sharedBrowser(t testing.TB) context.Context {
 		first.run(chromedp.Navigate(sharedServer(t)+"extra/scenes.json"), execute(`Promise.all(["/main.wasm", "/worker.wasm"]
 			.map((name) => WebAssembly.compileStreaming(fetch(name)))).then((all) => { window.programs = all; })`, awaited))
 	}
-	t.Cleanup(func() {
-		if t.Failed() { // Do not reuse a browser that may be hanging.
-			return
-		}
+	return context.WithValue(browser, borrowed{}, map[string]bool{}), func() {
 		idleBrowsers.Lock()
 		defer idleBrowsers.Unlock()
 		idleBrowsers.list = append(idleBrowsers.list, browser)
-	})
-	return context.WithValue(browser, borrowed{}, map[string]bool{})
+	}
 }
 
 // oneCore has a page start one worker instead of several. The other cores are busy with other tests.

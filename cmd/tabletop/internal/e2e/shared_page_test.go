@@ -5,6 +5,7 @@ package e2e
 import (
 	"context"
 	"fmt"
+	"sync/atomic"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -15,28 +16,47 @@ import (
 	"tabletop/internal/testkit/testsize"
 )
 
-// openPage is the page that the last caller of sharedPage has left, if that passed. It has a browser of its own.
-var openPage *tab
+// idlePage is the page that the last caller of sharedPage has left, if that passed.
+var idlePage atomic.Pointer[keptPage]
+
+type keptPage struct {
+	*tab
+	close func()
+}
+
+// closeIdlePage frees the browser of the shared page, which would take processor time from other tests.
+func closeIdlePage() {
+	if page := idlePage.Swap(nil); page != nil {
+		page.close()
+	}
+}
 
 // sharedPage is like learner on a laptop, but follows a link in a page that other tests have used. That saves the two
 // seconds of starting the simulator. It is for a test that leaves the page as a visitor would, and does not depend on an
-// empty progress. Such a test must not be parallel, so that the tests come in a fixed order. Before a release, each of
-// them gets a new page.
+// empty progress or on the numbers that a sandbox gives to new tables and values.
+//
+// Such a test must not be parallel, so that the tests come in a fixed order. Before a release, each of them
+// gets a new page.
 func sharedPage(t *testing.T, address string) person {
 	t.Helper()
 	testsize.NeedsFull(t)
 	if testsize.IsRelease() {
 		return learner(t, address, 1280, 720)
 	}
-	p := person{openPage, "mouse"}
-	if openPage = nil; p.tab == nil {
-		p.tab = newSharedPage(t)
+	page := idlePage.Swap(nil)
+	if page == nil {
+		page = newSharedPage(t)
 	}
+	p := person{page.tab, "mouse"}
 	p.t, p.wasAudited = t, false
 	t.Cleanup(func() {
+		defer func() {
+			if idlePage.Store(page); t.Failed() {
+				closeIdlePage()
+			}
+		}()
 		if assert.Empty(t, p.takeUncaught(), "the page did not catch these errors") && !t.Failed() {
 			p.leave()
-			openPage = p.tab
 		}
 	})
 	p.run(execute(fmt.Sprintf(`new Promise((followed) => {
@@ -47,15 +67,14 @@ func sharedPage(t *testing.T, address string) person {
 	return p
 }
 
-func newSharedPage(t *testing.T) *tab {
-	browser, stop := launch(t, withoutWindows(t)...)
-	atExit(stop)
-	p := &tab{t: t, base: sharedServer(t)}
-	p.ctx = context.WithValue(context.WithValue(browser, borrowed{}, map[string]bool{}), newcomer{}, true)
-	require.NoError(t, chromedp.Listen(p.ctx, p.listen))
+func newSharedPage(t *testing.T) *keptPage {
+	browser, giveBack := borrowBrowser(t)
+	ctx, closeTab := chromedp.NewContext(context.WithValue(browser, newcomer{}, true))
+	p := &tab{t: t, ctx: ctx, base: sharedServer(t)}
+	p.watch()
 	p.open("#course", 1280, 720)
 	p.ready()
-	return p
+	return &keptPage{tab: p, close: func() { closeTab(); giveBack() }}
 }
 
 // leave closes what a test has opened, and goes to the front page by way of a lesson that no test shares.

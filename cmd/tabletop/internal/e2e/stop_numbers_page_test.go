@@ -109,6 +109,7 @@ func TestASkippedStopHasNoNumberOnThePage(t *testing.T) {
 }
 
 func TestACourseHasItsPlanAndItsLessonsOwnNumbers(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	dir := t.TempDir()
 	const text = "version 4\ntitle Monday\nchapter Soft state\nlesson soft-state stops=3-4\n  caption 3 : Our rack loses power.\n" +
@@ -136,6 +137,7 @@ func TestACourseHasItsPlanAndItsLessonsOwnNumbers(t *testing.T) {
 }
 
 func TestTheFirstScreenLeadsToTheTourAndToSoftState(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	for _, size := range [][2]int64{{390, 664}, {1366, 650}} {
 		p := learner(t, "", size[0], size[1])
@@ -146,6 +148,7 @@ func TestTheFirstScreenLeadsToTheTourAndToSoftState(t *testing.T) {
 }
 
 func TestALinkOpensItsLessonOrTheFrontPage(t *testing.T) {
+	leftToRelease(t)
 	t.Parallel()
 	for _, link := range []string{"#soft-state", "?scene=soft-state"} {
 		p := learner(t, link, 1280, 720)

@@ -13,7 +13,8 @@ import (
 // A learner opens etcd, writes, stalls the leader's disk, and sees another member elected.
 // The link opens it without a workload, which would write to the same key.
 func TestAStalledDiskCostsTheLeaderItsPlace(t *testing.T) {
-	p := sharedPage(t, "#scene=sandbox-etcd")
+	t.Parallel()
+	p := learner(t, "#scene=sandbox-etcd", 1280, 720)
 	p.until(`tabletop.state().scene === "sandbox-etcd" && tabletop.state().playing`)
 	old := p.leader()
 	node := fmt.Sprintf(`tabletop.state().nodes.find((n) => n.id === %q)`, old)

@@ -81,7 +81,7 @@ func TestNoKindOfPageHasAnUncaughtError(t *testing.T) {
 		"presentation":  served + "?present#scene=kudu-3266",
 	} {
 		t.Run(kind, func(t *testing.T) {
-			oneWalk(t, kind == "exported page") // Other tests open the other kinds, and fail on an uncaught error too.
+			leftToRelease(t) // Other tests open these kinds, and fail on an uncaught error too.
 			p := person{openTab(t, browser, address, "", 1280, 720), "mouse"}
 			p.ready()
 			p.do(`{type: "next"}`) // Some screens refuse it.
