@@ -46,24 +46,37 @@ func newCommand(ctx context.Context, checkout string) *command {
 	return c
 }
 
-// run builds and runs the command, and returns why it has ended. It prints the progress if anything is compiled.
+// run builds and runs the command, and returns why it has ended. It prints the progress if anything is compiled. A failed
+// build is only printed, because lessons and logs work without the command.
 func (c *command) run(stderr io.Writer) error {
 	c.running.Lock()
 	defer c.running.Unlock()
-	var tasks sync.WaitGroup
-	defer tasks.Wait()
-	printProgress := sync.OnceFunc(func() { tasks.Go(func() { progress.Print(stderr, "the command", c) }) })
+	var printing sync.WaitGroup
+	printProgress := sync.OnceFunc(func() {
+		printing.Go(func() {
+			if progress.Print(stderr, "the command tabletop", c); c.Err() == nil {
+				fmt.Fprintln(stderr, "everything is ready; Ctrl-C stops the server")
+			}
+		})
+	})
 	err := c.runGo(func(percent int) {
 		c.percent.Store(int64(percent))
 		printProgress()
 	})
 	if c.proxy != nil {
+		printing.Wait()
 		return fmt.Errorf("the command has ended: %w", err)
 	}
-	c.err = fmt.Errorf("build the command: %w", err)
+	c.err = fmt.Errorf("the command could not be built: %w", err)
 	close(c.started)
-	return c.err
+	printing.Wait()
+	if !errors.Is(err, errStopped) {
+		fmt.Fprintf(stderr, "tabletop: %v\nlessons and your own logs still work; Ctrl-C stops the server\n", c.err)
+	}
+	return nil
 }
+
+var errStopped = errors.New("it was stopped")
 
 // runGo returns an error in any case, because a server does not end by itself.
 func (c *command) runGo(advance func(percent int)) error {
@@ -77,18 +90,20 @@ func (c *command) runGo(advance func(percent int)) error {
 	if err := cmp.Or(errIn, errOut, errErr); err != nil {
 		return err
 	}
-	if err := cmd.Start(); err != nil {
+	if err := cmd.Start(); errors.Is(err, context.Canceled) {
+		return errStopped
+	} else if err != nil {
 		return err
 	}
 	var reading sync.WaitGroup
 	reading.Go(func() { c.passRequestsTo(stdout) })
 	complaint := c.build.Follow(stderr, advance)
 	reading.Wait()
-	err := cmp.Or(cmd.Wait(), errors.New("it was stopped"))
-	if complaint != "" {
-		return errors.New(strings.TrimPrefix(complaint, "tabletop: "))
+	// Ctrl-C reaches the go command as early as the launcher. It then ends without a message.
+	if _ = cmd.Wait(); complaint == "" || c.ctx.Err() != nil {
+		return errStopped
 	}
-	return err
+	return errors.New(strings.TrimPrefix(complaint, "tabletop: "))
 }
 
 // passRequestsTo waits for the address that the command prints.
@@ -121,7 +136,7 @@ func (c *command) server() http.Handler {
 }
 
 func (c *command) Phase() progress.Phase {
-	return progress.Phase{Doing: "it adds articles and recorded logs", Percent: int(c.percent.Load())}
+	return progress.Phase{Doing: "for articles and recorded logs", Percent: int(c.percent.Load())}
 }
 
 func (c *command) Ended() <-chan struct{} { return c.started }

@@ -4,10 +4,12 @@ import { $, el } from "./lib/dom.js";
 import { Example } from "./course/example.js";
 import { Front } from "./course/front.js";
 import { entryOf } from "./course/list.js";
+import { opensTour } from "./course/tour.js";
 import { addFonts, load } from "./load.js";
 import { applyLayout, applyTheme, chooseTheme, currentTheme, takeThemeOfAddress } from "./lib/look.js";
 import { renderLearn, wantsLearn } from "./lib/learning.js";
 import { Drops } from "./open/drops.js";
+import { exampleNamed } from "./open/examples.js";
 import { listenToDeck } from "./present/deck.js";
 import { watchIdleness } from "./present/idle.js";
 import { cameLate, isBuilt, waitFor } from "./runtime/build.js";
@@ -45,6 +47,9 @@ window.tabletop = {
   },
 };
 
+const isBuilding = () => document.body.classList.contains("building");
+
+document.body.classList.toggle("building", !isBuilt("worker.wasm") || !isBuilt("command"));
 applyLayout();
 renderLearn(wantsLearn() && document.documentElement.dataset.view === undefined);
 watchIdleness();
@@ -86,8 +91,8 @@ function introduceLink() {
   const fallback = fields.has("part") ? $("front").querySelector("h1").textContent : defaultScene;
   const name = place || (fields.get("file") ?? fields.get("scene") ?? fallback);
   if (hasOwnHeading) return;
-  const card = entryOf(name);
-  const title = card?.querySelector("h3").textContent ?? name;
+  const card = opensTour(fields) ? undefined : entryOf(name); // The tour has a title and a story of its own.
+  const title = opensTour(fields) ? $("to-tour").textContent : card?.querySelector("h3").textContent ?? exampleNamed(name)?.title ?? name;
   $("introduction").querySelector("h2").textContent = $("heading").textContent = title;
   $("introduction").querySelector("p").textContent = card?.dataset.story ?? "";
   $("scene").options[0].text = $("title").textContent = title;
@@ -111,7 +116,7 @@ async function start() {
     followBuild();
     const viewed = viewedFiles(showProgress);
     const opensLogs = await viewed.then(app.anyLog, () => false); // the app tells why files could not be fetched
-    if (opensLogs) await waitFor("worker.wasm", (why, share) => showProgress(share, why));
+    if (opensLogs) await waitFor("worker.wasm");
     await app.start(() => viewed);
     drops.handTo(app.openDropped);
     performance.mark("interactive");
@@ -125,13 +130,19 @@ async function start() {
   }
 }
 
-// followBuild tells of a build that fails after the simulator has started.
+// followBuild shows the progress of the parts that come after the simulator, and why one of them has failed.
 async function followBuild() {
+  const show = (why, share) => showProgress(share, `${why} You need not reload.`);
   try {
-    await waitFor("worker.wasm");
-    await waitFor("command");
+    await waitFor("worker.wasm", show);
+    await waitFor("command", show);
+    if (isBuilding()) showProgress(1, "Starting…");
+    document.body.classList.remove("building");
   } catch (error) {
-    app?.alert(`${isBuilt("worker.wasm") ? "There are no articles or recorded logs" : "Logs cannot be read"}: ${error.message}`);
+    const words = `${isBuilt("worker.wasm") ? "There are no articles or recorded logs" : "Logs cannot be read"}: ${error.message}`;
+    showProgress(0, words);
+    $("load").classList.add("failed");
+    app?.alert(words);
   }
 }
 

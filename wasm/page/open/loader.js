@@ -228,10 +228,7 @@ export class Loader {
     words.append(late);
     fill(notice, words, el("progress", { "aria-label": "Loading" }), cancel);
     this.recorded = reading;
-    const tell = (/** @type {string} */ why) => {
-      late.textContent = ` ${why}`;
-      if (!this.simulator.lesson) element("loading").textContent = why;
-    };
+    const tell = (/** @type {string} */ why) => (late.textContent = ` ${why} You need not reload.`);
     // An error of the build is also that of the reading.
     waitFor("worker.wasm", tell).then(() => waitFor("command", tell)).then(() => late.remove(), () => {});
     try {

@@ -24,7 +24,7 @@ let pauseMs = 0;
 const lateness = {
   "main.wasm": "Compiling the simulator",
   "worker.wasm": "The reader of logs is still being compiled",
-  command: "The recorded logs are still being built",
+  command: "Articles and recorded logs are still being built",
 };
 
 /**
@@ -63,6 +63,6 @@ async function poll() {
   try {
     status = await (await fetch("build.json")).json();
   } catch {
-    throw new Error("tabletop ended before it had built the page. Look at its terminal, start it again, and reload");
+    throw new Error("tabletop has ended during its build. Look at its terminal, start it again, and reload");
   }
 }

@@ -5,6 +5,7 @@ package e2e
 import (
 	"bufio"
 	"context"
+	"html"
 	"io"
 	"net/http"
 	"os"
@@ -46,6 +47,9 @@ func TestALessonRunsWhileTheLauncherBuildsTheCommand(t *testing.T) {
 	p.holds(`document.querySelector("#hero > :nth-child(2)").ariaHidden === "false"`)
 	p.shot("launcher-front")
 	require.True(t, p.is(`window.neverReloaded = true`))
+	p.press("#start")
+	p.sees("#first h2", "Raft in five minutes")
+	p.is(`(location.hash = "#course") !== ""`)
 	p.press(`.ways-in [href="#scene=kudu-3266"]`)
 
 	saveInto(t, gates, "wasm", "")
@@ -73,7 +77,7 @@ func TestALessonRunsWhileTheLauncherBuildsTheCommand(t *testing.T) {
 	assert.Equal(t, importRecorded(t, "kudu-3266-recorded").Report.TraceHash, p.state().TraceHash)
 
 	p.is(`(location.hash = "#file=example-slow-disk") !== ""`)
-	p.sees("#opening", "The recorded logs are still being built")
+	p.sees("#opening", "recorded logs are still being built")
 	p.shot("launcher-example")
 	saveInto(t, gates, "tabletop", "")
 	p.until(`tabletop.state().file === "example-slow-disk"`)
@@ -82,6 +86,30 @@ func TestALessonRunsWhileTheLauncherBuildsTheCommand(t *testing.T) {
 	assert.Contains(t, article, "<svg")
 	assert.True(t, p.is(`window.neverReloaded === true`))
 	p.quiet()
+}
+
+func TestLessonsStillRunIfTheLauncherCannotBuildTheCommand(t *testing.T) {
+	t.Parallel()
+	const complaint = "cmd/tabletop/main.go:1:1: <b>syntax</b> error"
+	browser := context.WithValue(sharedBrowser(t), newcomer{}, true)
+	cmd, gates := serveWithEmptyCache(t, "start")
+	cmd.Env = append(cmd.Env, "XDG_CACHE_HOME="+os.Getenv("XDG_CACHE_HOME")) // The usual cache has the page's programs.
+	base := serving(t, cmd)
+	p := person{openTab(t, browser, base, "", 390, 664), "touch"}
+	p.ready()
+	p.sees("#loading", "Articles and recorded logs are still being built")
+	p.holds(`document.querySelector("#progress").value < 100`)
+	p.holds(`document.querySelector("#loading").getBoundingClientRect().bottom <= innerHeight`)
+	p.shot("launcher-phone")
+
+	saveInto(t, gates, "tabletop", complaint+"\n")
+	p.sees("#loading", complaint)
+	p.shot("launcher-failed")
+	_, article := fetchText(t, base+"lessons/kudu-3266/")
+	assert.Contains(t, article, html.EscapeString(complaint))
+	require.Empty(t, p.do(`{type: "open", scene: "soft-state"}`))
+	p.press("#step")
+	p.seesStop(1)
 }
 
 func TestTheCommandEndsWithAKilledLauncher(t *testing.T) {
