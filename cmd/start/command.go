@@ -52,22 +52,18 @@ func (c *command) run(stderr io.Writer) error {
 	c.running.Lock()
 	defer c.running.Unlock()
 	var printing sync.WaitGroup
-	printProgress := sync.OnceFunc(func() {
-		printing.Go(func() {
-			if progress.Print(stderr, "the command tabletop", c); c.Err() == nil {
-				fmt.Fprintln(stderr, "everything is ready; Ctrl-C stops the server")
-			}
-		})
-	})
+	printProgress := sync.OnceFunc(func() { printing.Go(func() { progress.Print(stderr, "the command tabletop", c) }) })
 	err := c.runGo(func(percent int) {
 		c.percent.Store(int64(percent))
 		printProgress()
+	}, func() {
+		printing.Wait()
+		fmt.Fprintln(stderr, "everything is ready; Ctrl-C stops the server")
 	})
 	if c.proxy != nil {
-		printing.Wait()
 		return fmt.Errorf("the command has ended: %w", err)
 	}
-	c.err = fmt.Errorf("the command could not be built: %w", err)
+	c.err = fmt.Errorf("the command tabletop could not be built: %w", err)
 	close(c.started)
 	printing.Wait()
 	if !errors.Is(err, errStopped) {
@@ -78,8 +74,8 @@ func (c *command) run(stderr io.Writer) error {
 
 var errStopped = errors.New("it was stopped")
 
-// runGo returns an error in any case, because a server does not end by itself.
-func (c *command) runGo(advance func(percent int)) error {
+// runGo returns an error in any case, because a server does not end by itself. It calls ready once the server answers.
+func (c *command) runGo(advance func(percent int), ready func()) error {
 	cmd := c.build.Command("run", "-v", c.build.Package, "serve", "--addr", "127.0.0.1:0", "--end-with-input")
 	stdin, errIn := cmd.StdinPipe()
 	stdout, errOut := cmd.StdoutPipe()
@@ -96,7 +92,11 @@ func (c *command) runGo(advance func(percent int)) error {
 		return err
 	}
 	var reading sync.WaitGroup
-	reading.Go(func() { c.passRequestsTo(stdout) })
+	reading.Go(func() {
+		if c.passRequestsTo(stdout); c.proxy != nil {
+			ready()
+		}
+	})
 	complaint := c.build.Follow(stderr, advance)
 	reading.Wait()
 	// Ctrl-C reaches the go command as early as the launcher. It then ends without a message.

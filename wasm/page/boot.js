@@ -60,7 +60,7 @@ const hasOwnHeading = $("title").textContent !== ""; // the page was made for it
 const front = new Front();
 const stills = new Stills((stop) => front.keepStill(stop));
 const drops = new Drops(() => {
-  $("toast").replaceChildren(el("span", { role: "status" }, "Your files will be opened once the simulator has loaded."));
+  $("toast").replaceChildren(el("span", { role: "status" }, "Your files will be opened once the page is ready for them."));
   $("toast").hidden = false;
 });
 const example = new Example();

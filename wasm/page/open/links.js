@@ -76,6 +76,7 @@ export class Links {
     const kept = !scene && loader.texts.get(file);
     /** @type {Intent & {type: "address"}} */
     const open = { type: "address", text: hash, files: kept ? [kept] : undefined };
+    let lacksLogs = false; // Opening then fails too, with an error that does not name the cause.
     try {
       if (this.viewed.length && !simulator.lesson && (file || !scene)) Object.assign(open, await loader.intentFor(this.viewed));
       if (open.logs && scene) open.text = ""; // The scene was made from these logs, and is gone.
@@ -83,12 +84,13 @@ export class Links {
     } catch (error) {
       if (simulator.lesson && /** @type {Failure} */ (error).cancelled) return;
       problems.push(messageOf(error));
+      lacksLogs = true;
     }
     const lost = !open.files && !this.recalled(link, problems);
     let wasCancelled = false;
     const report = (/** @type {unknown} */ error) => {
       wasCancelled = !!(/** @type {Failure} */ (error).cancelled);
-      if (!problems.includes(messageOf(error))) problems.push(messageOf(error));
+      if (!lacksLogs && !problems.includes(messageOf(error))) problems.push(messageOf(error));
       return false;
     };
     const accept = (/** @type {Reply} */ { notice }) => {

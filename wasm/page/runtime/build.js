@@ -18,7 +18,7 @@ const missingAtFirst = document.documentElement.dataset.missing?.split(" ");
 let status = { missing: missingAtFirst, percent: 0, error: "" };
 /** @type {Promise<void> | undefined} The poll that is under way. All who wait share it. */
 let polling;
-let pauseMs = 0;
+let hasPolled = false;
 
 /** @type {Record<Part, string>} */
 const lateness = {
@@ -52,16 +52,17 @@ function whyLate(part) {
 export async function waitFor(part, progress) {
   while (!isBuilt(part)) {
     if (status.error) throw new Error(status.error);
-    progress?.(whyLate(part), status.missing?.[0] === part ? status.percent / 100 : 0);
+    // Before the first poll, the part may already be ready, or have failed.
+    if (hasPolled) progress?.(whyLate(part), status.missing?.[0] === part ? status.percent / 100 : 0);
     await (polling ??= poll().finally(() => (polling = undefined)));
   }
 }
 
 async function poll() {
-  await new Promise((resolve) => setTimeout(resolve, pauseMs));
-  pauseMs = pollMs;
+  if (hasPolled) await new Promise((resolve) => setTimeout(resolve, pollMs));
   try {
     status = await (await fetch("build.json")).json();
+    hasPolled = true;
   } catch {
     throw new Error("tabletop has ended during its build. Look at its terminal, start it again, and reload");
   }

@@ -69,11 +69,12 @@ func TestALessonRunsWhileTheLauncherBuildsTheCommand(t *testing.T) {
 		logs[i], err = filepath.Abs(logs[i])
 		require.NoError(t, err)
 	}
+	p.press("#home")
 	p.drop(logs...)
 	p.sees("#toast", "The reader of logs is still being compiled")
 	p.shot("launcher-dropped")
 	saveInto(t, gates, "worker", "")
-	p.until(`tabletop.state().source === "log"`)
+	p.until(`tabletop.state().source === "log" && document.querySelector("#front").hidden`)
 	assert.Equal(t, importRecorded(t, "kudu-3266-recorded").Report.TraceHash, p.state().TraceHash)
 
 	p.is(`(location.hash = "#file=example-slow-disk") !== ""`)
@@ -107,6 +108,9 @@ func TestLessonsStillRunIfTheLauncherCannotBuildTheCommand(t *testing.T) {
 	p.shot("launcher-failed")
 	_, article := fetchText(t, base+"lessons/kudu-3266/")
 	assert.Contains(t, article, html.EscapeString(complaint))
+	p.run(execute(`document.querySelector("#alert").replaceChildren(); location.hash = "#file=example-slow-disk"`))
+	p.sees("#alert", complaint)
+	assert.True(t, strings.HasSuffix(p.text("#alert"), complaint), "no second error follows from the first")
 	require.Empty(t, p.do(`{type: "open", scene: "soft-state"}`))
 	p.press("#step")
 	p.seesStop(1)
