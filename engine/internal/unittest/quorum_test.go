@@ -28,14 +28,14 @@ func ledByA(voters int, commands string) quorum.Group {
 
 func TestStatus(t *testing.T) {
 	for commands, want := range map[string]quorum.Status{
-		"delay A B 1s":                 {quorum.Works, []trace.NodeID{1, 2, 3}},
-		"partition B C":                {quorum.Works, []trace.NodeID{1, 2, 3}},
-		"cut B A":                      {quorum.Works, []trace.NodeID{1, 3}},
-		"split A":                      {quorum.NeedsElection, []trace.NodeID{2, 3}},
-		"cut A B, cut A C":             {quorum.NeedsElection, []trace.NodeID{2, 3}},
-		"cut B A, cut C A":             {quorum.HeldByLeader, []trace.NodeID{2, 3}},
-		"cut A B, cut B C, cut C A":    {quorum.NoMajority, []trace.NodeID{1}},
-		"clog A B, clog B C, clog A C": {quorum.NoMajority, []trace.NodeID{1}},
+		"delay A B 1s":                 {Verdict: quorum.Works, Working: []trace.NodeID{1, 2, 3}},
+		"partition B C":                {Verdict: quorum.Works, Working: []trace.NodeID{1, 2, 3}},
+		"cut B A":                      {Verdict: quorum.Works, Working: []trace.NodeID{1, 3}},
+		"split A":                      {Verdict: quorum.NeedsElection, Working: []trace.NodeID{2, 3}},
+		"cut A B, cut A C":             {Verdict: quorum.NeedsElection, Working: []trace.NodeID{2, 3}},
+		"cut B A, cut C A":             {Verdict: quorum.HeldByLeader, Working: []trace.NodeID{2, 3}},
+		"cut A B, cut B C, cut C A":    {Verdict: quorum.NoMajority, Working: []trace.NodeID{1}},
+		"clog A B, clog B C, clog A C": {Verdict: quorum.NoMajority, Working: []trace.NodeID{1}},
 	} {
 		assert.Equal(t, want, ledByA(3, commands).Status(), commands)
 	}

@@ -54,7 +54,7 @@ func TestIntentsKeepTheirDigits(t *testing.T) {
 
 func TestTheFieldStepGetsItsMeaningFromTheType(t *testing.T) {
 	for source, want := range map[string]intent.Intent{
-		`{"type": "seek", "step": 2}`:                         intent.Seek{intent.Target{Stop: new(intent.StopNumber(2))}},
+		`{"type": "seek", "step": 2}`:                         intent.Seek{Target: intent.Target{Stop: new(intent.StopNumber(2))}},
 		`{"type": "watch", "step": 2}`:                        intent.Watch{Incident: new(2)},
 		`{"type": "part", "step": 2}`:                         intent.Part{Number: 2},
 		`{"type": "check", "step": 2}`:                        intent.Check{Number: 2},

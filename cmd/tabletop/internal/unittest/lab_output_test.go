@@ -56,8 +56,8 @@ goroutine 10 [chan send]:
 
 func TestGoroutinesAreGroupedByTheStudentsLines(t *testing.T) {
 	assert.Equal(t, []lab.Waiting{
-		{Count: 1, State: "chan send", Frames: []lab.Frame{{"(*Raft).applier", "apply.go", 7}}},
-		{Count: 2, State: "sync.Mutex.Lock", Frames: []lab.Frame{{"(*Raft).RequestVote", "raft.go", 20}}},
+		{Count: 1, State: "chan send", Frames: []lab.Frame{{Function: "(*Raft).applier", File: "apply.go", Line: 7}}},
+		{Count: 2, State: "sync.Mutex.Lock", Frames: []lab.Frame{{Function: "(*Raft).RequestVote", File: "raft.go", Line: 20}}},
 	}, (&lab.Folder{Raft: "/lab/src/raft"}).Waiting(hang))
 }
 
